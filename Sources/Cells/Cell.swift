@@ -16,10 +16,10 @@ package struct Cell: Hashable, Sendable {
   static let maxScalars = 5
 
   /// The first three scalars, 21 bits each from the lowest bit; unused slots are 0.
-  private let low: UInt64
+  private let lowBits: UInt64
   /// The last two scalars, then `part` at bit 42, `hasAmbiguousWidth` at bit 44 and the style from
   /// bit 48.
-  private var high: UInt64
+  private var highBits: UInt64
 
   /// Creates a cell, substituting `?` for a glyph that is not one column wide on every terminal.
   package init(_ glyph: Unicode.Scalar, _ style: Style = .plain) {
@@ -28,8 +28,8 @@ package struct Cell: Hashable, Sendable {
 
   /// A cell with a scalar that is known to be one column wide.
   init(whole glyph: Unicode.Scalar, _ style: Style) {
-    low = UInt64(glyph.value)
-    high = style.bits << 48
+    lowBits = UInt64(glyph.value)
+    highBits = style.bits << 48
   }
 
   /// Creates a cell from the first five of these scalars.
@@ -41,50 +41,51 @@ package struct Cell: Hashable, Sendable {
       let value = UInt64(scalar.value)
       if index < 3 { low |= value << (21 * index) } else { high |= value << (21 * (index - 3)) }
     }
-    self.low = low
-    self.high = high | part.rawValue << 42 | (hasAmbiguousWidth ? 1 : 0) << 44 | style.bits << 48
+    self.lowBits = low
+    self.highBits =
+      high | part.rawValue << 42 | (hasAmbiguousWidth ? 1 : 0) << 44 | style.bits << 48
   }
 
   /// A space in the plain style.
   package static let blank = Cell(" ")
 
   package var style: Style {
-    get { Style(bits: high >> 48) }
-    set { high = high & (1 << 48 - 1) | newValue.bits << 48 }
+    get { Style(bits: highBits >> 48) }
+    set { highBits = highBits & (1 << 48 - 1) | newValue.bits << 48 }
   }
 
   /// The base character without combining marks; a space for the right half of a wide character.
   package var glyph: Unicode.Scalar {
-    isRightHalf ? " " : Unicode.Scalar(UInt32(low & 0x1F_FFFF)) ?? "?"
+    isRightHalf ? " " : Unicode.Scalar(UInt32(lowBits & 0x1F_FFFF)) ?? "?"
   }
 
   /// The scalar at an index from 0 to 4; nil if the cell has fewer scalars.
   package subscript(index: Int) -> Unicode.Scalar? {
-    let value = index < 3 ? low >> (21 * index) : high >> (21 * (index - 3))
+    let value = index < 3 ? lowBits >> (21 * index) : highBits >> (21 * (index - 3))
     let scalar = UInt32(value & 0x1F_FFFF)
     return scalar == 0 ? nil : Unicode.Scalar(scalar)
   }
 
-  var part: Part { Part(rawValue: high >> 42 & 3) ?? .whole }
+  var part: Part { Part(rawValue: highBits >> 42 & 3) ?? .whole }
 
   /// Whether the cell is the first half of a character that is two columns wide.
-  package var isLeftHalf: Bool { high >> 42 & 3 == Part.left.rawValue }
+  package var isLeftHalf: Bool { highBits >> 42 & 3 == Part.left.rawValue }
 
   /// Whether the cell is the second half of a character that is two columns wide.
-  package var isRightHalf: Bool { high >> 42 & 3 == Part.right.rawValue }
+  package var isRightHalf: Bool { highBits >> 42 & 3 == Part.right.rawValue }
 
   /// Whether terminals disagree on the character's width; ``CellBuffer/withPortableWidths``
   /// replaces such characters.
-  package var hasAmbiguousWidth: Bool { high >> 44 & 1 == 1 }
+  package var hasAmbiguousWidth: Bool { highBits >> 44 & 1 == 1 }
 
   /// Whether the cell holds just a space, in any style.
-  package var isBlank: Bool { low == 0x20 && high & (1 << 48 - 1) == 0 }
+  package var isBlank: Bool { lowBits == 0x20 && highBits & (1 << 48 - 1) == 0 }
 
   /// Whether the cell holds more than one scalar.
-  package var hasMarks: Bool { low >> 21 != 0 }
+  package var hasCombiningMarks: Bool { lowBits >> 21 != 0 }
 
   /// Whether the cell holds a single ASCII character.
-  var isASCII: Bool { low < 0x80 && part == .whole }
+  var isASCII: Bool { lowBits < 0x80 && part == .whole }
 
   /// Appends the cell's scalars to a string.
   package func write(to text: inout String.UnicodeScalarView) {

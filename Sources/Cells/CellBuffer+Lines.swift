@@ -1,6 +1,6 @@
 extension CellBuffer {
   /// Draws a line of `length` cells rightwards from `position`.
-  package mutating func horizontalLine(
+  package mutating func drawHorizontalLine(
     at position: Position, length: Int, glyph: Unicode.Scalar, style: Style = .plain
   ) {
     let cell = Cell(glyph, style)
@@ -8,7 +8,7 @@ extension CellBuffer {
   }
 
   /// Draws `length` cells downwards from `position`.
-  package mutating func verticalLine(
+  package mutating func drawVerticalLine(
     at position: Position, length: Int, glyph: Unicode.Scalar, style: Style = .plain
   ) {
     let cell = Cell(glyph, style)
@@ -28,7 +28,7 @@ extension CellBuffer {
   ///   - ellipsis: The character that ends a truncated title.
   /// - Returns: The region inside the border.
   @discardableResult
-  package mutating func box(
+  package mutating func drawBox(
     _ region: Region, title: [Span] = [], lines: LineGlyphs, style: Style = .plain,
     ellipsis: Unicode.Scalar? = nil
   ) -> Region {
@@ -36,11 +36,11 @@ extension CellBuffer {
     let (left, top) = (region.x, region.y)
     let (right, bottom) = (region.endX - 1, region.endY - 1)
     for y in [top, bottom] {
-      horizontalLine(
+      drawHorizontalLine(
         at: Position(x: left, y: y), length: region.columns, glyph: lines.horizontal, style: style)
     }
     for x in [left, right] where region.rows > 1 {
-      verticalLine(
+      drawVerticalLine(
         at: Position(x: x, y: top), length: region.rows, glyph: lines.vertical, style: style)
     }
     if region.rows > 1, region.columns > 1 {

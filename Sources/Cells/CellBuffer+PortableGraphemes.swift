@@ -4,7 +4,7 @@ extension CellBuffer {
   /// Terminals disagree on the width of some characters, so these are replaced. A flag becomes two
   /// letters, a keycap becomes its digit, an emoji sequence becomes its first emoji, and decomposed
   /// Hangul becomes question marks.
-  package var portable: CellBuffer {
+  package var withPortableWidths: CellBuffer {
     var buffer = self
     for index in cells.indices where cells[index].hasAmbiguousWidth {
       switch cells[index].part {
@@ -22,15 +22,16 @@ extension Cell {
   private var scalars: [Unicode.Scalar] { (0..<Self.maxScalars).compactMap { self[$0] } }
 
   /// The cell's visible combining marks, without the keycap mark.
-  private var marks: [Unicode.Scalar] {
+  private var combiningMarks: [Unicode.Scalar] {
     scalars.dropFirst().filter {
-      $0.isMark && !$0.properties.isDefaultIgnorableCodePoint && $0.value != 0x20E3
+      $0.isCombiningMark && !$0.properties.isDefaultIgnorableCodePoint && $0.value != 0x20E3
     }
   }
 
   fileprivate var portableCell: Cell {
     glyph.width == .one
-      ? Cell([glyph] + marks, .whole, hasAmbiguousWidth: false, style) : Cell(whole: "?", style)
+      ? Cell([glyph] + combiningMarks, .whole, hasAmbiguousWidth: false, style)
+      : Cell(whole: "?", style)
   }
 
   fileprivate var portableHalves: (Cell, Cell) {
@@ -45,7 +46,7 @@ extension Cell {
     if glyph.joinsNeighbours || scalars.contains(where: \.isJoiningJamo) {
       return (Cell(whole: "?", style), Cell(whole: "?", style))
     }
-    let grapheme = Grapheme(wide: [glyph] + marks, hasAmbiguousWidth: false, style)
-    return (grapheme.left, grapheme.right ?? Cell(whole: " ", style))
+    let grapheme = Grapheme(wide: [glyph] + combiningMarks, hasAmbiguousWidth: false, style)
+    return (grapheme.firstCell, grapheme.secondCell ?? Cell(whole: " ", style))
   }
 }

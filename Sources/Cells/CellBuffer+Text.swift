@@ -32,26 +32,28 @@ extension CellBuffer {
     _ spans: [Span], at position: Position, maxWidth: Int = .max, ellipsis: Unicode.Scalar? = nil
   ) -> Int {
     let availableWidth = min(max(maxWidth, 0), max(size.columns - position.x, 0))
-    var used = 0
+    var usedColumns = 0
     for span in spans {
       for grapheme in Graphemes(span.text, span.style) {
-        guard used + grapheme.columns <= availableWidth else {
+        guard usedColumns + grapheme.columns <= availableWidth else {
           // If a two-column character did not fit, blank the one column that remains.
-          if used < availableWidth { self[position.x + used, position.y] = Cell(" ", span.style) }
+          if usedColumns < availableWidth {
+            self[position.x + usedColumns, position.y] = Cell(" ", span.style)
+          }
           if let ellipsis, availableWidth > 0 {
-            end(with: ellipsis, position.x + availableWidth - 1, position.y)
+            truncate(with: ellipsis, position.x + availableWidth - 1, position.y)
           }
           return availableWidth
         }
-        write(grapheme, position.x + used, position.y)
-        used += grapheme.columns
+        write(grapheme, position.x + usedColumns, position.y)
+        usedColumns += grapheme.columns
       }
     }
-    return used
+    return usedColumns
   }
 
   /// Replaces the character that ends in column `x` with an ellipsis.
-  private mutating func end(with ellipsis: Unicode.Scalar, _ x: Int, _ y: Int) {
+  private mutating func truncate(with ellipsis: Unicode.Scalar, _ x: Int, _ y: Int) {
     let start = self[x, y].isRightHalf ? x - 1 : x
     self[start, y] = Cell(ellipsis, self[start, y].style)
   }

@@ -42,8 +42,8 @@ package struct CellBuffer: Hashable, Sendable {
 
   /// Writes one character, or blanks if a wide character does not fit in the buffer.
   mutating func write(_ grapheme: Grapheme, _ x: Int, _ y: Int) {
-    guard let right = grapheme.right else {
-      self[x, y] = grapheme.left
+    guard let right = grapheme.secondCell else {
+      self[x, y] = grapheme.firstCell
       return
     }
     guard contains(x, y), contains(x + 1, y) else {
@@ -51,18 +51,18 @@ package struct CellBuffer: Hashable, Sendable {
       return
     }
     blankStraddlingCharacters(x..<x + 2, y)
-    cells[y * size.columns + x] = grapheme.left
+    cells[y * size.columns + x] = grapheme.firstCell
     cells[y * size.columns + x + 1] = right
   }
 
   /// Blanks any wide character that straddles either end of a range of columns that is about to be
   /// overwritten.
   private mutating func blankStraddlingCharacters(_ columns: Range<Int>, _ y: Int) {
-    let row = y * size.columns
+    let rowStartIndex = y * size.columns
     for x in [columns.lowerBound, columns.upperBound]
-    where x > 0 && x < size.columns && cells[row + x].isRightHalf {
-      cells[row + x - 1] = Cell(" ", cells[row + x - 1].style)
-      cells[row + x] = Cell(" ", cells[row + x].style)
+    where x > 0 && x < size.columns && cells[rowStartIndex + x].isRightHalf {
+      cells[rowStartIndex + x - 1] = Cell(" ", cells[rowStartIndex + x - 1].style)
+      cells[rowStartIndex + x] = Cell(" ", cells[rowStartIndex + x].style)
     }
   }
 }
@@ -72,12 +72,12 @@ package struct CellBuffer: Hashable, Sendable {
 extension CellBuffer {
   /// Fills a region with copies of a cell.
   package mutating func fill(_ region: Region, with cell: Cell = .blank) {
-    let visible = region.intersection(self.region)
-    guard !visible.isEmpty else { return }
+    let visibleRegion = region.intersection(self.region)
+    guard !visibleRegion.isEmpty else { return }
     let cell = cell.part == .whole ? cell : Cell(" ", cell.style)
-    for y in visible.y..<visible.endY {
-      blankStraddlingCharacters(visible.x..<visible.endX, y)
-      for x in visible.x..<visible.endX { cells[y * size.columns + x] = cell }
+    for y in visibleRegion.y..<visibleRegion.endY {
+      blankStraddlingCharacters(visibleRegion.x..<visibleRegion.endX, y)
+      for x in visibleRegion.x..<visibleRegion.endX { cells[y * size.columns + x] = cell }
     }
   }
 
@@ -85,19 +85,22 @@ extension CellBuffer {
   ///
   /// A wide character that straddles the region's edge is restyled as a whole.
   package mutating func restyle(_ region: Region, _ change: (Style) -> Style) {
-    let visible = region.intersection(self.region)
-    guard !visible.isEmpty else { return }
-    for y in visible.y..<visible.endY {
-      let row = y * size.columns
-      let start = visible.x - (cells[row + visible.x].isRightHalf ? 1 : 0)
-      let end = visible.endX + (cells[row + visible.endX - 1].isLeftHalf ? 1 : 0)
-      for x in start..<end { cells[row + x].style = change(cells[row + x].style) }
+    let visibleRegion = region.intersection(self.region)
+    guard !visibleRegion.isEmpty else { return }
+    for y in visibleRegion.y..<visibleRegion.endY {
+      let rowStartIndex = y * size.columns
+      let start = visibleRegion.x - (cells[rowStartIndex + visibleRegion.x].isRightHalf ? 1 : 0)
+      let end =
+        visibleRegion.endX + (cells[rowStartIndex + visibleRegion.endX - 1].isLeftHalf ? 1 : 0)
+      for x in start..<end {
+        cells[rowStartIndex + x].style = change(cells[rowStartIndex + x].style)
+      }
     }
   }
 
   /// Replaces every non-ASCII cell with `?`, since user-supplied names and values may contain any
   /// character.
-  package mutating func keepASCII() {
+  package mutating func replaceNonASCII() {
     for index in cells.indices where !cells[index].isASCII {
       cells[index] = Cell("?", cells[index].style)
     }
@@ -107,8 +110,8 @@ extension CellBuffer {
 extension CellBuffer {
   /// Returns a new buffer with a copy of the given rows.
   package func rows(_ range: Range<Int>) -> CellBuffer {
-    var part: CellBuffer = CellBuffer(size: Size(columns: size.columns, rows: range.count))
-    part.cells = range.flatMap(row)
-    return part
+    var excerpt: CellBuffer = CellBuffer(size: Size(columns: size.columns, rows: range.count))
+    excerpt.cells = range.flatMap(row)
+    return excerpt
   }
 }

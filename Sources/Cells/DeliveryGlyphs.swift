@@ -8,11 +8,11 @@ package struct DeliveryGlyphs: Hashable, Sendable {
   package var counted: Unicode.Scalar
   /// The symbol for a message that arrived and was stored, but does not currently count towards a
   /// quorum.
-  package var kept: Unicode.Scalar
+  package var stored: Unicode.Scalar
   /// The message arrived too late to matter, or contained nothing new.
   package var late: Unicode.Scalar
   /// The message arrived and was rejected by a rule.
-  package var refused: Unicode.Scalar
+  package var rejected: Unicode.Scalar
   /// The message was lost in transit.
   package var lost: Unicode.Scalar
   /// A faulty sender withheld the message, so it was never sent.
@@ -23,28 +23,28 @@ package struct DeliveryGlyphs: Hashable, Sendable {
   package var inFlightRight: Unicode.Scalar
   package var inFlightLeft: Unicode.Scalar
   /// The current position of a message in flight along its arrow.
-  package var travelling: Unicode.Scalar
+  package var inFlightPosition: Unicode.Scalar
   /// The message's delivery status has not been looked up yet.
   package var unknown: Unicode.Scalar
   /// The start of the arrow for a message that the network duplicated.
-  package var copied: Unicode.Scalar
+  package var duplicateStart: Unicode.Scalar
   /// The line of the arrow for a message that the network duplicated.
-  package var copiedPath: Unicode.Scalar
+  package var duplicatePath: Unicode.Scalar
   /// The symbol before a right-pointing arrowhead if the message was overtaken by a later one on
   /// the same link.
   package var overtakenRight: Unicode.Scalar
   package var overtakenLeft: Unicode.Scalar
 
   static let unicode = DeliveryGlyphs(
-    counted: "✓", kept: "○", late: "≡", refused: "✗", lost: "⊘", withheld: "◇", held: "■",
-    inFlightRight: "►", inFlightLeft: "◄", travelling: "•", unknown: "?", copied: "◎",
-    copiedPath: "═",
+    counted: "✓", stored: "○", late: "≡", rejected: "✗", lost: "⊘", withheld: "◇", held: "■",
+    inFlightRight: "►", inFlightLeft: "◄", inFlightPosition: "•", unknown: "?", duplicateStart: "◎",
+    duplicatePath: "═",
     overtakenRight: "»", overtakenLeft: "«")
 
   static let ascii = DeliveryGlyphs(
-    counted: "+", kept: "o", late: "\"", refused: "x", lost: "/", withheld: "_", held: "%",
-    inFlightRight: ">", inFlightLeft: "<", travelling: ":", unknown: "?", copied: "&",
-    copiedPath: "=",
+    counted: "+", stored: "o", late: "\"", rejected: "x", lost: "/", withheld: "_", held: "%",
+    inFlightRight: ">", inFlightLeft: "<", inFlightPosition: ":", unknown: "?", duplicateStart: "&",
+    duplicatePath: "=",
     overtakenRight: "^", overtakenLeft: "^")
 }
 

@@ -42,20 +42,20 @@ package struct Glyphs: Hashable, Sendable {
   /// Whether every glyph is an ASCII character.
   package var isASCII: Bool
 
-  package var light: LineGlyphs
+  package var lightLines: LineGlyphs
   /// The thick lines for the border of the focused element.
-  package var heavy: LineGlyphs
+  package var heavyLines: LineGlyphs
 
   // MARK: Votes and phases
 
   /// Marks a received proposal or a complete quorum, and the sender in the sequence diagram.
   package var received: Unicode.Scalar
   /// Marks something incomplete: a partial quorum, or a proposal whose requests are missing.
-  package var kept: Unicode.Scalar
+  package var incomplete: Unicode.Scalar
   /// Marks a vote or a phase that has not been received or reached yet.
   package var empty: Unicode.Scalar
   /// Marks a message that a rule rejected.
-  package var refused: Unicode.Scalar
+  package var rejected: Unicode.Scalar
   /// Marks success, such as an executed request, an accepted result or a met condition.
   package var done: Unicode.Scalar
 
@@ -84,9 +84,9 @@ package struct Glyphs: Hashable, Sendable {
   /// Marks a message that is held on a link until it is released.
   package var held: Unicode.Scalar
   /// The horizontal dashed line for a message's path over a link that is cut or slow.
-  package var dashed: Unicode.Scalar
+  package var dashedHorizontal: Unicode.Scalar
   /// The vertical dashed line for the lifeline of a replica or client that has a faulty link.
-  package var dashedDown: Unicode.Scalar
+  package var dashedVertical: Unicode.Scalar
 
   // MARK: Running
 
@@ -95,7 +95,7 @@ package struct Glyphs: Hashable, Sendable {
   /// Marks the current step, or the position being viewed.
   package var currentPosition: Unicode.Scalar
   /// A bullet that marks an event in the sequence diagram, or a changed setting.
-  package var mark: Unicode.Scalar
+  package var bullet: Unicode.Scalar
 
   // MARK: Text and bars
 
@@ -106,35 +106,35 @@ package struct Glyphs: Hashable, Sendable {
   /// The text cursor in an input line.
   package var cursor: Unicode.Scalar
   /// The bar along the left edge of a lesson's text.
-  package var margin: Unicode.Scalar
+  package var marginBar: Unicode.Scalar
   /// The filled part of a bar.
-  package var full: Unicode.Scalar
+  package var barFilled: Unicode.Scalar
   /// The part of a bar that is not filled yet.
-  package var shade: Unicode.Scalar
+  package var barUnfilled: Unicode.Scalar
   /// One unit in a row of counted items, such as executed sequence numbers.
-  package var tick: Unicode.Scalar
+  package var tallyMark: Unicode.Scalar
 }
 
 extension Glyphs {
   /// The glyphs for UTF-8 terminals.
   package static let unicode = Glyphs(
-    isASCII: false, light: .light, heavy: .heavy,
-    received: "●", kept: "○", empty: "·", refused: "✗", done: "✓",
+    isASCII: false, lightLines: .light, heavyLines: .heavy,
+    received: "●", incomplete: "○", empty: "·", rejected: "✗", done: "✓",
     primary: "★", crashed: "✗", faulty: "◆",
     arrowRight: "►", arrowLeft: "◄", arrowUp: "▲", arrowDown: "▼",
-    held: "■", dashed: "╌", dashedDown: "┆",
-    running: "►", paused: "■", currentPosition: "●", mark: "•",
+    held: "■", dashedHorizontal: "╌", dashedVertical: "┆",
+    running: "►", paused: "■", currentPosition: "●", bullet: "•",
     differs: "≠",
-    ellipsis: "…", cursor: "█", margin: "▌", full: "█", shade: "░", tick: "▐")
+    ellipsis: "…", cursor: "█", marginBar: "▌", barFilled: "█", barUnfilled: "░", tallyMark: "▐")
 
   /// The glyphs for terminals that can only show ASCII reliably.
   package static let ascii = Glyphs(
-    isASCII: true, light: .ascii, heavy: .asciiHeavy,
-    received: "*", kept: "o", empty: ".", refused: "x", done: "+",
+    isASCII: true, lightLines: .ascii, heavyLines: .asciiHeavy,
+    received: "*", incomplete: "o", empty: ".", rejected: "x", done: "+",
     primary: "*", crashed: "x", faulty: "!",
     arrowRight: ">", arrowLeft: "<", arrowUp: "^", arrowDown: "v",
-    held: "%", dashed: "~", dashedDown: ":",
-    running: ">", paused: "#", currentPosition: "@", mark: ",",
+    held: "%", dashedHorizontal: "~", dashedVertical: ":",
+    running: ">", paused: "#", currentPosition: "@", bullet: ",",
     differs: "!",
-    ellipsis: "~", cursor: "_", margin: "|", full: "#", shade: ".", tick: "#")
+    ellipsis: "~", cursor: "_", marginBar: "|", barFilled: "#", barUnfilled: ".", tallyMark: "#")
 }

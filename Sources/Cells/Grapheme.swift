@@ -1,10 +1,10 @@
 /// A user-perceived character, stored in one cell or, if it is wide, in two.
 struct Grapheme {
-  let left: Cell
+  let firstCell: Cell
   /// The second cell of a wide character; nil for a narrow one.
-  let right: Cell?
+  let secondCell: Cell?
 
-  var columns: Int { right == nil ? 1 : 2 }
+  var columns: Int { secondCell == nil ? 1 : 2 }
 
   /// Creates a grapheme from a single scalar.
   init(_ scalar: Unicode.Scalar, _ style: Style) {
@@ -18,11 +18,11 @@ struct Grapheme {
     }
   }
 
-  init(whole cell: Cell) { (left, right) = (cell, nil) }
+  init(whole cell: Cell) { (firstCell, secondCell) = (cell, nil) }
 
   init(wide scalars: some Collection<Unicode.Scalar>, hasAmbiguousWidth: Bool, _ style: Style) {
-    left = Cell(scalars, .left, hasAmbiguousWidth: hasAmbiguousWidth, style)
-    right = Cell(
+    firstCell = Cell(scalars, .left, hasAmbiguousWidth: hasAmbiguousWidth, style)
+    secondCell = Cell(
       scalars.dropFirst(Cell.maxScalars), .right, hasAmbiguousWidth: hasAmbiguousWidth, style)
   }
 }
@@ -39,7 +39,7 @@ struct Graphemes: Sequence, IteratorProtocol {
   private var offset = 0
   /// The scalar at `offset`; nil at the end of the text.
   private var lookahead: Unicode.Scalar?
-  private var lookaheadStandsAlone = true
+  private var isLookaheadNonCombining = true
 
   init(_ text: String, _ style: Style = .plain) {
     (self.text, self.style) = (text, style)
@@ -52,9 +52,9 @@ struct Graphemes: Sequence, IteratorProtocol {
 
   mutating func next() -> Grapheme? {
     guard let first = lookahead else { return nil }
-    let (firstStandsAlone, start) = (lookaheadStandsAlone, offset)
+    let (isFirstNonCombining, start) = (isLookaheadNonCombining, offset)
     advance(over: first)
-    guard let second = lookahead, !(firstStandsAlone && lookaheadStandsAlone) else {
+    guard let second = lookahead, !(isFirstNonCombining && isLookaheadNonCombining) else {
       return Grapheme(first, style)
     }
     if first.properties.isEmoji, second.value >= 0x300, let emoji = emojiSequence(from: start) {
@@ -63,7 +63,7 @@ struct Graphemes: Sequence, IteratorProtocol {
     let width = first.width
     guard width != .none else { return Grapheme(first, style) }
     let isSyllable = width == .two && second.isJoiningJamo
-    guard isSyllable || second.isMark else { return Grapheme(first, style) }
+    guard isSyllable || second.isCombiningMark else { return Grapheme(first, style) }
     return combiningSequence(first, width, isSyllable: isSyllable)
   }
 
@@ -74,7 +74,7 @@ struct Graphemes: Sequence, IteratorProtocol {
 
   private mutating func readLookahead() {
     lookahead = scalars.next()
-    lookaheadStandsAlone = lookahead?.standsAlone ?? true
+    isLookaheadNonCombining = lookahead?.isKnownNonCombining ?? true
   }
 
   /// Reads a multi-scalar emoji at the UTF-8 offset `start`, or returns nil if there is none.
@@ -83,9 +83,9 @@ struct Graphemes: Sequence, IteratorProtocol {
     let emoji = text.unicodeScalars[start..<text.index(after: start)]
     guard emoji.dropFirst().contains(where: \.extendsEmoji) else { return nil }
     for scalar in emoji.dropFirst() { advance(over: scalar) }
-    var kept = Array(emoji.prefix(2 * Cell.maxScalars))
-    while kept.count > 1, kept.last == "\u{200D}" { kept.removeLast() }
-    return Grapheme(wide: kept, hasAmbiguousWidth: true, style)
+    var keptScalars = Array(emoji.prefix(2 * Cell.maxScalars))
+    while keptScalars.count > 1, keptScalars.last == "\u{200D}" { keptScalars.removeLast() }
+    return Grapheme(wide: keptScalars, hasAmbiguousWidth: true, style)
   }
 
   /// Reads the combining marks or Hangul jamo that follow `first`, and returns the combined
@@ -94,7 +94,7 @@ struct Graphemes: Sequence, IteratorProtocol {
     _ first: Unicode.Scalar, _ width: Unicode.Scalar.Width, isSyllable: Bool
   ) -> Grapheme {
     var scalars = [first]
-    while let mark = lookahead, mark.isMark || isSyllable && mark.isJoiningJamo {
+    while let mark = lookahead, mark.isCombiningMark || isSyllable && mark.isJoiningJamo {
       if scalars.count < Cell.maxScalars { scalars.append(mark) }
       advance(over: mark)
     }
@@ -116,9 +116,9 @@ extension String {
   /// Returns the longest prefix of the text that is at most `columns` wide.
   package func prefix(columns: Int) -> String {
     var graphemes = Graphemes(self)
-    var (end, used) = (startIndex, 0)
-    while let next = graphemes.next(), used + next.columns <= columns {
-      used += next.columns
+    var (end, usedColumns) = (startIndex, 0)
+    while let next = graphemes.next(), usedColumns + next.columns <= columns {
+      usedColumns += next.columns
       end = graphemes.index
     }
     return String(self[..<end])

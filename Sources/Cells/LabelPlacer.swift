@@ -2,13 +2,13 @@
 /// other.
 package struct LabelPlacer: Sendable {
   private let region: Region
-  private var taken: [Region]
+  private var occupiedRegions: [Region]
 
   /// The minimum number of empty columns between two labels on the same row.
   private let gap: Int
 
   package init(_ region: Region, obstacles: [Region], gap: Int = 1) {
-    (self.region, taken, self.gap) = (region, obstacles, gap)
+    (self.region, occupiedRegions, self.gap) = (region, obstacles, gap)
   }
 
   /// Finds and reserves a free position for a label that covers a cell.
@@ -18,17 +18,18 @@ package struct LabelPlacer: Sendable {
   ///   - cell: The cell that the label must cover.
   ///   - leftFraction: The fraction of the label's width that should preferably be left of `cell`.
   /// - Returns: The label's region, or nil if there is no free position.
-  package mutating func claim(width: Int, over cell: Position, lead: Double) -> Region? {
-    let preferredOffset: Int = Int((Double(width - 1) * lead).rounded())
-    let blocked: [Region] = taken.filter { ($0.y..<$0.endY).contains(cell.y) }
-    guard !blocked.contains(where: { $0.contains(cell) }) else { return nil }
+  package mutating func reserve(width: Int, over cell: Position, leftFraction: Double) -> Region? {
+    let preferredOffset: Int = Int((Double(width - 1) * leftFraction).rounded())
+    let obstaclesInRow: [Region] = occupiedRegions.filter { ($0.y..<$0.endY).contains(cell.y) }
+    guard !obstaclesInRow.contains(where: { $0.contains(cell) }) else { return nil }
     for offset in (0..<width).sorted(by: { abs($0 - preferredOffset) < abs($1 - preferredOffset) })
     {
       let candidate: Region = Region(x: cell.x - offset, y: cell.y, columns: width, rows: 1)
       guard candidate.intersection(region) == candidate,
-        blocked.allSatisfy({ $0.intersection(candidate).isEmpty })
+        obstaclesInRow.allSatisfy({ $0.intersection(candidate).isEmpty })
       else { continue }
-      taken.append(Region(x: candidate.x - gap, y: candidate.y, columns: width + 2 * gap, rows: 1))
+      occupiedRegions.append(
+        Region(x: candidate.x - gap, y: candidate.y, columns: width + 2 * gap, rows: 1))
       return candidate
     }
     return nil

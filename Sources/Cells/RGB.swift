@@ -19,18 +19,19 @@ package struct RGB: Hashable, Sendable {
   /// user-configurable, so xterm's defaults are used.
   package init(paletteIndex index: UInt8) {
     switch index {
-    case 0..<16: self = Self.firstSixteen[Int(index)]
+    case 0..<16: self = Self.xtermDefaultColours[Int(index)]
     case 16..<232:
-      let cube = index - 16
-      let step = { (level: UInt8) in level == 0 ? 0 : 55 + 40 * level }
-      self.init(step(cube / 36), step(cube / 6 % 6), step(cube % 6))
+      let cubeIndex = index - 16
+      let channelValue = { (level: UInt8) in level == 0 ? 0 : 55 + 40 * level }
+      self.init(
+        channelValue(cubeIndex / 36), channelValue(cubeIndex / 6 % 6), channelValue(cubeIndex % 6))
     default:
       let grey = 8 + 10 * (index - 232)
       self.init(grey, grey, grey)
     }
   }
 
-  private static let firstSixteen = [
+  private static let xtermDefaultColours = [
     RGB(0, 0, 0), RGB(205, 0, 0), RGB(0, 205, 0), RGB(205, 205, 0),
     RGB(0, 0, 238), RGB(205, 0, 205), RGB(0, 205, 205), RGB(229, 229, 229),
     RGB(127, 127, 127), RGB(255, 0, 0), RGB(0, 255, 0), RGB(255, 255, 0),

@@ -74,32 +74,32 @@ package struct Region: Hashable, Sendable {
 extension Region {
   /// Splits the region into its `count` leftmost columns and the rest.
   package func split(left count: Int) -> (left: Region, rest: Region) {
-    let cut = min(max(count, 0), columns)
+    let leftWidth = min(max(count, 0), columns)
     return (
-      Region(x: x, y: y, columns: cut, rows: rows),
-      Region(x: x + cut, y: y, columns: columns - cut, rows: rows)
+      Region(x: x, y: y, columns: leftWidth, rows: rows),
+      Region(x: x + leftWidth, y: y, columns: columns - leftWidth, rows: rows)
     )
   }
 
   /// Splits the region into its `count` rightmost columns and the rest.
   package func split(right count: Int) -> (right: Region, rest: Region) {
-    let halves = split(left: columns - min(max(count, 0), columns))
-    return (halves.rest, halves.left)
+    let parts = split(left: columns - min(max(count, 0), columns))
+    return (parts.rest, parts.left)
   }
 
   /// Splits the region into its `count` top rows and the rest.
   package func split(top count: Int) -> (top: Region, rest: Region) {
-    let cut = min(max(count, 0), rows)
+    let topHeight = min(max(count, 0), rows)
     return (
-      Region(x: x, y: y, columns: columns, rows: cut),
-      Region(x: x, y: y + cut, columns: columns, rows: rows - cut)
+      Region(x: x, y: y, columns: columns, rows: topHeight),
+      Region(x: x, y: y + topHeight, columns: columns, rows: rows - topHeight)
     )
   }
 
   /// Splits the region into its `count` bottom rows and the rest.
   package func split(bottom count: Int) -> (bottom: Region, rest: Region) {
-    let halves = split(top: rows - min(max(count, 0), rows))
-    return (halves.rest, halves.top)
+    let parts = split(top: rows - min(max(count, 0), rows))
+    return (parts.rest, parts.top)
   }
 
   /// Splits the region into columns of equal width; the leftmost ones share any remainder.
@@ -109,7 +109,7 @@ extension Region {
   ///   - gap: The number of empty columns between two regions.
   /// - Returns: The regions from left to right; some are empty if there is too little space.
   package func columns(_ count: Int, gap: Int = 0) -> [Region] {
-    shares(of: columns, among: count, gap: gap).map {
+    equalParts(of: columns, among: count, gap: gap).map {
       Region(x: x + $0.start, y: y, columns: $0.length, rows: rows)
     }
   }
@@ -121,16 +121,17 @@ extension Region {
   ///   - gap: The number of empty rows between two regions.
   /// - Returns: The regions from top to bottom; some are empty if there is too little space.
   package func rows(_ count: Int, gap: Int = 0) -> [Region] {
-    shares(of: rows, among: count, gap: gap).map {
+    equalParts(of: rows, among: count, gap: gap).map {
       Region(x: x, y: y + $0.start, columns: columns, rows: $0.length)
     }
   }
 
-  private func shares(of total: Int, among count: Int, gap: Int) -> [(start: Int, length: Int)] {
+  private func equalParts(of total: Int, among count: Int, gap: Int) -> [(start: Int, length: Int)]
+  {
     guard count > 0 else { return [] }
     let gap = max(gap, 0)
-    let available = max(total - clamped(gap) * (clamped(count) - 1), 0)
-    let (length, remainder) = available.quotientAndRemainder(dividingBy: count)
+    let availableLength = max(total - clamped(gap) * (clamped(count) - 1), 0)
+    let (length, remainder) = availableLength.quotientAndRemainder(dividingBy: count)
     var start = 0
     return (0..<count).map { index in
       let shareLength = length + (index < remainder ? 1 : 0)

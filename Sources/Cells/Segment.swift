@@ -21,8 +21,8 @@ package struct Segment: Hashable, Sendable {
   /// Both `fraction` and `distance` are fractions of the segment's length, which is sampled in
   /// steps of one tenth.
   package func cells(near fraction: Double, within distance: Double) -> [Position] {
-    let tenths: [Int] = (0...Int(distance * 10)).flatMap { [$0, -$0] }
-    let offsets: [Double] = tenths.map { Double($0) / 10 }
+    let offsetsInTenths: [Int] = (0...Int(distance * 10)).flatMap { [$0, -$0] }
+    let offsets: [Double] = offsetsInTenths.map { Double($0) / 10 }
     return offsets.map { cell(at: min(max(fraction + $0, 0), 1)) }.reduce(into: []) {
       if !$0.contains($1) { $0.append($1) }
     }
@@ -37,7 +37,7 @@ package struct Segment: Hashable, Sendable {
   }
 
   /// Whether the segment passes through a cell or its left or right neighbour.
-  package func passes(_ position: Position) -> Bool {
+  package func passesNear(_ position: Position) -> Bool {
     cells.contains { $0.y == position.y && abs($0.x - position.x) <= 1 }
   }
 
@@ -77,9 +77,9 @@ extension CellBuffer {
       let isGap: Bool = pattern == .dashed && index % 5 >= 3 || pattern == .dotted && index % 3 != 0
       guard part.contains(fraction), !isGap else { continue }
       let (x, y): (Int, Int) = segment.dot(at: fraction)
-      let old: UInt32 = self[x >> 1, y >> 2].glyph.value
+      let existingGlyph: UInt32 = self[x >> 1, y >> 2].glyph.value
       let dots: UInt32 =
-        (Braille.block.contains(old) ? old : Braille.block.lowerBound)
+        (Braille.block.contains(existingGlyph) ? existingGlyph : Braille.block.lowerBound)
         | Braille.bit(column: x & 1, row: y & 3)
       self[x >> 1, y >> 2] = Cell(whole: Unicode.Scalar(dots) ?? "?", style)
     }
@@ -92,16 +92,17 @@ extension CellBuffer {
       segment.end.x - segment.start.x, segment.end.y - segment.start.y
     )
     let isSteep: Bool = abs(width) <= 2 * abs(height)
-    let count: Int = max(isSteep ? abs(height) : abs(width), 1)
-    let slant: Unicode.Scalar = 2 * abs(width) < abs(height) ? "|" : width * height > 0 ? "\\" : "/"
+    let stepCount: Int = max(isSteep ? abs(height) : abs(width), 1)
+    let steepGlyph: Unicode.Scalar =
+      2 * abs(width) < abs(height) ? "|" : width * height > 0 ? "\\" : "/"
     // For a nearly horizontal line, these characters show where the line crosses a cell, from top
     // to bottom.
-    let levels: [Unicode.Scalar] = ["'", "-", "-", "."]
-    for index in 0...count where part.contains(Double(index) / Double(count)) {
-      let (x, y): (Int, Int) = segment.dot(at: Double(index) / Double(count))
+    let glyphsByHeight: [Unicode.Scalar] = ["'", "-", "-", "."]
+    for index in 0...stepCount where part.contains(Double(index) / Double(stepCount)) {
+      let (x, y): (Int, Int) = segment.dot(at: Double(index) / Double(stepCount))
       let glyph: Unicode.Scalar =
         switch pattern {
-        case .solid: isSteep ? slant : levels[y & 3]
+        case .solid: isSteep ? steepGlyph : glyphsByHeight[y & 3]
         case .dashed: "~"
         case .dotted: "."
         }

@@ -24,7 +24,7 @@ package struct Emphasis: OptionSet, Hashable, Sendable {
   package static let reverse = Emphasis(rawValue: 2)
   package static let underline = Emphasis(rawValue: 4)
   /// Marks recently changed content, which keeps its colours and is drawn with ``underline``.
-  package static let fresh = Emphasis(rawValue: 8)
+  package static let recentlyChanged = Emphasis(rawValue: 8)
 }
 
 /// The appearance of a cell: a role, which the theme maps to colours, and any extra emphasis.
@@ -45,7 +45,9 @@ package struct Style: Hashable, Sendable {
   package var underline: Style { adding(.underline) }
 
   /// The same style with more emphasis.
-  package func adding(_ more: Emphasis) -> Style { Style(role, emphasis.union(more)) }
+  package func adding(_ extraEmphasis: Emphasis) -> Style {
+    Style(role, emphasis.union(extraEmphasis))
+  }
 }
 
 /// A run of text in one style.

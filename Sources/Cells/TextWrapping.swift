@@ -24,9 +24,9 @@ extension [Span] {
     of graphemes: ArraySlice<Grapheme>, width: Int
   ) -> (line: Int, blanks: Int) {
     let start = graphemes.startIndex
-    var (end, used) = (start, 0)
-    while end < graphemes.endIndex, used + graphemes[end].columns <= width {
-      used += graphemes[end].columns
+    var (end, usedColumns) = (start, 0)
+    while end < graphemes.endIndex, usedColumns + graphemes[end].columns <= width {
+      usedColumns += graphemes[end].columns
       end += 1
     }
     guard end < graphemes.endIndex else { return (graphemes.count, 0) }
@@ -35,10 +35,10 @@ extension [Span] {
     var position = end
     var breakInFormula: Int?
     while position > start {
-      if graphemes[position].left.isBlank, isInFormula(position, of: graphemes) {
+      if graphemes[position].firstCell.isBlank, isInFormula(position, of: graphemes) {
         breakInFormula = breakInFormula ?? position
-      } else if graphemes[position].left.isBlank {
-        if graphemes[start..<position].contains(where: { !$0.left.isBlank }) {
+      } else if graphemes[position].firstCell.isBlank {
+        if graphemes[start..<position].contains(where: { !$0.firstCell.isBlank }) {
           return (position - start, 1)
         }
         break
@@ -53,13 +53,14 @@ extension [Span] {
 
   /// Whether a space is next to an operator, as in `2f + 1 = 3`, which should stay on one line.
   private static func isInFormula(_ position: Int, of graphemes: ArraySlice<Grapheme>) -> Bool {
-    func isWord(_ index: Int) -> Bool {
-      graphemes.indices.contains(index) && !graphemes[index].left.isBlank
+    func isNonBlank(_ index: Int) -> Bool {
+      graphemes.indices.contains(index) && !graphemes[index].firstCell.isBlank
     }
-    func isOperator(_ sign: Int) -> Bool {
-      guard isWord(sign - 2), !isWord(sign - 1), isWord(sign), !isWord(sign + 1), isWord(sign + 2)
+    func isOperator(_ operatorIndex: Int) -> Bool {
+      guard isNonBlank(operatorIndex - 2), !isNonBlank(operatorIndex - 1),
+        isNonBlank(operatorIndex), !isNonBlank(operatorIndex + 1), isNonBlank(operatorIndex + 2)
       else { return false }
-      return ["+", "="].contains(graphemes[sign].left.glyph)
+      return ["+", "="].contains(graphemes[operatorIndex].firstCell.glyph)
     }
     return isOperator(position - 1) || isOperator(position + 1)
   }
@@ -70,26 +71,29 @@ extension [Span] {
   /// punctuation.
   private static func canBreak(_ previous: Grapheme, _ next: Grapheme) -> Bool {
     guard previous.columns == 2 || next.columns == 2 else { return false }
-    return !previous.left.glyph.opensPhrase && !next.left.glyph.closesPhrase
+    return !previous.firstCell.glyph.isOpeningPunctuation
+      && !next.firstCell.glyph.isClosingPunctuation
   }
 
   private static func spans(of graphemes: ArraySlice<Grapheme>) -> [Span] {
     var runs: [(bytes: [UInt8], style: Style)] = []
     for grapheme in graphemes {
-      if runs.last?.style != grapheme.left.style { runs.append(([], grapheme.left.style)) }
-      grapheme.left.write(to: &runs[runs.count - 1].bytes)
-      grapheme.right?.write(to: &runs[runs.count - 1].bytes)
+      if runs.last?.style != grapheme.firstCell.style {
+        runs.append(([], grapheme.firstCell.style))
+      }
+      grapheme.firstCell.write(to: &runs[runs.count - 1].bytes)
+      grapheme.secondCell?.write(to: &runs[runs.count - 1].bytes)
     }
     return runs.map { Span(String(decoding: $0.bytes, as: UTF8.self), $0.style) }
   }
 }
 
 extension Unicode.Scalar {
-  fileprivate var opensPhrase: Bool {
+  fileprivate var isOpeningPunctuation: Bool {
     value == 0x2018 || value == 0x201C || properties.generalCategory == .openPunctuation
   }
 
-  fileprivate var closesPhrase: Bool {
+  fileprivate var isClosingPunctuation: Bool {
     switch properties.generalCategory {
     case .closePunctuation, .finalPunctuation, .otherPunctuation: true
     default: false

@@ -12,7 +12,7 @@ package enum ColourDepth: Int, Comparable, CaseIterable, Sendable {
 
 /// The terminal's default colour, or an index into the 256-colour palette.
 package enum Colour: Hashable, Sendable {
-  case standard
+  case terminalDefault
   case index(UInt8)
 }
 
@@ -23,7 +23,8 @@ package struct TextAttributes: Hashable, Sendable {
   package var emphasis: Emphasis
 
   package init(
-    _ foreground: Colour = .standard, on background: Colour = .standard, emphasis: Emphasis = []
+    _ foreground: Colour = .terminalDefault, on background: Colour = .terminalDefault,
+    emphasis: Emphasis = []
   ) {
     self.foreground = foreground
     self.background = background
@@ -77,12 +78,14 @@ package struct Theme: Hashable, Sendable {
       }
     let index = Int(style.role.rawValue)
     var result = index < table.count ? table[index] : table.first ?? .standard
-    if result.emphasis.union(style.emphasis).contains(.fresh) { result.emphasis.insert(.underline) }
-    let reversed = result.emphasis.symmetricDifference(style.emphasis).intersection(.reverse)
+    if result.emphasis.union(style.emphasis).contains(.recentlyChanged) {
+      result.emphasis.insert(.underline)
+    }
+    let netReverse = result.emphasis.symmetricDifference(style.emphasis).intersection(.reverse)
     result.emphasis.formUnion(style.emphasis)
     result.emphasis.remove(.reverse)
-    result.emphasis.formUnion(reversed)
-    result.emphasis.remove(.fresh)
+    result.emphasis.formUnion(netReverse)
+    result.emphasis.remove(.recentlyChanged)
     return result
   }
 }

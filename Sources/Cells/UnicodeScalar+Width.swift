@@ -51,7 +51,7 @@ extension Unicode.Scalar {
   }
 
   /// Whether the scalar combines with the preceding character.
-  var isMark: Bool {
+  var isCombiningMark: Bool {
     guard value >= 0x300 else { return false }
     switch properties.generalCategory {
     case .nonspacingMark, .enclosingMark: return true
@@ -65,7 +65,7 @@ extension Unicode.Scalar {
   /// each other.
   ///
   /// This is a fast path: a false result does not mean that the scalar combines.
-  var standsAlone: Bool {
+  var isKnownNonCombining: Bool {
     switch value {
     case 0x20..<0x7F, 0xA0..<0xAD, 0xAE..<0x300, 0x370..<0x483, 0x2010..<0x2028: true
     case 0x2100..<0x2C00, 0x3001..<0x302A, 0x3041..<0x3097, 0x30A0..<0x3100: true

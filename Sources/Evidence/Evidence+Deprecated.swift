@@ -10,14 +10,14 @@ extension Guarantee {
 
 extension QuorumBlock {
   @available(*, deprecated, message: "use voteKind")
-  public var kind: Message.Kind { voteKind.message }
+  public var kind: Message.Kind { voteKind.messageKind }
 }
 
 extension QuorumTable {
   @available(*, deprecated, message: "pass a VoteKind")
   @_disfavoredOverload
   public func block(_ kind: Message.Kind) -> QuorumBlock {
-    block(VoteKind.allCases.first { $0.message == kind } ?? VoteKind.commit)
+    block(VoteKind.allCases.first { $0.messageKind == kind } ?? VoteKind.commit)
   }
 }
 
@@ -30,7 +30,7 @@ extension SentCopy {
     case arrived(RuleResult, at: Instant)
   }
 
-  @available(*, deprecated, message: "use status and decided")
+  @available(*, deprecated, message: "use status and finalStatusTime")
   public var fate: Fate {
     switch status {
     case .onItsWay(let due): .onItsWay(arrives: due)

@@ -11,7 +11,7 @@ public struct Guarantee: Hashable, Sendable {
   public let faultsTolerated: Int?
   /// The number of members that are Byzantine or have lost their state irrecoverably.
   package let byzantineCount: Int
-  package let byzantineTolerated: Int
+  package let byzantineFaultsTolerated: Int
   /// One entry for each faulty member, in replica order.
   public let faults: [Fault]
   /// Whether no protocol rule is disabled, the cluster has enough replicas, and no invariant has
@@ -43,7 +43,7 @@ public struct Guarantee: Hashable, Sendable {
     /// Whether the replica runs as two copies with the same identity.
     public let hasTwin: Bool
     /// Whether the replica has lost its state and has no way to recover it.
-    package let hasForgotten: Bool
+    package let hasLostState: Bool
     /// Whether the replica has ever been Byzantine; if so, it counts as faulty even after it
     /// follows the protocol again.
     public let isPermanent: Bool
@@ -55,7 +55,7 @@ public struct Guarantee: Hashable, Sendable {
   ///
   /// Safety is lost as well only if too many of them are Byzantine.
   public var exceedsTolerance: Bool {
-    faultsTolerated.map { count > $0 || byzantineCount > byzantineTolerated } ?? false
+    faultsTolerated.map { count > $0 || byzantineCount > byzantineFaultsTolerated } ?? false
   }
   /// The guarantees that still hold.
   ///
@@ -63,13 +63,15 @@ public struct Guarantee: Hashable, Sendable {
   /// replica.
   package var status: Status {
     guard exceedsTolerance, let faultsTolerated else { return .holds }
-    guard byzantineCount <= byzantineTolerated, isProtocolIntact else { return .noGuarantee }
+    guard byzantineCount <= byzantineFaultsTolerated, isProtocolIntact else { return .noGuarantee }
     return faults.count { $0.isCrashed || $0.isRecovering } > faultsTolerated
       ? .noProgress : .mayStall
   }
   /// Whether crashes and Byzantine faults are counted separately, because no Byzantine fault is
   /// tolerated.
-  package var countsByzantineSeparately: Bool { faultsTolerated != nil && byzantineTolerated == 0 }
+  package var countsByzantineSeparately: Bool {
+    faultsTolerated != nil && byzantineFaultsTolerated == 0
+  }
   /// The number of replicas that are down or recovering and have never been Byzantine.
   package var crashCount: Int { faults.count { !$0.isPermanent } }
 }
@@ -92,13 +94,14 @@ extension World {
       faultsTolerated: `protocol` == nil
         ? nil : members.cluster.toleratedFaults(byzantineCount: byzantineCount),
       byzantineCount: byzantineCount,
-      byzantineTolerated: members.cluster.byzantineFaultsTolerated,
-      faults: members.replicas.filter { isCrashed($0) || isFaulty($0) || !correct.contains($0) }.map
-      {
+      byzantineFaultsTolerated: members.cluster.byzantineFaultsTolerated,
+      faults: members.replicas.filter {
+        isCrashed($0) || isFaulty($0) || !correctReplicas.contains($0)
+      }.map {
         Guarantee.Fault(
           replica: $0, isCrashed: isCrashed($0), behaviours: activeFaults(of: $0).map(\.behaviour),
           isRecovering: !isCrashed($0) && !isFaulty($0), hasTwin: hasTwin($0),
-          hasForgotten: hasForgotten($0),
+          hasLostState: hasForgotten($0),
           isPermanent: isFaulty($0))
       },
       isProtocolIntact: settings.rulesDisabledByUser.isEmpty && members.cluster.hasEnoughReplicas

@@ -3,7 +3,7 @@ package import Simulation
 
 extension World {
   /// Whether a replica is running and acts as the primary of its view.
-  package func leads(_ replica: ReplicaID) -> Bool {
+  package func isLeading(_ replica: ReplicaID) -> Bool {
     summary(of: replica).isLeader && !isCrashed(replica)
   }
 
@@ -27,13 +27,15 @@ extension World {
   /// also includes those in use at other replicas, because this replica may have missed them.
   package func queryableSequences(at id: ReplicaID) -> ClosedRange<Int> {
     let replica: ReplicaSummary = summary(of: id)
-    let last: Int = max(
+    let lastSequence: Int = max(
       summaries.map(\.lastLoggedSequence).max() ?? .zero, replica.lastExecuted.next
     ).number
-    guard let watermarks = replica.watermarks else { return 1...last }
-    let first: Int = watermarks.lowerBound.next.number
+    guard let watermarks = replica.watermarks else { return 1...lastSequence }
+    let firstSequence: Int = watermarks.lowerBound.next.number
     return
-      first...max(
-        first, min(max(last, replica.lastLoggedSequence.next.number), watermarks.upperBound.number))
+      firstSequence...max(
+        firstSequence,
+        min(max(lastSequence, replica.lastLoggedSequence.next.number), watermarks.upperBound.number)
+      )
   }
 }

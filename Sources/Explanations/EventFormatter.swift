@@ -7,7 +7,7 @@ package import Simulation
 /// Digests appear under the same labels (A, B, …) as on screen.
 package struct EventFormatter: Hashable, Sendable {
   /// The digests that are named A, B, …, in the order of their first PRE-PREPARE.
-  package var digests: DigestList
+  package var labelledDigests: DigestList
   package var cluster: Cluster
   /// The settings that affect the wording, such as the use of MACs.
   ///
@@ -25,8 +25,10 @@ package struct EventFormatter: Hashable, Sendable {
   /// `seq 1`.
   var usesTraceNotation: Bool = false
 
-  package init(digests: DigestList = [], cluster: Cluster = .four, roundsTimes: Bool = false) {
-    self.digests = digests
+  package init(
+    labelledDigests: DigestList = [], cluster: Cluster = .four, roundsTimes: Bool = false
+  ) {
+    self.labelledDigests = labelledDigests
     self.cluster = cluster
     self.roundsTimes = roundsTimes
   }
@@ -34,7 +36,8 @@ package struct EventFormatter: Hashable, Sendable {
   /// Creates a formatter with a simulation's protocol and settings, and the letters (A, B, …) that
   /// label its requests.
   package init(_ world: World, roundsTimes: Bool = false) {
-    self.init(digests: world.requestLabels, cluster: world.cluster, roundsTimes: roundsTimes)
+    self.init(
+      labelledDigests: world.requestLabels, cluster: world.cluster, roundsTimes: roundsTimes)
     earlierClusters = world.earlierClusters
     `protocol` = world.settings.protocol
     settings = world.configuration.settings
@@ -50,9 +53,9 @@ package struct EventFormatter: Hashable, Sendable {
   /// Returns a digest's display name: a letter (A, B, …), `null`, `made-up` if it is fabricated, or
   /// else four hexadecimal digits.
   package func name(of digest: Digest) -> String {
-    if digest == Batch.null.digest { return null }
-    if let index = digests.firstIndex(of: digest) { return DigestLetters.name(of: index) }
-    return Self.name(ofUnlabelled: digest.first)
+    if digest == Batch.null.digest { return nullRequestName }
+    if let index = labelledDigests.firstIndex(of: digest) { return DigestLetters.name(of: index) }
+    return Self.name(ofUnlabelled: digest.firstWord)
   }
 
   /// The name of a digest as a noun in a sentence: `A`, or `a made-up digest`.
@@ -65,7 +68,7 @@ package struct EventFormatter: Hashable, Sendable {
   /// The result is false once that digest has been proposed, because it is then shown as a letter
   /// like any other.
   package func isMadeUp(_ digest: Digest) -> Bool {
-    digest == Self.bogusDigest && digests.firstIndex(of: digest) == nil
+    digest == Self.bogusDigest && labelledDigests.firstIndex(of: digest) == nil
   }
 
   /// The digest that commands call `bogus`, which matches no request.
@@ -74,8 +77,8 @@ package struct EventFormatter: Hashable, Sendable {
   /// Returns the display name of the digest whose first eight bytes equal `number`.
   func name(ofDigestWithPrefix number: Int) -> String {
     let prefix = UInt64(bitPattern: Int64(number))
-    if prefix == Batch.null.digest.first { return null }
-    if let index = digests.firstIndex(beginning: prefix) {
+    if prefix == Batch.null.digest.firstWord { return nullRequestName }
+    if let index = labelledDigests.firstIndex(beginning: prefix) {
       return DigestLetters.name(of: index)
     }
     return Self.name(ofUnlabelled: prefix)
@@ -93,36 +96,36 @@ package struct EventFormatter: Hashable, Sendable {
   ///
   /// Client names stay in lower case.
   static func joinedAsSentences(_ clauses: [String]) -> String {
-    let rest: [String] = clauses.dropFirst().map { (clause: String) -> String in
+    let laterSentences: [String] = clauses.dropFirst().map { (clause: String) -> String in
       let word: String = String(clause.prefix { $0.isLetter || $0.isNumber })
       return clientNames.contains(word) ? clause : clause.sentenceCased
     }
-    return (Array(clauses.prefix(1)) + rest).joined(separator: ". ")
+    return (Array(clauses.prefix(1)) + laterSentences).joined(separator: ". ")
   }
 
   /// The name of the null request in the command language.
-  package var null: String { "null" }
+  package var nullRequestName: String { "null" }
 
   /// Names a digest that has no display letter, given its first eight bytes: `made-up` or four
   /// hexadecimal digits.
   private static func name(ofUnlabelled prefix: UInt64) -> String {
-    prefix == bogusDigest.first
+    prefix == bogusDigest.firstWord
       ? "made-up" : String(prefix >> 48, radix: 16).leftPadded(4, with: "0")
   }
 
   /// Formats a time in seconds, such as `3.42 s`, rounded if `roundsTimes` is set.
   func seconds(_ instant: Instant) -> String {
-    roundsTimes ? "\(instant.rounded) s" : Self.seconds(instant)
+    roundsTimes ? "\(instant.roundedSecondsText) s" : Self.seconds(instant)
   }
 
   /// Formats a time in seconds, exact to the microsecond and with at least two decimals, such as
   /// `3.42 s`.
   package static func seconds(_ instant: Instant) -> String {
-    decimal(instant.microseconds, atLeast: 2) + " s"
+    decimalSeconds(instant.microseconds, atLeast: 2) + " s"
   }
 
   /// Formats microseconds as seconds, with at least `minDecimals` decimal places.
-  static func decimal(_ microseconds: Int, atLeast minDecimals: Int) -> String {
+  static func decimalSeconds(_ microseconds: Int, atLeast minDecimals: Int) -> String {
     let magnitude = microseconds.magnitude
     let fraction = TimeLiteral.fraction(Int(magnitude % 1_000_000), places: 6, atLeast: minDecimals)
     return (microseconds < 0 ? "-" : "") + String(magnitude / 1_000_000) + "." + fraction

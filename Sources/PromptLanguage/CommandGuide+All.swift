@@ -8,14 +8,14 @@ extension CommandGuide {
 
   /// The guides by subject, in the order in which `help commands` lists them.
   package static let chapters: [(title: String, guides: [CommandGuide])] = [
-    ("Running", running), ("Replicas", replicas), ("Byzantine faults", byzantine),
-    ("Network", network), ("Time travel", timeTravel), ("Display", display),
-    ("Teaching", teaching), ("Program", program),
+    ("Running", runningGuides), ("Replicas", replicaGuides), ("Byzantine faults", byzantineGuides),
+    ("Network", networkGuides), ("Time travel", timeTravelGuides), ("Display", displayGuides),
+    ("Teaching", teachingGuides), ("Program", programGuides),
   ]
 
   /// Maps extra words that may follow `help`, such as `link` or `undo`, to the command whose help
   /// is shown.
-  static let subjects: [String: String] = [
+  static let helpAliases: [String: String] = [
     "condition": "expect", "conditions": "expect", "link": "delay", "links": "delay",
     "settings": "world", "set": "world", "put": "request", "get": "request", "append": "request",
     "read": "request", "delete": "request", "client": "request", "clients": "request",
@@ -27,7 +27,7 @@ extension CommandGuide {
     "switch": "show", "isolate": "cut", "checkpoint": "next",
   ]
 
-  static let notation: KeyValuePairs<String, String> = [
+  static let placeholderDescriptions: KeyValuePairs<String, String> = [
     "LINK": "R0>R1, R0<>R1 (both ways) or R0>* (to all), optionally after a message type",
     "MESSAGE": "a number such as #31, or a description such as PREPARE R2>R3",
     "TIME": "a number with a unit, such as 500ms or 2s",
@@ -36,10 +36,10 @@ extension CommandGuide {
     "EVENT": "phase, event, view, refusal, violation, checkpoint, fault, timeout or note",
     "BEHAVIOUR": "one of "
       + FaultKind.allCases.filter { $0.applies(to: .pbft) }.map(\.keyword).joined(separator: ", "),
-    "TAB": "one of " + TabSelection.words.joined(separator: ", "),
+    "TAB": "one of " + TabSelection.tabNames.joined(separator: ", "),
   ]
 
-  private static let running: [CommandGuide] = [
+  private static let runningGuides: [CommandGuide] = [
     .init("request CLIENT OPERATION", "request $client put x 1;request $client get x"),
     .init("step [COUNT]", "step;step 12"),
     .init("run TIME;run until CONDITION [within TIME]", "run 1s;run until executed 1"),
@@ -57,7 +57,7 @@ extension CommandGuide {
     .init("in PROTOCOLS COMMAND", "in pbft crash $replica"),
   ]
 
-  private static let replicas: [CommandGuide] = [
+  private static let replicaGuides: [CommandGuide] = [
     .init("crash REPLICA", "crash $replica"),
     .init("restart REPLICA [amnesia]", "restart $down;restart $down amnesia"),
     .init("corrupt REPLICA", "corrupt $replica"),
@@ -67,7 +67,7 @@ extension CommandGuide {
     .init("rule NAME off|on", "rule exactly-once off"),
   ]
 
-  private static let byzantine: [CommandGuide] = [
+  private static let byzantineGuides: [CommandGuide] = [
     .init(
       "equivocate REPLICA [REQUEST>REPLICAS ...] [votes];equivocate REPLICA with REPLICA",
       "equivocate $replica"),
@@ -82,7 +82,7 @@ extension CommandGuide {
     .init("alter MESSAGE CHANGE", "alter $next corrupt;alter COMMIT $replica>* n 5 if any"),
   ]
 
-  private static let network: [CommandGuide] = [
+  private static let networkGuides: [CommandGuide] = [
     .init("delay LINK TIME", "delay $replica>* 500ms;delay $replica>$other 500ms"),
     .init("jitter LINK TIME", "jitter $replica>$other 50ms"),
     .init("cut LINK", "cut $replica<>$other;cut $replica<>*"),
@@ -97,7 +97,7 @@ extension CommandGuide {
     .init("release MESSAGE;release each TYPE [LINK]", "release $message"),
   ]
 
-  private static let timeTravel: [CommandGuide] = [
+  private static let timeTravelGuides: [CommandGuide] = [
     .init("back [COUNT];back TIME;back EVENT;back until CONDITION", "back;back 500ms"),
     .init("next EVENT", "next phase"),
     .init("goto STEP [of BRANCH];goto TIME;goto BRANCH;goto end", "goto 0;goto end"),
@@ -110,7 +110,7 @@ extension CommandGuide {
     .init("replay", "replay", "run again from step 0"),
   ]
 
-  private static let display: [CommandGuide] = [
+  private static let displayGuides: [CommandGuide] = [
     .init("show TAB", "show ladder;state $replica", "switch to a tab"),
     .init("focus REPLICA", "focus $replica", "select a replica"),
     .init("state REPLICA", "state $replica", "show a replica's store, disk and last replies"),
@@ -133,7 +133,7 @@ extension CommandGuide {
     .init("redraw", "redraw", "redraw the screen"),
   ]
 
-  private static let teaching: [CommandGuide] = [
+  private static let teachingGuides: [CommandGuide] = [
     .init("demos", "demos", "list the lessons"),
     .init("exercises", "exercises", "list the exercises"),
     .init("tour", "tour", "start the five-step tour"),
@@ -142,7 +142,7 @@ extension CommandGuide {
     .init("reset", "reset", "start again; an exercise is also marked as unsolved"),
   ]
 
-  private static let program: [CommandGuide] = [
+  private static let programGuides: [CommandGuide] = [
     .init("world SETTING=VALUE ...", "world n=7 seed=3"),
     .init("open DEMO;open \"FILE\";open again", "open 2-primary-crash;open again"),
     .init("save \"FILE\"", "save \"lecture.pbft\""),

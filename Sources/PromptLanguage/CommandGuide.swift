@@ -5,7 +5,7 @@ package struct CommandGuide: Sendable {
   package let name: String
   /// The command's syntax, one line for each form.
   package let syntax: [String]
-  private let ownSummary: String?
+  private let explicitSummary: String?
   /// The example commands, separated by `;`, with variables such as `$replica` that are filled in
   /// from the current cluster.
   private let exampleTemplate: String
@@ -17,7 +17,7 @@ package struct CommandGuide: Sendable {
   init(_ syntax: String, _ examples: String, _ summary: String? = nil) {
     self.name = String(syntax.prefix { $0 != " " && $0 != ";" })
     self.syntax = syntax.split(separator: ";").map(String.init)
-    self.ownSummary = summary
+    self.explicitSummary = summary
     self.exampleTemplate = examples
   }
 
@@ -33,9 +33,11 @@ package struct CommandGuide: Sendable {
     var guides: [String: CommandGuide] = [:]
     for guide in all { guides[guide.name] = guide }
     for phrasing in Phrasing.all {
-      for verb in phrasing.verbs where guides[verb] == nil { guides[verb] = guides[phrasing.topic] }
+      for verb in phrasing.verbs where guides[verb] == nil {
+        guides[verb] = guides[phrasing.helpTopic]
+      }
     }
-    for (word, topic) in subjects { guides[word] = guides[topic] }
+    for (word, topic) in helpAliases { guides[word] = guides[topic] }
     return guides
   }()
 
@@ -47,7 +49,7 @@ package struct CommandGuide: Sendable {
 
   /// What the command does, in a short sentence.
   package var summary: String {
-    ownSummary ?? completions(for: name, in: CompletionContext()).first { $0.text == name }?
+    explicitSummary ?? completions(for: name, in: CompletionContext()).first { $0.text == name }?
       .explanation ?? ""
   }
 
@@ -62,9 +64,11 @@ package struct CommandGuide: Sendable {
   /// placeholder, and examples.
   package func lines(in context: PromptContext) -> [String] {
     let words: [Substring] = syntax.flatMap { $0.split { !$0.isLetter } }
-    let notation: [String] = Self.notation.filter { words.contains($0.key[...]) }
-      .map { "\($0.key) is \($0.value)" }
-    return ["\(name): \(summary)"] + syntax.map { "syntax: \($0)" } + notation
+    let placeholderLines: [String] = Self.placeholderDescriptions.filter {
+      words.contains($0.key[...])
+    }
+    .map { "\($0.key) is \($0.value)" }
+    return ["\(name): \(summary)"] + syntax.map { "syntax: \($0)" } + placeholderLines
       + examples(in: context).map { "example: \($0)" }
   }
 }

@@ -5,27 +5,31 @@ internal import Simulation
 /// Suggestions added to a parse error when the line uses informal wording that only the prompt
 /// accepts, or names a node that the cluster does not have.
 extension LanguageError {
-  package static let advice: ScenarioParser.Advice = { $0.suggestingCanonical(for: $1, in: $2) }
+  package static let advice: ScenarioParser.Advice = {
+    $0.suggestingCanonicalCommand(for: $1, in: $2)
+  }
 
   /// Returns this error with a suggested correction, if the scenario line `text` is an informal
   /// wording that the interactive prompt would understand.
-  func suggestingCanonical(for text: String, in configuration: Configuration) -> LanguageError {
+  func suggestingCanonicalCommand(for text: String, in configuration: Configuration)
+    -> LanguageError
+  {
     let context: PromptContext = PromptContext(configuration)
     // If the line is a valid prompt command, it is spelt correctly and is just not allowed at this
     // point in a file, so suggest nothing.
     guard let interpreter = PromptInterpreter(text, in: context),
       (try? PromptCommand(parsing: text, in: context.vocabulary)) == nil
     else { return self }
-    var error: LanguageError = namingSetting(in: text, context)
-    if case .commands(let commands) = interpreter.outcome, commands[0].fitsInFile {
+    var error: LanguageError = addingSettingHint(in: text, context)
+    if case .commands(let commands) = interpreter.outcome, commands[0].isAllowedInScenario {
       guard commands.count == 1 else { return requiringSeparateLines(for: commands) }
       error = LanguageError(line: line, column: column, problem: problem)
       error.suggestions = [commands[0].text]
     } else if kind == .unknownCommand, column == interpreter.terms[0].token.column,
       let guide = CommandGuide(meaning: interpreter.terms[0].token.text),
-      (commandWords + timeWords).contains(guide.name)
+      (commandWords + timelineKeywords).contains(guide.name)
     {
-      (error.nearest, error.expected) = (guide.name, nil)
+      (error.closestValidWord, error.expected) = (guide.name, nil)
       error.suggestions = Array(interpreter.examples(guide).prefix(1))
     }
     return error
@@ -42,7 +46,7 @@ extension LanguageError {
 
   /// Returns this error with a hint about the cluster setting that would add the unknown replica or
   /// client.
-  func namingSetting(in text: String, _ context: PromptContext) -> LanguageError {
+  func addingSettingHint(in text: String, _ context: PromptContext) -> LanguageError {
     let vocabulary: Vocabulary = context.vocabulary
     guard kind == .unknownNode, let terms = Term.all(in: text),
       let word = terms.first(where: { $0.token.column == column })?.token.text.lowercased()
@@ -57,8 +61,8 @@ extension LanguageError {
       error.suggestions = [
         supportsReconfiguration ? context.worldLine(changing: "spare=2") : "world spare=2"
       ]
-    } else if let client = ClientID.names.firstIndex(of: String(word.prefix { $0 != "/" })) {
-      error.problem += " (the setting clients=\(client + 1) adds it)"
+    } else if let clientIndex = ClientID.names.firstIndex(of: String(word.prefix { $0 != "/" })) {
+      error.problem += " (the setting clients=\(clientIndex + 1) adds it)"
     } else if let replica = vocabulary.outsideReplica(named: word), replica.index < 16,
       !vocabulary.hasAdministrator
     {

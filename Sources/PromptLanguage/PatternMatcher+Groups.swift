@@ -3,32 +3,36 @@ internal import PBFT
 
 /// Reads the groups of a partition, however they are punctuated.
 extension PatternMatcher {
-  private static let separators: Set<String> = [
+  private static let groupSeparators: Set<String> = [
     "|", "/", ";", ")", "]", "}", "vs", "versus", "from", "against",
   ]
-  private static let joiners: Set<String> = [",", "and", "+", "&"]
+  private static let memberSeparators: Set<String> = [",", "and", "+", "&"]
 
   /// Rewrites the rest of the line as partition groups, such as `R0 R1 | R2 R3`; nil if it is
   /// invalid or ambiguous.
   func groups(from start: Int) -> String? {
-    guard let (names, gaps) = list(from: start) else { return nil }
-    let separated: [Bool] = gaps.map { !$0.isDisjoint(with: Self.separators) }
-    let commas: [Bool] = gaps.map { $0.contains(",") }
-    let breaks: [Bool]
-    if separated.contains(true) {
-      breaks = separated
-    } else if gaps == [[], [","], []] || gaps == [[], ["and"], []] {
+    guard let (names, delimiters) = nodeList(from: start) else { return nil }
+    let hasSeparatorAfterName: [Bool] = delimiters.map {
+      !$0.isDisjoint(with: Self.groupSeparators)
+    }
+    let hasCommaAfterName: [Bool] = delimiters.map { $0.contains(",") }
+    let endsGroupAfterName: [Bool]
+    if hasSeparatorAfterName.contains(true) {
+      endsGroupAfterName = hasSeparatorAfterName
+    } else if delimiters == [[], [","], []] || delimiters == [[], ["and"], []] {
       // A comma or "and" separates two pairs, as in `R0 R1, R2 R3`.
-      breaks = [false, true, false]
-    } else if commas.count(where: { !$0 }) <= 1 && (commas.contains(true) || gaps.isEmpty) {
+      endsGroupAfterName = [false, true, false]
+    } else if hasCommaAfterName.count(where: { !$0 }) <= 1
+      && (hasCommaAfterName.contains(true) || delimiters.isEmpty)
+    {
       // Commas join the members of a group, and a space starts the second group, as in `R0,R1
       // R2,R3`. The second group is optional.
-      breaks = commas.map { !$0 }
+      endsGroupAfterName = hasCommaAfterName.map { !$0 }
     } else {
       return nil
     }
     var groups: [[String]] = [[names[0]]]
-    for (name, isBreak) in zip(names.dropFirst(), breaks) {
+    for (name, isBreak) in zip(names.dropFirst(), endsGroupAfterName) {
       if isBreak { groups.append([name]) } else { groups[groups.count - 1].append(name) }
     }
     if groups.count == 1 {
@@ -39,26 +43,26 @@ extension PatternMatcher {
 
   /// Returns the node names from `start` to the end of the line, and the separators between each
   /// pair of adjacent names.
-  private func list(from start: Int) -> (names: [String], gaps: [Set<String>])? {
+  private func nodeList(from start: Int) -> (names: [String], gaps: [Set<String>])? {
     var names: [String] = []
-    var gaps: [Set<String>] = []
-    var gap: Set<String> = []
+    var delimiters: [Set<String>] = []
+    var pendingDelimiters: Set<String> = []
     var position: Int = start
     while position < terms.count {
       let term: Term = terms[position]
-      if Self.separators.contains(term.text) || Self.joiners.contains(term.text) {
-        gap.insert(term.text)
+      if Self.groupSeparators.contains(term.text) || Self.memberSeparators.contains(term.text) {
+        pendingDelimiters.insert(term.text)
         position += 1
-      } else if term.isPunctuation || ignored.contains(term.text) {
+      } else if term.isPunctuation || ignoredWords.contains(term.text) {
         position += 1
       } else if let node = matches(of: "NODE", at: position).first {
-        if !names.isEmpty { gaps.append(gap) }
+        if !names.isEmpty { delimiters.append(pendingDelimiters) }
         names += node.values.prefix(1)
-        (gap, position) = ([], node.end)
+        (pendingDelimiters, position) = ([], node.end)
       } else {
         return nil
       }
     }
-    return names.isEmpty ? nil : (names, gaps)
+    return names.isEmpty ? nil : (names, delimiters)
   }
 }

@@ -16,21 +16,21 @@ struct PatternMatcher {
   let terms: [Term]
   let context: PromptContext
   /// Filler words, such as `the` and `please`, that the matcher may skip.
-  let ignored: Set<String>
+  let ignoredWords: Set<String>
   private let cache: Cache = Cache()
 
-  init(line: String, terms: [Term], context: PromptContext, ignored: Set<String> = []) {
-    (self.line, self.terms, self.context, self.ignored) = (line, terms, context, ignored)
+  init(line: String, terms: [Term], context: PromptContext, ignoredWords: Set<String> = []) {
+    (self.line, self.terms, self.context, self.ignoredWords) = (line, terms, context, ignoredWords)
   }
 
   /// Finds the first of the phrasing's patterns that matches the whole line, and returns its
   /// meaning and the values of its placeholders.
   func firstMatch(of phrasing: Phrasing) -> (meaning: Meaning, slots: [[String]])? {
-    let remainders: [PatternMatcher] = removingVerb(of: phrasing)
-    for form in phrasing.forms where !remainders.isEmpty {
-      for rest in remainders {
-        for (slots, end) in rest.matches(of: form, at: 0) where rest.isFinished(at: end) {
-          if case .lines(let template) = form.meaning, context.expand(template, slots).isEmpty {
+    let argumentMatchers: [PatternMatcher] = removingVerb(of: phrasing)
+    for form in phrasing.patterns where !argumentMatchers.isEmpty {
+      for matcher in argumentMatchers {
+        for (slots, end) in matcher.matches(of: form, at: 0) where matcher.isFinished(at: end) {
+          if case .commands(let template) = form.meaning, context.expand(template, slots).isEmpty {
             continue
           }
           return (form.meaning, slots)
@@ -44,20 +44,21 @@ struct PatternMatcher {
   /// for the line without that verb.
   private func removingVerb(of phrasing: Phrasing) -> [PatternMatcher] {
     func matcher(_ terms: [Term]) -> PatternMatcher {
-      PatternMatcher(line: line, terms: terms, context: context, ignored: phrasing.ignored)
+      PatternMatcher(
+        line: line, terms: terms, context: context, ignoredWords: phrasing.ignoredWords)
     }
     guard !phrasing.verbs.isEmpty else { return [matcher(terms)] }
-    var remainders: [PatternMatcher] = []
+    var argumentMatchers: [PatternMatcher] = []
     for start in terms.indices.prefix(phrasing.isExact ? 1 : terms.count) {
       for verb in phrasing.verbsByInitial[terms[start].text.utf8.first] ?? [] {
         // A single letter is a verb only at the start: the `s` in `5 s` is not `step`.
         guard start == 0 || verb.utf8.count > 1, let end = end(of: verb, at: start) else {
           continue
         }
-        remainders.append(matcher(Array(terms[..<start] + terms[end...])))
+        argumentMatchers.append(matcher(Array(terms[..<start] + terms[end...])))
       }
     }
-    return Array(remainders.prefix(Self.maxVerbOccurrences))
+    return Array(argumentMatchers.prefix(Self.maxVerbOccurrences))
   }
 
   /// The maximum number of verb occurrences to try in one line.
@@ -79,21 +80,25 @@ struct PatternMatcher {
   }
 
   private func isSkippable(_ term: Term) -> Bool {
-    term.isPunctuation || ignored.contains(term.text)
+    term.isPunctuation || ignoredWords.contains(term.text)
   }
 
   private func isFinished(at position: Int) -> Bool { terms[position...].allSatisfy(isSkippable) }
 
-  private func matches(of form: Form, at start: Int) -> [(slots: [[String]], end: Int)] {
-    var states: [(slots: [[String]], end: Int)] = [([], start)]
-    for element in form.elements where !states.isEmpty {
-      states = states.flatMap { state in
-        var found: [Match] = element.choices.flatMap { matches(of: $0, at: state.end) }
-        if element.isOptional { found.append(([""], state.end)) }
-        return found.map { (element.isCaptured ? state.slots + [$0.values] : state.slots, $0.end) }
+  private func matches(of form: CommandPattern, at start: Int) -> [(slots: [[String]], end: Int)] {
+    var partialMatches: [(slots: [[String]], end: Int)] = [([], start)]
+    for element in form.elements where !partialMatches.isEmpty {
+      partialMatches = partialMatches.flatMap { partialMatch in
+        var elementMatches: [Match] = element.choices.flatMap {
+          matches(of: $0, at: partialMatch.end)
+        }
+        if element.isOptional { elementMatches.append(([""], partialMatch.end)) }
+        return elementMatches.map {
+          (element.isCaptured ? partialMatch.slots + [$0.values] : partialMatch.slots, $0.end)
+        }
       }
     }
-    return states
+    return partialMatches
   }
 
   /// Returns the ways in which `choice`, a literal word or a placeholder such as `REPLICA`, matches
@@ -101,35 +106,37 @@ struct PatternMatcher {
   ///
   /// No two of the matches end at the same position.
   func matches(of choice: String, at start: Int) -> [Match] {
-    guard Form.isSlot(choice) else {
-      return skipping(from: start) { end(of: choice, at: $0).map { ([""], $0) } }
+    guard CommandPattern.isSlot(choice) else {
+      return matchSkippingFillers(from: start) { end(of: choice, at: $0).map { ([""], $0) } }
     }
     if let cached = cache.matches[start]?[choice] { return cached }
-    let found: [Match] =
-      PatternSlot(rawValue: choice).map { slot in skipping(from: start) { match(slot, at: $0) } }
+    let slotMatches: [Match] =
+      PatternSlot(rawValue: choice).map { slot in
+        matchSkippingFillers(from: start) { match(slot, at: $0) }
+      }
       ?? matches(ofPhrase: choice, at: start)
-    cache.matches[start, default: [:]][choice] = found
-    return found
+    cache.matches[start, default: [:]][choice] = slotMatches
+    return slotMatches
   }
 
   private func matches(ofPhrase name: String, at start: Int) -> [Match] {
     guard let forms = Phrase.all[name] else { preconditionFailure("there is no slot \(name)") }
-    var found: [Match] = []
+    var phraseMatches: [Match] = []
     for form in forms {
-      guard case .lines(let template) = form.meaning else { continue }
+      guard case .commands(let template) = form.meaning else { continue }
       for (slots, end) in matches(of: form, at: start) {
         let values: [String] = context.expand(template, slots)
-        if !values.isEmpty, !found.contains(where: { $0.end == end }) {
-          found.append((values, end))
+        if !values.isEmpty, !phraseMatches.contains(where: { $0.end == end }) {
+          phraseMatches.append((values, end))
         }
       }
     }
-    return found
+    return phraseMatches
   }
 
   /// Returns the first match at or after `start`, skipping only punctuation and filler words; empty
   /// if there is none.
-  private func skipping(from start: Int, _ match: (Int) -> Match?) -> [Match] {
+  private func matchSkippingFillers(from start: Int, _ match: (Int) -> Match?) -> [Match] {
     for index in start..<terms.count {
       if let found = match(index) { return [found] }
       if !isSkippable(terms[index]) { break }

@@ -14,12 +14,12 @@ enum PatternSlot: String {
   /// It is read as milliseconds, because so many seconds would be an unlikely delay.
   case milliseconds = "MILLISECONDS"
   /// A repeat count, which makes the resulting command run that many times.
-  case repeats = "REPEATS"
+  case repeatCount = "REPEATS"
   case clientName = "CLIENTNAME"
   /// A replica that is currently crashed.
-  case crashed = "CRASHED"
+  case crashedReplica = "CRASHED"
   /// A replica that is misbehaving now.
-  case byzantine = "BYZANTINE"
+  case byzantineReplica = "BYZANTINE"
   /// One token, as it was typed.
   case text = "TEXT"
   /// One token in quotation marks.
@@ -27,7 +27,7 @@ enum PatternSlot: String {
   /// A key of the key-value store, excluding words that could be the name of a setting or command.
   case key = "KEY"
   /// The rest of the line, as it was typed.
-  case rest = "REST"
+  case restOfLine = "REST"
   /// The rest of the line, to which quotation marks are added.
   case sentence = "SENTENCE"
   /// A file name.
@@ -51,18 +51,18 @@ extension PatternMatcher {
     case .decimal: return singleTerm(if: TimeLiteral.microseconds(term.text + "ms") != nil)
     case .index: return singleTerm(if: number.map { $0 < 20 && String($0) == term.text } == true)
     case .milliseconds: return singleTerm(if: number ?? 0 >= 20)
-    case .repeats:
+    case .repeatCount:
       guard let number, (1...PatternSlot.maxRepeats).contains(number) else { return nil }
       return (Array(repeating: "", count: number), start + 1)
     case .clientName: return singleTerm(if: context.vocabulary.looksLikeClient(term.text))
-    case .crashed: return replica(among: context.values(of: "crashed"), at: start)
-    case .byzantine: return replica(among: context.values(of: "byzantine"), at: start)
+    case .crashedReplica: return replica(among: context.values(of: "crashed"), at: start)
+    case .byzantineReplica: return replica(among: context.values(of: "byzantine"), at: start)
     case .text:
       return token(at: start) { $0.kind == .quoted ? quoted($0.text) : $0.text }
     case .quotation: return token(at: start) { $0.kind == .quoted ? quoted($0.text) : nil }
     case .key: return token(at: start) { Self.isKey($0.text) ? quotedIfNeeded($0.text) : nil }
     case .file: return token(at: start, Self.fileName)
-    case .rest: return rest(from: start).map { ([$0], terms.count) }
+    case .restOfLine: return rest(from: start).map { ([$0], terms.count) }
     case .sentence: return rest(from: start).map { ([quoted($0)], terms.count) }
     case .groups: return groups(from: start).map { ([$0], terms.count) }
     }
@@ -72,9 +72,9 @@ extension PatternMatcher {
     matches(of: "REPLICA", at: start).first { $0.values.allSatisfy(replicas.contains) }
   }
 
-  private func token(at start: Int, _ value: (Token) -> String?) -> Match? {
+  private func token(at start: Int, _ convert: (Token) -> String?) -> Match? {
     let term: Term = terms[start]
-    guard term.startsToken, term.token.kind != .sign, let text = value(term.token) else {
+    guard term.startsToken, term.token.kind != .punctuation, let text = convert(term.token) else {
       return nil
     }
     return ([text], terms[(start + 1)...].firstIndex(where: \.startsToken) ?? terms.count)
@@ -85,7 +85,7 @@ extension PatternMatcher {
     return String(line.unicodeScalars.dropFirst(terms[start].token.column - 1)).trimmed
   }
 
-  private static let nouns: [String] = [
+  private static let reservedNouns: [String] = [
     "all", "view", "primary", "leader", "replica", "node", "server",
   ]
 
@@ -99,10 +99,13 @@ extension PatternMatcher {
       !Vocabulary().looksLikeReplica(word)
     else { return false }
     guard word.count > 2 else { return true }
-    let names: [String] =
-      Setting.allCases.map(\.word).filter { $0.count > 3 } + ["theme", "speed", "mouse", "motion"]
-    return CommandGuide(meaning: word) == nil && !(names + nouns).contains(word.lowercased())
-      && nearestWord(to: word, among: names) == nil
+    let settingNames: [String] =
+      Setting.allCases.map(\.keyword).filter { $0.count > 3 } + [
+        "theme", "speed", "mouse", "motion",
+      ]
+    return CommandGuide(meaning: word) == nil
+      && !(settingNames + reservedNouns).contains(word.lowercased())
+      && nearestWord(to: word, among: settingNames) == nil
   }
 
   private static func fileName(_ token: Token) -> String? {

@@ -12,7 +12,7 @@ internal import Language
 /// command is repeated for each value.
 struct Phrasing: Sendable {
   /// The name of the command whose help is shown for this phrasing's verbs.
-  let topic: String
+  let helpTopic: String
   /// The verbs, without hyphens, of which the line must contain one; empty if the line needs no
   /// verb.
   let verbs: [String]
@@ -22,40 +22,43 @@ struct Phrasing: Sendable {
   /// Commands that can contain free text need this.
   let isExact: Bool
   /// Filler words, such as `the` and `please`, that are skipped during matching.
-  let ignored: Set<String>
-  let forms: [Form]
+  let ignoredWords: Set<String>
+  let patterns: [CommandPattern]
 
   /// All phrasings in order of priority; the first one that matches a line interprets it.
-  static let all: [Phrasing] = program + settings + requests + replicas + links + time + display
+  static let all: [Phrasing] =
+    programPhrasings + settingPhrasings + requestPhrasings + replicaPhrasings + networkPhrasings
+    + timelinePhrasings + displayPhrasings
 
-  private static let fillers: [String] = [
+  private static let commonFillerWords: [String] = [
     "the", "a", "an", "please", "now", "just", "make", "let", "be", "become", "becomes", "again",
   ]
 
   /// Creates a phrasing whose verb may appear anywhere in the line; the patterns match the
   /// remaining words.
   init(
-    _ topic: String, verbs: String, ignoring ignored: String = "",
-    _ forms: KeyValuePairs<String, Meaning>
+    _ helpTopic: String, verbs: String, ignoring ignoredWords: String = "",
+    _ patterns: KeyValuePairs<String, Meaning>
   ) {
-    self.init(topic, verbs, Set(Self.fillers + Self.words(ignored)), forms)
+    self.init(helpTopic, verbs, Set(Self.commonFillerWords + Self.words(ignoredWords)), patterns)
   }
 
   /// Creates a phrasing whose verb, if any, must start the line, and in which no word is skipped.
-  init(_ topic: String, leading verbs: String = "", _ forms: KeyValuePairs<String, Meaning>) {
-    self.init(topic, verbs, [], forms)
+  init(_ helpTopic: String, leading verbs: String = "", _ patterns: KeyValuePairs<String, Meaning>)
+  {
+    self.init(helpTopic, verbs, [], patterns)
   }
 
   private init(
-    _ topic: String, _ verbs: String, _ ignored: Set<String>,
-    _ forms: KeyValuePairs<String, Meaning>
+    _ helpTopic: String, _ verbs: String, _ ignoredWords: Set<String>,
+    _ patterns: KeyValuePairs<String, Meaning>
   ) {
-    self.topic = topic
-    self.verbs = Self.words(verbs).map(Form.spelling)
+    self.helpTopic = helpTopic
+    self.verbs = Self.words(verbs).map(CommandPattern.removingHyphens)
     self.verbsByInitial = Dictionary(grouping: self.verbs, by: \.utf8.first)
-    self.isExact = ignored.isEmpty
-    self.ignored = ignored
-    self.forms = forms.map(Form.init)
+    self.isExact = ignoredWords.isEmpty
+    self.ignoredWords = ignoredWords
+    self.patterns = patterns.map(CommandPattern.init)
   }
 
   private static func words(_ list: String) -> [String] {
@@ -66,7 +69,7 @@ struct Phrasing: Sendable {
 /// The interpretation of a line that matches a pattern.
 enum Meaning: Sendable, ExpressibleByStringLiteral {
   /// Runs the commands that this template expands to.
-  case lines(String)
+  case commands(String)
   /// Starts a new cluster that differs from the current one only in these settings.
   case settings(String)
   /// Runs nothing and shows an error.
@@ -75,18 +78,18 @@ enum Meaning: Sendable, ExpressibleByStringLiteral {
   /// suggest.
   case unclear(String, String)
 
-  init(stringLiteral template: String) { self = .lines(template) }
+  init(stringLiteral template: String) { self = .commands(template) }
 }
 
 /// One pattern of an informal command, together with what a matching line means.
-struct Form: Sendable {
+struct CommandPattern: Sendable {
   struct Element: Sendable {
     let choices: [String]
     let isOptional: Bool
 
     /// Whether the element contains a placeholder, whose value a template can refer to as `$1`,
     /// `$2` and so on.
-    var isCaptured: Bool { choices.contains(where: Form.isSlot) }
+    var isCaptured: Bool { choices.contains(where: CommandPattern.isSlot) }
   }
 
   let elements: [Element]
@@ -98,7 +101,7 @@ struct Form: Sendable {
       let isOptional: Bool = element.hasPrefix("[")
       let choices: Substring = isOptional ? element.dropFirst().dropLast() : element
       return Element(
-        choices: choices.split(separator: "|").map { Self.spelling(String($0)) },
+        choices: choices.split(separator: "|").map { Self.removingHyphens(String($0)) },
         isOptional: isOptional)
     }
   }
@@ -111,7 +114,7 @@ struct Form: Sendable {
   /// input.
   ///
   /// Symbols such as `->` are unchanged.
-  static func spelling(_ word: String) -> String {
+  static func removingHyphens(_ word: String) -> String {
     word.first?.isLetter == true ? word.filter { $0 != "-" } : word
   }
 }

@@ -36,7 +36,7 @@ package enum PromptCommand: Hashable, Sendable {
     case .statement(.lesson(.show(.compare))): "show compare"
     case .statement(let statement): statement.text
     case .query(let query): query.text
-    case .file(.world(let configuration)): Self.shortLine(for: configuration)
+    case .file(.world(let configuration)): Self.minimalWorldLine(for: configuration)
     case .file(let command): command.text
     case .classroom(_, let line): line
     case .screen(let command): command.text
@@ -45,14 +45,15 @@ package enum PromptCommand: Hashable, Sendable {
   }
 
   /// A `world` line without the settings that have their default values.
-  private static func shortLine(for configuration: Configuration) -> String {
-    let full: FileCommand = .world(configuration)
-    let short: String = (["world"] + configuration.changedSettings).joined(separator: " ")
-    return (try? FileCommand(parsing: short, in: Vocabulary())) == full ? short : full.text
+  private static func minimalWorldLine(for configuration: Configuration) -> String {
+    let worldCommand: FileCommand = .world(configuration)
+    let minimalLine: String = (["world"] + configuration.nonDefaultSettings).joined(separator: " ")
+    return (try? FileCommand(parsing: minimalLine, in: Vocabulary())) == worldCommand
+      ? minimalLine : worldCommand.text
   }
 
   /// Whether a scenario file can contain the command.
-  var fitsInFile: Bool {
+  var isAllowedInScenario: Bool {
     switch self {
     case .statement, .file(.world): true
     case .query, .file, .classroom, .screen, .search: false

@@ -10,14 +10,14 @@ package struct PromptContext: Sendable {
   /// The running simulation; nil for a line of a file, which is parsed before anything has run.
   private let world: World?
   /// The replica that the user's line names, if any, which is then used in example commands.
-  var subject: String?
+  var mentionedReplica: String?
   /// How many steps `undo` goes back.
   package var undoSteps: Int = 1
   /// How many steps `redo` goes forward.
   package var redoSteps: Int = 1
 
   /// The name of the current tab, as written in the `show` command.
-  package var tab: String = "cluster"
+  package var currentTabName: String = "cluster"
 
   package init(_ world: World) { self.init(world.configuration, world) }
 
@@ -35,9 +35,9 @@ package struct PromptContext: Sendable {
     template.split(separator: ";").flatMap { pattern -> [String] in
       let parts: [Substring] = pattern.split(separator: "$", omittingEmptySubsequences: false)
       return parts.dropFirst().reduce([String(parts[0])]) { lines, part in
-        let slot: Int? = part.first?.wholeNumberValue
-        let name: Substring = slot == nil ? part.prefix(while: \.isLetter) : part.prefix(1)
-        let values: [String] = slot.map { slots[$0 - 1] } ?? values(of: String(name))
+        let slotNumber: Int? = part.first?.wholeNumberValue
+        let name: Substring = slotNumber == nil ? part.prefix(while: \.isLetter) : part.prefix(1)
+        let values: [String] = slotNumber.map { slots[$0 - 1] } ?? values(of: String(name))
         return lines.flatMap { line in values.map { line + $0 + part[name.endIndex...] } }
       }
     }
@@ -50,7 +50,7 @@ package struct PromptContext: Sendable {
     case "primary": names(members.filter { $0 == primary })
     case "backups": names(primary == nil ? [] : backups)
     case "backup": names(primary == nil ? [] : backups.suffix(1))
-    case "running": names(running)
+    case "running": names(runningMembers)
     case "crashed": names(vocabulary.replicas.filter { world?.isCrashed($0) == true })
     case "byzantine": names(vocabulary.replicas.filter { world?.firstActiveFault(of: $0) != nil })
     case "suspecting": names(viewChangeInitiators)
@@ -64,14 +64,14 @@ package struct PromptContext: Sendable {
     case "undo": ["\(undoSteps)"]
     case "redo": ["\(redoSteps)"]
     case "nexttab": [tab(after: 1)]
-    case "previoustab": [tab(after: TabSelection.words.count - 1)]
+    case "previoustab": [tab(after: TabSelection.tabNames.count - 1)]
     // The remaining variables are used in examples, and always have exactly one value.
     case "replica": [exampleReplica]
-    case "other": [names(running + members).first { $0 != exampleReplica } ?? "R0"]
-    case "down": [subject ?? values(of: "crashed").first ?? exampleReplica]
-    case "faulty": [subject ?? values(of: "byzantine").first ?? exampleReplica]
+    case "other": [names(runningMembers + members).first { $0 != exampleReplica } ?? "R0"]
+    case "down": [mentionedReplica ?? values(of: "crashed").first ?? exampleReplica]
+    case "faulty": [mentionedReplica ?? values(of: "byzantine").first ?? exampleReplica]
     case "message": [values(of: "next").first ?? "COMMIT R0>R1 if any"]
-    case "halves": [halves]
+    case "halves": [evenPartitionText]
     default: preconditionFailure("there is no variable $\(variable)")
     }
   }
@@ -83,22 +83,22 @@ package struct PromptContext: Sendable {
       let name: String = setting.prefix { $0 != "=" }.lowercased()
       return name == "f" ? "n" : name
     }
-    let changed: [String] = changes.split(separator: " ").map(name)
+    let changedNames: [String] = changes.split(separator: " ").map(name)
     // Keep no settings if the protocol changes, because each protocol has its own cluster sizes and
     // settings.
-    let kept: [String] = configuration.changedSettings.filter {
-      !changed.contains("protocol") && !changed.contains(name($0[...]))
+    let keptSettings: [String] = configuration.nonDefaultSettings.filter {
+      !changedNames.contains("protocol") && !changedNames.contains(name($0[...]))
     }
-    return (["world"] + kept + [changes]).joined(separator: " ")
+    return (["world"] + keptSettings + [changes]).joined(separator: " ")
   }
 
   private var members: [ReplicaID] { world?.members.replicas ?? vocabulary.replicas }
-  private var running: [ReplicaID] { members.filter { world?.isCrashed($0) != true } }
+  private var runningMembers: [ReplicaID] { members.filter { world?.isCrashed($0) != true } }
   private var primary: ReplicaID? { world?.currentPrimary }
 
   private var backups: [ReplicaID] {
     let primary: ReplicaID? = primary
-    return running.filter { $0 != primary }
+    return runningMembers.filter { $0 != primary }
   }
 
   /// A smallest set of correct backups that must time out for all other replicas to join the view
@@ -107,17 +107,18 @@ package struct PromptContext: Sendable {
     guard let world else { return [] }
     let count: Int =
       Rule.join.applies(to: vocabulary.protocol) ? world.cluster.faultsTolerated + 1 : 1
-    return Array(backups.filter(world.correct.contains).prefix(count))
+    return Array(backups.filter(world.correctReplicas.contains).prefix(count))
   }
 
   private func tab(after distance: Int) -> String {
-    let index: Int = TabSelection.words.firstIndex(of: tab) ?? TabSelection.words.count - 1
-    return TabSelection.words[(index + distance) % TabSelection.words.count]
+    let index: Int =
+      TabSelection.tabNames.firstIndex(of: currentTabName) ?? TabSelection.tabNames.count - 1
+    return TabSelection.tabNames[(index + distance) % TabSelection.tabNames.count]
   }
 
-  private var exampleReplica: String { subject ?? names(backups + members).first ?? "R0" }
+  private var exampleReplica: String { mentionedReplica ?? names(backups + members).first ?? "R0" }
 
-  private var halves: String {
+  private var evenPartitionText: String {
     let memberNames: [String] = names(members)
     let middle: Int = (memberNames.count + 1) / 2
     return (memberNames[..<middle] + ["|"] + memberNames[middle...]).joined(separator: " ")
@@ -130,7 +131,7 @@ package struct PromptContext: Sendable {
 
 extension Configuration {
   /// The settings that differ from the defaults, as they are written after `world`.
-  var changedSettings: [String] {
+  var nonDefaultSettings: [String] {
     let defaults: [Substring] = Configuration().text.split(separator: " ")
     return text.split(separator: " ").filter { !defaults.contains($0) }.map(String.init)
   }

@@ -8,51 +8,56 @@ extension PromptInterpreter {
   /// recognised.
   ///
   /// The result takes its line and column from `strictError`, which the strict parser threw.
-  func addingSuggestions(to problem: LanguageError, at rejection: LanguageError) -> LanguageError {
+  func addingSuggestions(to problem: LanguageError, at strictError: LanguageError) -> LanguageError
+  {
     var error: LanguageError = problem
-    (error.line, error.column) = (rejection.line, rejection.column)
+    (error.line, error.column) = (strictError.line, strictError.column)
     // Drop the spelling suggestion, because it may refer to a word that the interpreter generated
     // and the user never typed.
-    if problem.problem != rejection.problem { error.nearest = nil }
-    error.suggestions = error.suggestions.compactMap(validated)
-    if error.suggestions.isEmpty { error.suggestions = correction(rejection) ?? examples(guide) }
+    if problem.problem != strictError.problem { error.closestValidWord = nil }
+    error.suggestions = error.suggestions.compactMap(validatedLine)
+    if error.suggestions.isEmpty { error.suggestions = correction(strictError) ?? examples(guide) }
     return error
   }
 
   /// Adds suggestions to the strict parser's error: a corrected line if one is found, or otherwise
   /// examples of the command that the user probably meant.
-  func addingSuggestions(to rejection: LanguageError) -> LanguageError {
-    var error: LanguageError = rejection.namingSetting(in: line, context)
+  func addingSuggestions(to strictError: LanguageError) -> LanguageError {
+    var error: LanguageError = strictError.addingSettingHint(in: line, context)
     guard error.suggestions.isEmpty else { return error }
     guard error.kind == .unknownCommand else {
       error.suggestions = correction(error) ?? examples(guide)
       return error
     }
     error.expected = nil
-    let first: Token = terms[0].token
+    let firstToken: Token = terms[0].token
     // Prefer a known synonym of a command to a spelling correction.
     if let guide = guide(at: 0) {
-      if terms.count > 1 { error.problem = "\(first.quotedExcerpt) does not take these arguments" }
-      error.nearest = guide.name == first.text.lowercased() ? nil : guide.name
+      if terms.count > 1 {
+        error.problem = "\(firstToken.quotedExcerpt) does not take these arguments"
+      }
+      error.closestValidWord = guide.name == firstToken.text.lowercased() ? nil : guide.name
       error.suggestions = examples(guide)
       return error
     }
     for token in terms.filter(\.startsToken).prefix(3).map(\.token) {
       guard let verb = CommandGuide.nearestVerb(to: token.text) else { continue }
-      let misspelt: LanguageError = LanguageError(
+      let spellingError: LanguageError = LanguageError(
         line: error.line, column: token.column, problem: "unknown command \(token.quotedExcerpt)",
-        nearest: verb)
-      guard let corrected = correction(misspelt) else { continue }
-      error = misspelt
-      error.suggestions = corrected
+        closestValidWord: verb)
+      guard let correctedLines = correction(spellingError) else { continue }
+      error = spellingError
+      error.suggestions = correctedLines
       return error
     }
     if guide == nil, let conditionFailure = conditionError { return conditionFailure }
     let likelyGuide: CommandGuide? =
       guide
-      ?? nearestWord(to: first.text, among: CommandGuide.all.map(\.name).filter { $0.count > 2 })
+      ?? nearestWord(
+        to: firstToken.text, among: CommandGuide.all.map(\.name).filter { $0.count > 2 }
+      )
       .flatMap(CommandGuide.init(meaning:))
-    error.nearest = likelyGuide?.name
+    error.closestValidWord = likelyGuide?.name
     error.suggestions = examples(likelyGuide)
     return error
   }
@@ -63,8 +68,9 @@ extension PromptInterpreter {
       _ = try Condition(parsing: line, in: context.vocabulary)
       return nil
     } catch {
-      let first: Token = terms[0].token
-      guard error.column > first.column || context.vocabulary.looksLikeReplica(first.text) else {
+      let firstToken: Token = terms[0].token
+      guard error.column > firstToken.column || context.vocabulary.looksLikeReplica(firstToken.text)
+      else {
         return nil
       }
       var error: LanguageError = error
@@ -75,7 +81,7 @@ extension PromptInterpreter {
 
   /// Returns the line if the prompt accepts it, in canonical form if it is a single command;
   /// otherwise nil.
-  private func validated(_ line: String) -> String? {
+  private func validatedLine(_ line: String) -> String? {
     guard case .commands(let commands)? = PromptInterpreter(line, in: context)?.outcome else {
       return nil
     }
@@ -84,7 +90,7 @@ extension PromptInterpreter {
 
   /// Returns the line with the error's suggested word substituted, if that makes it valid.
   private func correction(_ error: LanguageError) -> [String]? {
-    guard let nearest = error.nearest,
+    guard let suggestedWord = error.closestValidWord,
       let token = terms.first(where: { $0.token.column == error.column })?.token
     else { return nil }
     let scalars: String.UnicodeScalarView = line.unicodeScalars
@@ -93,7 +99,7 @@ extension PromptInterpreter {
     // Try replacing just the token with the suggested word, and then everything up to the next
     // space, since `1,5s` is several tokens.
     return [rest.dropFirst(token.text.unicodeScalars.count), rest.drop { $0 != " " }].lazy
-      .compactMap { validated(prefix + nearest + String($0)) }.first.map { [$0] }
+      .compactMap { validatedLine(prefix + suggestedWord + String($0)) }.first.map { [$0] }
   }
 
   /// The help entry for the first word in the line that is a command name or alias.
@@ -116,7 +122,7 @@ extension PromptInterpreter {
   func examples(_ guide: CommandGuide?) -> [String] {
     var context: PromptContext = context
     let replicas: [String] = context.vocabulary.replicas.map(\.description)
-    context.subject = terms.indices.lazy.flatMap { matcher.matches(of: "NAMED", at: $0) }
+    context.mentionedReplica = terms.indices.lazy.flatMap { matcher.matches(of: "NAMED", at: $0) }
       .flatMap(\.values).first(where: replicas.contains)
     let lines: [String] = guide?.examples(in: context) ?? []
     return lines.isEmpty ? ["help commands"] : Array(lines.prefix(2))

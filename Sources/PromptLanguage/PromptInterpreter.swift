@@ -37,7 +37,7 @@ struct PromptInterpreter {
     for phrasing in Phrasing.all {
       guard let (meaning, slots) = matcher.firstMatch(of: phrasing) else { continue }
       switch meaning {
-      case .lines(let template): return parse(context.expand(template, slots))
+      case .commands(let template): return parse(context.expand(template, slots))
       case .settings(let template):
         return parse(context.expand(template, slots).map(context.worldLine))
       case .unclear(let problem, let template):
@@ -55,7 +55,7 @@ struct PromptInterpreter {
       do throws(LanguageError) {
         commands.append(try parseWithRepairs(line))
       } catch {
-        return .problem(error.namingSetting(in: line, context))
+        return .problem(error.addingSettingHint(in: line, context))
       }
     }
     return .commands(commands)
@@ -74,8 +74,8 @@ struct PromptInterpreter {
       do throws(LanguageError) {
         return try PromptCommand(parsing: line, in: context.vocabulary)
       } catch {
-        guard let respelt = respelling(line, at: error.column) else { throw error }
-        line = respelt
+        guard let rewrittenLine = rewritingArgument(line, at: error.column) else { throw error }
+        line = rewrittenLine
       }
     }
     return try PromptCommand(parsing: line, in: context.vocabulary)
@@ -84,23 +84,23 @@ struct PromptInterpreter {
   /// Rewrites the informal argument at `column` in canonical form, such as `R0` for `primary`.
   ///
   /// Returns nil unless the parser gets further with the rewritten line.
-  private func respelling(_ line: String, at column: Int) -> String? {
+  private func rewritingArgument(_ line: String, at column: Int) -> String? {
     guard let terms = Term.all(in: line),
       let start = terms.firstIndex(where: { $0.token.column == column })
     else { return nil }
     let matcher: PatternMatcher = PatternMatcher(
-      line: line, terms: terms, context: context, ignored: ["the"])
+      line: line, terms: terms, context: context, ignoredWords: ["the"])
     let scalars: String.UnicodeScalarView = line.unicodeScalars
     for (values, end) in matcher.matches(of: "RESPELT", at: start) {
       guard end == terms.count || terms[end].startsToken else { continue }
       let restOffset: Int = end < terms.count ? terms[end].token.column - 1 : scalars.count
-      let respelt: String =
+      let rewrittenLine: String =
         String(scalars.prefix(column - 1)) + values[0] + " " + String(scalars.dropFirst(restOffset))
       do throws(LanguageError) {
-        _ = try PromptCommand(parsing: respelt, in: context.vocabulary)
-        return respelt
+        _ = try PromptCommand(parsing: rewrittenLine, in: context.vocabulary)
+        return rewrittenLine
       } catch {
-        if error.column > column { return respelt }
+        if error.column > column { return rewrittenLine }
       }
     }
     return nil

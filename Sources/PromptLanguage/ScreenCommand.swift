@@ -5,12 +5,12 @@ package import PBFT
 /// a file.
 package enum ScreenCommand: Hashable, Sendable {
   /// A part of the display that is on or off.
-  package enum Switch: String, Sendable, CaseIterable {
+  package enum DisplayOption: String, Sendable, CaseIterable {
     case ascii, mouse, motion, details
   }
 
   /// A command that takes no arguments.
-  package enum Word: String, Sendable, CaseIterable {
+  package enum SimpleCommand: String, Sendable, CaseIterable {
     case play, pause, replay, faster, slower, zoom, redraw, picture
     case faults, invariants, legend, tour, demos, exercises, quit
     case whereAmI = "where"
@@ -29,8 +29,8 @@ package enum ScreenCommand: Hashable, Sendable {
   /// `pace x2`: sets the playback speed.
   case pace(String)
   /// `ascii on`: turns a display option on or off.
-  case turn(Switch, isOn: Bool)
-  case word(Word)
+  case setOption(DisplayOption, isOn: Bool)
+  case simple(SimpleCommand)
 
   package static let themes: [String] = ["dark", "light", "high-contrast", "mono"]
   package static let paces: [String] = ["x1/5", "x1/2", "x1", "x2", "x6", "x75"]
@@ -50,10 +50,10 @@ package enum ScreenCommand: Hashable, Sendable {
       self = .theme(try parser.name("theme", among: Self.themes))
     } else if parser.consume("pace") {
       self = .pace(try parser.name("pace", among: Self.paces))
-    } else if let part = Switch.allCases.first(where: { parser.consume($0.rawValue) }) {
-      self = .turn(part, isOn: try parser.onOrOff())
-    } else if let word = Word.allCases.first(where: { parser.consume($0.rawValue) }) {
-      self = .word(word)
+    } else if let option = DisplayOption.allCases.first(where: { parser.consume($0.rawValue) }) {
+      self = .setOption(option, isOn: try parser.onOrOff())
+    } else if let word = SimpleCommand.allCases.first(where: { parser.consume($0.rawValue) }) {
+      self = .simple(word)
     } else {
       return nil
     }
@@ -68,8 +68,8 @@ package enum ScreenCommand: Hashable, Sendable {
     case .log(let replica): "log \(replica)"
     case .theme(let name): "theme \(name)"
     case .pace(let name): "pace \(name)"
-    case .turn(let part, let isOn): "\(part.rawValue) \(isOn ? "on" : "off")"
-    case .word(let word): word.rawValue
+    case .setOption(let option, let isOn): "\(option.rawValue) \(isOn ? "on" : "off")"
+    case .simple(let word): word.rawValue
     }
   }
 }

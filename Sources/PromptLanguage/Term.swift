@@ -15,14 +15,14 @@ struct Term {
   var isPunctuation: Bool
 
   /// The longest line that is interpreted, in bytes of UTF-8.
-  private static let longestLine: Int = 400
+  private static let maxLineLength: Int = 400
   private static let maxTerms: Int = 80
 
   private static let punctuation: Set<String> = ["(", ")", "[", "]", "{", "}", ",", ":", ";", "!"]
 
   /// The terms of a line; nil if it is too long to interpret or cannot be split into tokens.
   static func all(in line: String) -> [Term]? {
-    guard line.utf8.count <= longestLine, var parser = try? Parser(line, in: Vocabulary()) else {
+    guard line.utf8.count <= maxLineLength, var parser = try? Parser(line, in: Vocabulary()) else {
       return nil
     }
     var terms: [Term] = []
@@ -42,9 +42,11 @@ struct Term {
       let next: Term = terms[index + 1]
       let isAdjacent: Bool = next.token.column == terms[index].token.column + 1
       let hasUnit: Bool = index + 2 < terms.count && !terms[index + 2].startsToken
-      let isShort: Bool = naturalNumber(next.text) != nil && next.text.count < 3
+      let precedesShortNumber: Bool = naturalNumber(next.text) != nil && next.text.count < 3
       let followsNumber: Bool = index > 0 && naturalNumber(terms[index - 1].token.text) != nil
-      if isAdjacent, followsNumber, hasUnit || isShort { terms[index].isPunctuation = false }
+      if isAdjacent, followsNumber, hasUnit || precedesShortNumber {
+        terms[index].isPunctuation = false
+      }
     }
     return terms
   }

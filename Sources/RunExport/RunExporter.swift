@@ -9,9 +9,9 @@ package struct RunExporter {
   package struct Output: Sendable {
     package let text: String
     /// A short summary of the export, such as `3 diagrams`.
-    package let contents: String
+    package let summary: String
     /// A warning that the export omits some branches of the run; nil if none is needed.
-    package var remark: String?
+    package var warning: String?
   }
 
   /// The maximum number of steps in one export, which bounds memory use.
@@ -47,11 +47,12 @@ package struct RunExporter {
       case .cast, .animation: try recording(plan, isAnimation: format == .animation)
       case .svg, .mermaid, .markdown, .plantuml: try diagrams(plan, as: format)
       }
-    if options.branch == nil, let other = plan.omittedBranches.first {
+    if options.branch == nil, let omittedBranch = plan.omittedBranches.first {
       let otherCount: Int = plan.omittedBranches.count - 1
-      output.remark =
-        (otherCount == 0 ? "branch \(other) is" : "branch \(other) and \(otherCount) more are")
-        + " left out; --branch \(other) exports it"
+      output.warning =
+        (otherCount == 0
+          ? "branch \(omittedBranch) is" : "branch \(omittedBranch) and \(otherCount) more are")
+        + " left out; --branch \(omittedBranch) exports it"
     }
     return output
   }
@@ -78,9 +79,9 @@ package struct RunExporter {
   /// - Throws: `ExportError` if `--seq` or `--view` selects nothing.
   func record(_ plan: ExportPlan, keepingContext: Bool) throws(ExportError) -> [[RecordedCluster]] {
     let parts: [[RecordedCluster]] = plan.parts.map {
-      RecordedCluster.all(in: $0, of: model, options, keepingContext: keepingContext)
+      RecordedCluster.recordAll(in: $0, of: model, options, keepingContext: keepingContext)
     }
-    if options.selectsMessages, parts.joined().allSatisfy(\.diagrams.isEmpty) {
+    if options.filtersMessages, parts.joined().allSatisfy(\.diagrams.isEmpty) {
       throw ExportError(noMessagesIn: plan.steps, options)
     }
     return parts
@@ -88,5 +89,5 @@ package struct RunExporter {
 }
 
 extension ExportOptions {
-  var selectsMessages: Bool { sequence != nil || view != nil }
+  var filtersMessages: Bool { sequence != nil || view != nil }
 }

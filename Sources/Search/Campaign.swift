@@ -7,7 +7,7 @@ package struct Campaign: SearchTotals {
   /// Whether the random runs repeatedly reconfigure the cluster.
   package let changesMembers: Bool
   /// Whether the random runs combine optional protocol features, as `soak --mixed` does.
-  package let isMixed: Bool
+  package let mixesFeatures: Bool
   /// The protocol that the replicas run.
   package let `protocol`: ReplicationProtocol
   package private(set) var statistics = WalkStatistics()
@@ -22,7 +22,7 @@ package struct Campaign: SearchTotals {
     self.protocol = `protocol`
     self.rulesOff = rulesOff
     changesMembers = changingMembers
-    isMixed = mixed
+    mixesFeatures = mixed
   }
 
   /// Performs one random run with the given seed and the options of `campaign`.
@@ -35,7 +35,7 @@ package struct Campaign: SearchTotals {
         of: seed, in: replicationProtocol, rulesOff: rulesOff, until: isOver)
       : RandomWalk.outcome(
         of: seed, rulesOff: rulesOff, changingMembers: campaign.changesMembers,
-        mixed: campaign.isMixed,
+        mixed: campaign.mixesFeatures,
         until: isOver)
   }
 
@@ -50,8 +50,8 @@ package struct Campaign: SearchTotals {
   ) {
     let template: Campaign = self
     // Limit the number of runs so that the last seed does not overflow.
-    let total: Int = min(count - 1, Int(clamping: .max - firstSeed)) + 1
-    run(shard.units(below: total), jobs: jobs, until: isOver) { unit, isCancelled in
+    let runCount: Int = min(count - 1, Int(clamping: .max - firstSeed)) + 1
+    run(shard.workUnitIndices(below: runCount), jobs: jobs, until: isOver) { unit, isCancelled in
       Self.outcome(of: firstSeed + UInt64(unit), like: template, until: isCancelled)
     }
   }

@@ -24,15 +24,17 @@ extension MessageReference {
   fileprivate func asDescription(in world: World) -> MessageReference {
     guard case .number(let id) = self else { return self }
     let inFlight: [Envelope] = world.inFlight
-    guard let target = inFlight.first(where: { $0.id == id }) else { return self }
+    guard let targetEnvelope = inFlight.first(where: { $0.id == id }) else { return self }
     let oldestMatchID: Int? = inFlight.filter { other in
-      other.from == target.from && other.to == target.to
-        && other.message.kind == target.message.kind && other.message.view == target.message.view
-        && other.message.sequence == target.message.sequence
+      other.from == targetEnvelope.from && other.to == targetEnvelope.to
+        && other.message.kind == targetEnvelope.message.kind
+        && other.message.view == targetEnvelope.message.view
+        && other.message.sequence == targetEnvelope.message.sequence
     }.map(\.id).min()
     guard oldestMatchID == id else { return self }
     return .described(
-      target.message.kind, from: target.from, to: target.to, view: target.message.view,
-      sequence: target.message.sequence)
+      targetEnvelope.message.kind, from: targetEnvelope.from, to: targetEnvelope.to,
+      view: targetEnvelope.message.view,
+      sequence: targetEnvelope.message.sequence)
   }
 }

@@ -13,9 +13,9 @@ package struct CrashTolerantWalk: Sendable {
     seed: UInt64, of protocol: ReplicationProtocol, rulesOff: RuleSet = []
   ) {
     var randomSource = RandomSource(seed)
-    let size = randomSource.element(of: [3, 3, 3, 4, 5, 5])
+    let replicaCount = randomSource.element(of: [3, 3, 3, 4, 5, 5])
     var settings = Settings(
-      of: `protocol`, cluster: Cluster(replicaCount: size, of: `protocol`))
+      of: `protocol`, cluster: Cluster(replicaCount: replicaCount, of: `protocol`))
     settings.rulesOff.formUnion(rulesOff)
     let configuration = Configuration(
       settings: settings, seed: seed, clientCount: randomSource.number(2...8),
@@ -49,8 +49,10 @@ package struct CrashTolerantWalk: Sendable {
       let clients = world.clients.map { Principal.client($0.id) }.filter { _ in
         randomSource.chance(50)
       }
-      let others = allPrincipals.filter { $0 != .replica(leader) && !clients.contains($0) }
-      return .partition([[.replica(leader)] + clients, others])
+      let otherParticipants = allPrincipals.filter {
+        $0 != .replica(leader) && !clients.contains($0)
+      }
+      return .partition([[.replica(leader)] + clients, otherParticipants])
     }
   }
 
@@ -78,7 +80,7 @@ package struct CrashTolerantWalk: Sendable {
     let replica = randomSource.element(of: world.machines)
     switch randomSource.draw(from: Self.actions) {
     case .request:
-      let client = ClientID(randomSource.below(world.configuration.clientCount))
+      let client = ClientID(randomSource.integerBelow(world.configuration.clientCount))
       trial.attempt(.request(client, .append(key: "x", value: "\(client.index)")))
     case .deliver: if let reference { trial.attempt(.deliver(reference)) }
     case .advanceTime: trial.attempt(.run(.milliseconds(randomSource.number(1...200))))
@@ -93,12 +95,12 @@ package struct CrashTolerantWalk: Sendable {
     case .heal: trial.attempt(.heal(nil))
     case .crash:
       // A recovering replica counts as crashed, and at most f replicas may be down at once.
-      let downCount = world.cluster.replicaCount - world.correct.count
+      let downCount = world.cluster.replicaCount - world.correctReplicas.count
       if downCount < world.cluster.faultsTolerated { trial.attempt(.crash(replica)) }
     case .restart:
-      guard let crashed = world.machines.first(where: world.isCrashed) else { return }
+      guard let crashedReplica = world.machines.first(where: world.isCrashed) else { return }
       let losesDisk = world.settings.protocol.hasRecovery && randomSource.chance(50)
-      trial.attempt(losesDisk ? .restartEmpty(crashed) : .restart(crashed))
+      trial.attempt(losesDisk ? .restartEmpty(crashedReplica) : .restart(crashedReplica))
     }
   }
 }
@@ -117,37 +119,38 @@ extension Trial {
     attempt(.load(every: .milliseconds(900)))
     attempt(.run(.seconds(20)))
     var isLoadRunning = true
-    while world.now < end, world.violations.isEmpty, missingProgress != nil {
+    while world.now < end, world.violations.isEmpty, progressFailure != nil {
       isAbandoned = world.step >= Self.maxSteps || isOver()
       if isAbandoned { return }
       attempt(.run(.seconds(1)))
       // Keep sending requests until no client is waiting, because a lagging replica notices missing
       // entries only at the next request. The leader announces the last commit without a further
       // request, so the load can then stop.
-      if isLoadRunning, world.clients.allSatisfy({ $0.outstanding == nil }) {
+      if isLoadRunning, world.clients.allSatisfy({ $0.outstandingRequest == nil }) {
         attempt(.load(every: nil))
         isLoadRunning = false
       }
     }
-    guard world.violations.isEmpty, let missingProgress else { return }
-    livenessFailure = missingProgress
+    guard world.violations.isEmpty, let progressFailure else { return }
+    livenessFailure = progressFailure
   }
 
   /// The failure to report if a request is unanswered or a correct replica lags behind another;
   /// otherwise nil.
-  private var missingProgress: LivenessFailure? {
-    if let request = world.clients.compactMap(\.outstanding).first {
+  private var progressFailure: LivenessFailure? {
+    if let request = world.clients.compactMap(\.outstandingRequest).first {
       return LivenessFailure(
         condition: .accepted(RequestName(request), result: nil),
-        sentence: "\(request) is still unanswered long after the faults stopped (\(world))")
+        message: "\(request) is still unanswered long after the faults stopped (\(world))")
     }
-    let highestExecuted = world.correct.map(world.lastExecuted).max() ?? .zero
-    guard world.correct.contains(where: { world.lastExecuted(of: $0) < highestExecuted }) else {
+    let highestExecuted = world.correctReplicas.map(world.lastExecuted).max() ?? .zero
+    guard world.correctReplicas.contains(where: { world.lastExecuted(of: $0) < highestExecuted })
+    else {
       return nil
     }
     return LivenessFailure(
       condition: .executed(highestExecuted, nil, .allCorrect),
-      sentence:
+      message:
         "a replica has still not executed \(highestExecuted.label) long after the faults stopped "
         + "(\(world))")
   }

@@ -6,37 +6,38 @@ struct DeltaDebugger<Element: Sendable>: Sendable {
   /// The shortest list that has passed the test.
   private(set) var shortestPassing: [Element]
   /// The start and length of the range that the next candidate leaves out.
-  private var (start, size): (Int, Int)
+  private var (omittedStart, omittedCount): (Int, Int)
   /// Whether the current pass has shortened the list.
   private var hasShrunk: Bool = false
 
   init(_ elements: [Element]) {
     shortestPassing = elements
-    (start, size) = (0, max(1, elements.count / 2))
+    (omittedStart, omittedCount) = (0, max(1, elements.count / 2))
   }
 
   /// The list to test next, or nil when minimisation is complete.
   var candidate: [Element]? {
-    start < shortestPassing.count
+    omittedStart < shortestPassing.count
       ? Array(
-        shortestPassing[..<start] + shortestPassing[min(start + size, shortestPassing.count)...])
+        shortestPassing[..<omittedStart]
+          + shortestPassing[min(omittedStart + omittedCount, shortestPassing.count)...])
       : nil
   }
 
   /// Records that the candidate passed the test, and keeps only the elements that the test used.
-  mutating func accept(_ used: [Element]) {
-    (shortestPassing, hasShrunk) = (used, true)
+  mutating func accept(_ usedElements: [Element]) {
+    (shortestPassing, hasShrunk) = (usedElements, true)
     startNextPassIfDue()
   }
 
   /// Records that the candidate failed the test, and moves on to the next range.
   mutating func reject() {
-    start += size
+    omittedStart += omittedCount
     startNextPassIfDue()
   }
 
   private mutating func startNextPassIfDue() {
-    guard start >= shortestPassing.count, size > 1 || hasShrunk else { return }
-    (start, size, hasShrunk) = (0, max(1, size / 2), false)
+    guard omittedStart >= shortestPassing.count, omittedCount > 1 || hasShrunk else { return }
+    (omittedStart, omittedCount, hasShrunk) = (0, max(1, omittedCount / 2), false)
   }
 }

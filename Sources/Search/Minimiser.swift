@@ -28,23 +28,25 @@ package struct Minimiser: Sendable {
   }
 
   private mutating func search(until isOver: () -> Bool) -> WalkOutcome {
-    let faults = Array(outcome.commands.prefix(outcome.faultCommandCount))
+    let faultCommands = Array(outcome.commands.prefix(outcome.faultCommandCount))
     // Message IDs change when commands are removed, so refer to messages by their content.
-    let describedCommands = Self.withMessageDescriptions(faults, in: outcome.configuration)
-    guard var best = replay(describedCommands, until: isOver) ?? replay(faults, until: isOver)
+    let describedCommands = Self.withMessageDescriptions(faultCommands, in: outcome.configuration)
+    guard
+      var shortestTrial = replay(describedCommands, until: isOver)
+        ?? replay(faultCommands, until: isOver)
     else {
       return outcome
     }
-    var debugger: DeltaDebugger<Command> = DeltaDebugger(removableCommands(of: best))
+    var debugger: DeltaDebugger<Command> = DeltaDebugger(removableCommands(of: shortestTrial))
     while replayCount < maxReplays, !isOver(), let candidate = debugger.candidate {
       if let trial = replay(candidate, until: isOver) {
-        best = trial
+        shortestTrial = trial
         debugger.accept(removableCommands(of: trial))
       } else {
         debugger.reject()
       }
     }
-    return WalkOutcome(best, seed: outcome.seed)
+    return WalkOutcome(shortestTrial, seed: outcome.seed)
   }
 
   /// Returns the commands that minimisation may remove: those of the fault-injection phase, which

@@ -26,8 +26,8 @@ extension SearchTotals {
   ) {
     let queue: OrderedJobs<Self> = OrderedJobs(units, self, isOver)
     DispatchQueue.concurrentPerform(iterations: jobs) { _ in
-      while let (position, unit) = queue.begin() {
-        queue.end(position, work(unit) { queue.isCancelled(position) })
+      while let (position, unit) = queue.beginNextUnit() {
+        queue.finishUnit(position, work(unit) { queue.isCancelled(position) })
       }
     }
     self = queue.result
@@ -59,7 +59,7 @@ private final class OrderedJobs<Totals: SearchTotals>: @unchecked Sendable {
   var result: Totals { lock.sync { totals } }
 
   /// Returns the next unit of work and its position, or nil if no more units are needed.
-  func begin() -> (position: Int, unit: Int)? {
+  func beginNextUnit() -> (position: Int, unit: Int)? {
     lock.sync {
       guard finalPosition == .max, !isOver(totals), let unit = units.next() else { return nil }
       startedCount += 1
@@ -72,7 +72,7 @@ private final class OrderedJobs<Totals: SearchTotals>: @unchecked Sendable {
     lock.sync { position > finalPosition || isOver(totals) }
   }
 
-  func end(_ position: Int, _ outcome: Totals.Outcome) {
+  func finishUnit(_ position: Int, _ outcome: Totals.Outcome) {
     lock.sync {
       if Totals.endsSearch(outcome) { finalPosition = min(position, finalPosition) }
       pendingOutcomes[position] = outcome

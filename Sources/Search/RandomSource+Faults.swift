@@ -19,7 +19,7 @@ extension RandomSource {
   mutating func faultSpecification(_ kind: FaultKind, in world: World) -> FaultSpecification {
     let replicas = world.machines
     let optionalKinds: [Message.Kind] = Message.Kind.all(under: world.settings).filter(
-      Message.Kind.optional.contains)
+      Message.Kind.optimisationKinds.contains)
     let parameter: FaultSpecification.Parameter? =
       switch kind.parameterForm {
       case .none: nil
@@ -50,7 +50,7 @@ extension RandomSource {
       return receivers.isEmpty || chance(30) ? .badMACToBackups : .badMAC(receivers)
     }
     if world.settings.hasFastReads, chance(15) { return .writeAsRead }
-    return switch below(8) {
+    return switch integerBelow(8) {
     case 0: .onlyTo(element(of: replicas))
     case 1: .mute
     case 2: .slow(.milliseconds(number(1...4_000)))
@@ -69,9 +69,9 @@ extension RandomSource {
   /// The result is nil if the change is empty or invalid, or would leave more than f Byzantine
   /// members.
   mutating func reconfiguration(of world: World, around target: ReplicaID) -> MembershipChange? {
-    let members: [ReplicaID] = world.members.leaders
+    let members: [ReplicaID] = world.members.primaryOrder
     let leaving: [ReplicaID] =
-      switch below(10) {
+      switch integerBelow(10) {
       case 0..<4: Array(members.prefix { $0 != target })
       case 4..<6: members.filter { world.isFaulty($0) }
       case 6: members

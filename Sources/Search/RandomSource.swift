@@ -8,29 +8,29 @@ package struct RandomSource: Hashable, Sendable {
   package init(_ seed: UInt64) { source = SplitMix64(seed &* 0x2545_F491_4F6C_DD1D) }
 
   /// Returns a random number from 0 to `bound` − 1.
-  package mutating func below(_ bound: Int) -> Int { Int(source.next() >> 33) % bound }
+  package mutating func integerBelow(_ bound: Int) -> Int { Int(source.next() >> 33) % bound }
 
   /// Returns a random seed for another generator.
-  mutating func seed() -> UInt64 { source.next() }
+  mutating func nextSeed() -> UInt64 { source.next() }
 
   /// Returns up to `count` randomly chosen elements, in their original order.
   mutating func sample<Element>(_ count: Int, of choices: [Element]) -> [Element] {
     var chosen: [Element] = choices
-    while chosen.count > max(count, 0) { chosen.remove(at: below(chosen.count)) }
+    while chosen.count > max(count, 0) { chosen.remove(at: integerBelow(chosen.count)) }
     return chosen
   }
 
   package mutating func element<Element>(of choices: some RandomAccessCollection<Element>)
     -> Element
   {
-    choices[choices.index(choices.startIndex, offsetBy: below(choices.count))]
+    choices[choices.index(choices.startIndex, offsetBy: integerBelow(choices.count))]
   }
 
   /// Returns true with a probability of `percent` in 100.
-  package mutating func chance(_ percent: Int) -> Bool { below(100) < percent }
+  package mutating func chance(_ percent: Int) -> Bool { integerBelow(100) < percent }
 
   package mutating func number(_ range: ClosedRange<Int>) -> Int {
-    range.lowerBound + below(range.upperBound - range.lowerBound + 1)
+    range.lowerBound + integerBelow(range.upperBound - range.lowerBound + 1)
   }
 
   /// Returns a partition command that randomly assigns each principal to one of two groups.
@@ -53,7 +53,7 @@ package struct RandomSource: Hashable, Sendable {
 
   /// Returns a random value from `table`, with a probability proportional to its weight.
   mutating func draw<Value>(from table: [WeightedChoice<Value>]) -> Value {
-    var remainingWeight = below(table.reduce(0) { $0 + $1.weight })
+    var remainingWeight = integerBelow(table.reduce(0) { $0 + $1.weight })
     for choice in table.dropLast() {
       if remainingWeight < choice.weight { return choice.value }
       remainingWeight -= choice.weight

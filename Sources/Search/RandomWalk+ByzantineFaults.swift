@@ -80,23 +80,23 @@ extension RandomWalk {
   }
 
   private mutating func randomEntryAlteration() -> Alteration {
-    switch randomSource.below(4) {
-    case 0: .view(View(randomSource.below(5)))
-    case 1: .sequence(SequenceNumber(randomSource.below(12)))
+    switch randomSource.integerBelow(4) {
+    case 0: .view(View(randomSource.integerBelow(5)))
+    case 1: .sequence(SequenceNumber(randomSource.integerBelow(12)))
     case 2: .digest(randomDigest())
     default: .withheld
     }
   }
 
   private mutating func randomAlteration() -> Alteration {
-    switch randomSource.below(12) {
-    case 0..<2: .view(View(randomSource.below(5)))
-    case 2..<4: .sequence(SequenceNumber(randomSource.below(12)))
+    switch randomSource.integerBelow(12) {
+    case 0..<2: .view(View(randomSource.integerBelow(5)))
+    case 2..<4: .sequence(SequenceNumber(randomSource.integerBelow(12)))
     case 4..<7: .digest(randomDigest())
     case 7: .sender(randomSource.element(of: replicas))
     case 8: .result("LIE")
     case 9: .withheld
-    case 10: .repeated(after: .milliseconds(randomSource.below(2_000)))
+    case 10: .repeated(after: .milliseconds(randomSource.integerBelow(2_000)))
     default: randomSource.chance(70) ? .stale : .corrupt
     }
   }
@@ -108,7 +108,7 @@ extension RandomWalk {
     guard randomSource.chance(85) else { return [] }
     var groups: [[Principal]] = [[], []]
     for other in allPrincipals where other != replica {
-      let roll = randomSource.below(5)
+      let roll = randomSource.integerBelow(5)
       if roll < 4 { groups[roll / 2].append(other) }
     }
     return groups.contains([]) ? [] : groups

@@ -33,7 +33,7 @@ extension RandomWalk {
       currentView.numberInEpoch + randomSource.number(0...3), in: currentView.epoch)
     let n: SequenceNumber = world.summary(of: attacker).lastExecuted.next
     let content: Forgery.Content =
-      switch randomSource.below(5) {
+      switch randomSource.integerBelow(5) {
       case 0: .newView(view, from: [attacker], emptyO: true)
       case 1: .prepare(view, n, randomDigest())
       case 2: .status(view)
@@ -98,8 +98,8 @@ extension RandomWalk {
         .each(.deliver, LinkPattern(from: .replica(attacker), to: .replica(receiver), only: filter))
       )
     }
-    for copy in world.inFlight where copy.from == .replica(attacker) {
-      attempt(.drop(.number(copy.id)))
+    for envelope in world.inFlight where envelope.from == .replica(attacker) {
+      attempt(.drop(.number(envelope.id)))
     }
   }
 }

@@ -40,7 +40,8 @@ extension RandomWalk {
 
   /// Forges a wrong REPLY to a random client, if that client is waiting for one.
   private mutating func forgeReply(_ replica: ReplicaID) {
-    guard let request = world.clients[randomSource.below(clients.count)].outstanding else { return }
+    guard let request = world.clients[randomSource.integerBelow(clients.count)].outstandingRequest
+    else { return }
     let name = RequestName(request)
     attempt(
       .forge(
@@ -69,7 +70,7 @@ extension RandomWalk {
     if world.settings.forwardsDecisions, randomSource.chance(10) {
       return .decided(n, randomDigest())
     }
-    switch randomSource.below(16) {
+    switch randomSource.integerBelow(16) {
     case 0..<4: return .prePrepare(view, n, randomDigest())
     case 4..<7: return .prepare(view, n, randomDigest())
     case 7..<10: return .commit(view, n, randomDigest())
@@ -82,33 +83,34 @@ extension RandomWalk {
       return .request(RequestName(client, Timestamp(randomSource.number(1...4))))
     case 12: return .status(view)
     case 13:
-      let claims =
+      let claimedProofs =
         randomSource.chance(50)
         ? [] : [Forgery.ClaimedProof(n, View(randomSource.number(0...2)), randomDigest())]
       let interval = world.settings.checkpointInterval
-      let stable =
+      let claimedCheckpoint =
         randomSource.chance(75)
         ? nil
         : Forgery.ClaimedCheckpoint(SequenceNumber(randomSource.number(0...8) * interval), .bogus)
       return .viewChange(
-        View(randomSource.number(0...summary.view.number + 4)), stable: stable, prepared: claims)
+        View(randomSource.number(0...summary.view.number + 4)), stable: claimedCheckpoint,
+        prepared: claimedProofs)
     case 14:
-      let members = replicas.filter { _ in randomSource.chance(70) }
-      return .newView(view, from: members, emptyO: randomSource.chance(50))
+      let viewChangeSenders = replicas.filter { _ in randomSource.chance(70) }
+      return .newView(view, from: viewChangeSenders, emptyO: randomSource.chance(50))
     default: return randomSource.chance(50) ? .fetch(n, randomDigest()) : .data(n, randomDigest())
     }
   }
 
   mutating func randomDigest() -> DigestName {
-    switch randomSource.below(10) {
+    switch randomSource.integerBelow(10) {
     case 0: return .null
     case 1: return .bogus
-    case 2..<5: return .letter(randomSource.below(6))
+    case 2..<5: return .letter(randomSource.integerBelow(6))
     default:
-      let client = world.clients[randomSource.below(clients.count)]
+      let client = world.clients[randomSource.integerBelow(clients.count)]
       return .requests([
         RequestName(
-          client.id, Timestamp(max(1, client.lastTimestamp.number - randomSource.below(2))))
+          client.id, Timestamp(max(1, client.lastTimestamp.number - randomSource.integerBelow(2))))
       ])
     }
   }

@@ -23,7 +23,7 @@ extension RandomWalk {
     let id = randomSource.element(of: messages).id
     if randomSource.chance(10) {
       // The network can also duplicate a message that was delivered long ago.
-      attempt(.duplicate(.number(max(1, id - randomSource.below(80)))))
+      attempt(.duplicate(.number(max(1, id - randomSource.integerBelow(80)))))
     } else {
       randomSource.draw(from: Self.messageFaults)(&self, .number(id))
     }
@@ -35,7 +35,7 @@ extension RandomWalk {
       randomSource.chance(50) ? nil : .replica(randomSource.element(of: replicas))
     let pattern = LinkPattern(from: from, to: to, bothWays: randomSource.chance(40))
     if usesFineGrainedFaults, randomSource.chance(50) { return injectFineGrainedFault(pattern) }
-    switch randomSource.below(10) {
+    switch randomSource.integerBelow(10) {
     case 0..<2: attempt(.cut(pattern))
     case 2..<4: attempt(.holdLink(pattern))
     case 4..<6: attempt(.delay(pattern, by: .milliseconds(randomSource.number(50...3_000))))
@@ -46,13 +46,13 @@ extension RandomWalk {
 
   /// Injects a fault that affects only some messages on a link, or changes one replica's timeout.
   private mutating func injectFineGrainedFault(_ pattern: LinkPattern) {
-    let oneKindPattern = LinkPattern(
+    let filteredPattern = LinkPattern(
       from: pattern.from, to: pattern.to, bothWays: pattern.bothWays,
       only: MessageFilter(randomSource.element(of: RandomSource.droppableKinds)))
-    switch randomSource.below(8) {
-    case 0..<2: attempt(.lose(oneKindPattern, percent: randomSource.number(20...100)))
-    case 2: attempt(.holdLink(oneKindPattern))
-    case 3: attempt(.delay(oneKindPattern, by: .milliseconds(randomSource.number(50...3_000))))
+    switch randomSource.integerBelow(8) {
+    case 0..<2: attempt(.lose(filteredPattern, percent: randomSource.number(20...100)))
+    case 2: attempt(.holdLink(filteredPattern))
+    case 3: attempt(.delay(filteredPattern, by: .milliseconds(randomSource.number(50...3_000))))
     case 4..<6: attempt(.jitter(pattern, upTo: .milliseconds(randomSource.number(50...1_000))))
     case 6: attempt(.duplicateLink(pattern, percent: randomSource.number(5...60)))
     default:

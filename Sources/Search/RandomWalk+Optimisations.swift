@@ -18,7 +18,7 @@ extension RandomWalk {
       settings.keyRefresh = randomSource.element(of: [nil, .seconds(2), .seconds(4), .seconds(10)])
     }
     settings.executesTentatively = randomSource.chance(55)
-    settings.hasFastReads = settings.outstanding == 1 && randomSource.chance(65)
+    settings.hasFastReads = settings.maxOutstanding == 1 && randomSource.chance(65)
     settings.waitsForReplyQuorum = settings.hasFastReads || randomSource.chance(30)
     settings.usesDigestReplies = randomSource.chance(35)
     configuration.settings = settings
@@ -30,7 +30,7 @@ extension RandomWalk {
   mutating func randomOperation(of client: ClientID) -> Operation {
     let append: Operation = .append(key: "x", value: "\(client.index)")
     guard world.settings.hasOptimisations else { return append }
-    return switch randomSource.below(10) {
+    return switch randomSource.integerBelow(10) {
     case 0..<4: .get(key: "x")
     case 4..<6: .put(key: "x", value: randomSource.element(of: ["a", "b"]))
     default: append
@@ -39,11 +39,12 @@ extension RandomWalk {
 
   /// Injects a fault that matters only when MACs or optimisations are enabled.
   mutating func injectOptimisationFault(at target: ReplicaID) {
-    switch randomSource.below(6) {
+    switch randomSource.integerBelow(6) {
     case 0: attempt(.fire(.replica(randomSource.element(of: replicas)), .keyRefresh))
     case 1: loseCommits()
     case 2:
-      let kind: Message.Kind = randomSource.element(of: Message.Kind.optional + [.viewChange])
+      let kind: Message.Kind = randomSource.element(
+        of: Message.Kind.optimisationKinds + [.viewChange])
       attempt(
         .lose(LinkPattern(from: nil, to: .replica(target), only: MessageFilter(kind)), percent: 100)
       )

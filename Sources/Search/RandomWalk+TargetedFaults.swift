@@ -30,18 +30,18 @@ extension RandomWalk {
   static func mixFeatures(
     into configuration: inout Configuration, _ randomSource: inout RandomSource
   ) {
-    let size: Int =
+    let replicaCount: Int =
       randomSource.chance(1)
       ? randomSource.element(of: [10, 16]) : randomSource.element(of: [4, 4, 4, 5, 6, 7, 7, 7])
-    configuration.settings.cluster = Cluster(replicaCount: size) ?? .four
-    configuration.settings.spare = min(16 - size, randomSource.element(of: [1, 1, 2, 4]))
-    configuration.settings.outstanding = randomSource.element(of: [1, 1, 2, 3])
+    configuration.settings.cluster = Cluster(replicaCount: replicaCount) ?? .four
+    configuration.settings.spare = min(16 - replicaCount, randomSource.element(of: [1, 1, 2, 4]))
+    configuration.settings.maxOutstanding = randomSource.element(of: [1, 1, 2, 3])
     configuration.settings.keepsOrder =
-      configuration.settings.outstanding == 1 || randomSource.chance(70)
+      configuration.settings.maxOutstanding == 1 || randomSource.chance(70)
     // Add a client that is mostly idle, so that it knows only the initial membership (epoch 0).
     configuration.clientCount += 1
     guard randomSource.chance(30) else { return }
-    configuration.skew = .milliseconds(randomSource.below(50))
+    configuration.skew = .milliseconds(randomSource.integerBelow(50))
     // Backups reject a proposal whose clock value is off by more than `clockBound`, so the bound
     // must exceed latency plus skew.
     configuration.settings.clockBound = .milliseconds(
@@ -64,10 +64,10 @@ extension RandomWalk {
   /// Submits a request and often fires the client's retry timer, so that the backups receive the
   /// request too.
   private mutating func submitRequestWithEarlyRetry() {
-    let client: ClientID = ClientID(randomSource.below(world.configuration.clientCount - 1))
+    let client: ClientID = ClientID(randomSource.integerBelow(world.configuration.clientCount - 1))
     guard world.clients[client.index].queue.isEmpty else { return }
     attempt(.request(client, randomOperation(of: client)))
-    if randomSource.chance(50), world.clients[client.index].retries == 0 {
+    if randomSource.chance(50), world.clients[client.index].retryCount == 0 {
       attempt(.fire(.client(client), .retry))
     }
   }

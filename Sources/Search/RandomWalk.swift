@@ -43,23 +43,26 @@ package struct RandomWalk: Sendable {
     configuration.settings.compatibility = release
     trial = Trial(configuration, mixed: isMixed, keepingTraceEvents: keepsTraceEvents)
     let cluster = configuration.settings.cluster
-    let faultCount =
+    let byzantineCount =
       randomSource.element(of: [0, 1, 1, 1]) * randomSource.number(1...cluster.faultsTolerated)
     var candidates = cluster.replicas
-    var faulty: [ReplicaID] = []
-    for _ in 0..<faultCount {
+    var faultyReplicas: [ReplicaID] = []
+    for _ in 0..<byzantineCount {
       // Favour the first primary, because it is the most interesting replica to make Byzantine.
       let firstPrimary = configuration.settings.primary(of: View(0))
       let primaryIndex = candidates.firstIndex(of: firstPrimary).flatMap {
         randomSource.chance(40) ? $0 : nil
       }
-      faulty.append(candidates.remove(at: primaryIndex ?? randomSource.below(candidates.count)))
+      faultyReplicas.append(
+        candidates.remove(at: primaryIndex ?? randomSource.integerBelow(candidates.count)))
     }
-    self.byzantineReplicas = faulty
-    let count = configuration.clientCount
-    faultyClient = count > 1 && randomSource.chance(30) ? ClientID(randomSource.below(count)) : nil
+    self.byzantineReplicas = faultyReplicas
+    let clientCount = configuration.clientCount
+    faultyClient =
+      clientCount > 1 && randomSource.chance(30)
+      ? ClientID(randomSource.integerBelow(clientCount)) : nil
     self.randomSource = randomSource
-    for replica in faulty {
+    for replica in faultyReplicas {
       // Mark the replica as faulty at once, so that its early messages do not count as those of a
       // correct replica.
       attempt(.misbehave(replica, FaultSpecification(.byHand)))
@@ -189,7 +192,7 @@ extension RandomWalk {
   }
 
   mutating func misbehave(_ client: ClientID) {
-    switch randomSource.below(10) {
+    switch randomSource.integerBelow(10) {
     case 0: attempt(.honestClient(client))
     case 1..<4: alter(messagesOf: .client(client))
     default: attempt(.misbehaveClient(client, randomSource.clientFault(in: world)))
@@ -221,8 +224,8 @@ extension RandomWalk {
   /// Returns zero, one or two randomly chosen elements of `machines`.
   private mutating func pickUpToTwo(of machines: [ReplicaID]) -> [ReplicaID] {
     var (remaining, chosen) = (machines, [ReplicaID]())
-    for _ in 0..<randomSource.below(3) where !remaining.isEmpty {
-      chosen.append(remaining.remove(at: randomSource.below(remaining.count)))
+    for _ in 0..<randomSource.integerBelow(3) where !remaining.isEmpty {
+      chosen.append(remaining.remove(at: randomSource.integerBelow(remaining.count)))
     }
     return chosen
   }

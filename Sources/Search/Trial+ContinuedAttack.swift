@@ -25,22 +25,22 @@ extension Trial {
     // First let the timers and messages left over from the fault phase take effect.
     for _ in 0..<10 { walk.attack(for: .seconds(1)) }
     let startTime: Instant = walk.world.now
-    let end: Instant = startTime + walk.trial.recoveryTimeLimit
+    let deadline: Instant = startTime + walk.trial.recoveryTimeLimit
     let firstView: View = walk.trial.highestView
     walk.attackViewChange()
     walk.attempt(.request(client, .append(key: "x", value: "1")))
     let executedAtStart: SequenceNumber = walk.trial.highestExecuted
     while walk.world.violations.isEmpty, walk.world.step < stepLimit, !isOver(),
-      let pendingRequest = walk.world.clients[client.index].outstanding
+      let pendingRequest = walk.world.clients[client.index].outstandingRequest
     {
       let view: View = walk.trial.highestView
       guard view.epoch == firstView.epoch, walk.trial.highestExecuted == executedAtStart else {
         break
       }
-      guard view <= walk.trial.lastViewAllowed(after: firstView), walk.world.now < end else {
+      guard view <= walk.trial.lastViewAllowed(after: firstView), walk.world.now < deadline else {
         walk.trial.livenessFailure = LivenessFailure(
           condition: .executed(executedAtStart.next, nil, .anyCorrect),
-          sentence:
+          message:
             "\(RequestName(pendingRequest)) has not executed from view \(firstView.name) to view \(view.name), "
             + "while only Byzantine replicas interfere (\(walk.world))")
         break
@@ -62,12 +62,12 @@ extension Trial {
   /// view may also fail if its proposal arrived too late to pass the backups' clock check, because
   /// resending does not update the proposal's clock value.
   private func lastViewAllowed(after first: View) -> View {
-    var (view, count, mustSucceed): (View, Int, Bool) = (first, 0, false)
+    var (view, viewCount, includesViewThatMustSucceed): (View, Int, Bool) = (first, 0, false)
     let members: Membership = world.members
-    while count <= members.cluster.faultsTolerated || !mustSucceed {
-      (view, count) = (view.next, count + 1)
+    while viewCount <= members.cluster.faultsTolerated || !includesViewThatMustSucceed {
+      (view, viewCount) = (view.next, viewCount + 1)
       if !world.isFaulty(members.primary(of: view)), !viewsWithLateProposals.contains(view) {
-        mustSucceed = true
+        includesViewThatMustSucceed = true
       }
     }
     return view

@@ -28,7 +28,9 @@ extension Trial {
     if let proposal = slot.prePrepare { loggedVotes.append((proposal.replica, proposal.digest)) }
     return loggedVotes.contains { sender, digest in
       world.isFaulty(sender)
-        && world.correct.contains { world.executed(insteadOf: digest, at: n, by: $0) != nil }
+        && world.correctReplicas.contains {
+          world.executedDigest(insteadOf: digest, at: n, by: $0) != nil
+        }
     }
   }
 
@@ -38,10 +40,10 @@ extension Trial {
   /// messages. The next client request causes a view change that replaces the faulty primary and
   /// re-proposes the batch.
   private func cannotVerifyNextBatch(_ replica: Replica) -> Bool {
-    let replicasAhead: Int = correctReplicas.count { $0.lastExecuted > replica.lastExecuted }
+    let replicasAheadCount: Int = correctReplicas.count { $0.lastExecuted > replica.lastExecuted }
     return world.settings.usesMACs && world.isFaulty(replica.primary)
       && replica.log[replica.lastExecuted.next]?.prePrepare == nil
-      && (1..<world.cluster.weakQuorum).contains(replicasAhead)
+      && (1..<world.cluster.weakQuorum).contains(replicasAheadCount)
   }
 
   /// Whether a replica that missed the NEW-VIEW for `view` has no way to obtain it.
@@ -56,15 +58,16 @@ extension Trial {
   /// Cuts one correct replica off while a few requests are submitted, then heals its links.
   mutating func isolateOneReplica() {
     var randomSource = RandomSource(world.configuration.seed)
-    let honest = world.correct
+    let correctIDs = world.correctReplicas
     let client = world.clients.first { !world.isFaulty($0.id) }?.id
-    guard livenessFailure == nil, !isAbandoned, world.violations.isEmpty, !honest.isEmpty,
+    guard livenessFailure == nil, !isAbandoned, world.violations.isEmpty, !correctIDs.isEmpty,
       let client
     else {
       return
     }
     attempt(
-      .cut(LinkPattern(from: .replica(randomSource.element(of: honest)), to: nil, bothWays: true)))
+      .cut(
+        LinkPattern(from: .replica(randomSource.element(of: correctIDs)), to: nil, bothWays: true)))
     for _ in 0..<randomSource.number(1...4) {
       attempt(.request(client, .append(key: "x", value: "1")))
       attempt(.run(.seconds(randomSource.number(1...6))))
@@ -81,13 +84,13 @@ extension Trial {
     // Replicas request missing messages when the resend timer fires, so they need not converge if
     // resending is disabled.
     guard livenessFailure == nil, !isAbandoned, !world.rulesOff.contains(.resend) else { return }
-    let end = world.now + .seconds(60)
-    while world.now < end, !world.holds(.idle) {
+    let deadline = world.now + .seconds(60)
+    while world.now < deadline, !world.holds(.idle) {
       if world.step >= stepLimit || isOver() || !world.violations.isEmpty { return }
       attempt(.run(.milliseconds(500)))
     }
     let hasPendingRequest = world.clients.contains {
-      $0.outstanding != nil && !world.isFaulty($0.id)
+      $0.outstandingRequest != nil && !world.isFaulty($0.id)
     }
     guard !hasPendingRequest, world.violations.isEmpty else { return }
     guard let highestSequence = correctReplicas.map(\.lastExecuted).max(),
@@ -107,7 +110,7 @@ extension Trial {
       } else if !isMixed || !(wasMisled(replica) || cannotVerifyNextBatch(replica)) {
         livenessFailure = LivenessFailure(
           condition: .and(.executed(highestSequence, nil, .allCorrect), .view(view, .allCorrect)),
-          sentence: "\(replica.id) is still behind although every link has recovered (\(world))")
+          message: "\(replica.id) is still behind although every link has recovered (\(world))")
         return
       }
     }

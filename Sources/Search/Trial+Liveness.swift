@@ -7,7 +7,7 @@ extension Trial {
   /// user.
   struct LivenessFailure: Hashable, Sendable {
     let condition: Condition
-    let sentence: String
+    let message: String
   }
 
   /// Stops the faults, and checks that lagging replicas catch up and pending requests complete.
@@ -64,9 +64,9 @@ extension Trial {
     let highestSequence: SequenceNumber =
       isMixed ? correctReplicas.map(\.lastExecuted).max() ?? .zero : .zero
     let startTime = world.now
-    let end = startTime + recoveryTimeLimit
+    let deadline = startTime + recoveryTimeLimit
     attempt(.load(every: .milliseconds(900)))
-    while world.now < end, world.violations.isEmpty,
+    while world.now < deadline, world.violations.isEmpty,
       incompleteRequestFailure(requests)
         ?? laggingReplicaFailure(behind: highestSequence, since: startTime) != nil
     {
@@ -81,7 +81,7 @@ extension Trial {
       ?? laggingReplicaFailure(behind: highestSequence, since: startTime)
     guard livenessFailure == nil else { return }
     attempt(.load(every: nil))
-    while world.now < end, world.violations.isEmpty, unansweredRequest != nil {
+    while world.now < deadline, world.violations.isEmpty, unansweredRequest != nil {
       isAbandoned = world.step >= stepLimit || isOver()
       if isAbandoned { return }
       attempt(.run(.milliseconds(500)))
@@ -108,7 +108,7 @@ extension Trial {
   }
 
   /// The state of each correct PBFT replica.
-  var correctReplicas: [Replica] { world.correct.compactMap(world.pbft) }
+  var correctReplicas: [Replica] { world.correctReplicas.compactMap(world.pbft) }
 
   /// The clients whose requests must be answered: those that have never misbehaved.
   private var correctClients: [Client] { world.clients.filter { !world.isFaulty($0.id) } }
@@ -116,7 +116,9 @@ extension Trial {
   /// The first unanswered request of a correct client, if any.
   private var unansweredRequest: RequestName? {
     for client in correctClients {
-      if let request = client.outstanding { return RequestName(client.id, request.timestamp) }
+      if let request = client.outstandingRequest {
+        return RequestName(client.id, request.timestamp)
+      }
     }
     return nil
   }
@@ -139,7 +141,8 @@ extension Trial {
           let highestSequence = correctReplicas.map(\.lastExecuted).max() ?? .zero
           return LivenessFailure(
             condition: .executed(highestSequence, nil, .allCorrect),
-            sentence: "\(replica.id) has still not executed \(name) \(elapsed(since: startTime))")
+            message:
+              "\(replica.id) has still not executed \(name) \(elapsedTimeText(since: startTime))")
         }
       }
     }
@@ -153,17 +156,17 @@ extension Trial {
     correctReplicas.first { $0.lastExecuted < n }.map {
       LivenessFailure(
         condition: .executed(n, nil, .allCorrect),
-        sentence: "\($0.id) has still not executed \(n.label) \(elapsed(since: startTime))")
+        message: "\($0.id) has still not executed \(n.label) \(elapsedTimeText(since: startTime))")
     }
   }
 
   private func unansweredFailure(_ name: RequestName, since startTime: Instant) -> LivenessFailure {
     LivenessFailure(
       condition: .accepted(name, result: nil),
-      sentence: "\(name) is still unanswered \(elapsed(since: startTime))")
+      message: "\(name) is still unanswered \(elapsedTimeText(since: startTime))")
   }
 
-  private func elapsed(since startTime: Instant) -> String {
+  private func elapsedTimeText(since startTime: Instant) -> String {
     let seconds = (world.now.microseconds - startTime.microseconds) / 1_000_000
     return "\(seconds) s after the faults stopped (\(world))"
   }

@@ -17,12 +17,12 @@ extension Trial {
     checkConvergence(until: isOver)
     // Try the forged replies before submitting more requests, because a client learns the current
     // epoch from its first reply.
-    var probe: Trial = self
-    probe.replyWithErasedKeys()
-    guard probe.world.violations.isEmpty else { return self = probe }
+    var forgedReplyTrial: Trial = self
+    forgedReplyTrial.replyWithErasedKeys()
+    guard forgedReplyTrial.world.violations.isEmpty else { return self = forgedReplyTrial }
     checkLiveness(until: isOver)
     if livenessFailure == nil, !isAbandoned, world.violations.isEmpty {
-      missReconfiguration(until: isOver)
+      checkCatchUpAfterMissedReconfiguration(until: isOver)
     }
   }
 
@@ -31,7 +31,7 @@ extension Trial {
   private mutating func replyWithErasedKeys() {
     guard
       let client = world.clients.first(where: {
-        $0.view.epoch == 0 && $0.outstanding == nil && !world.isFaulty($0.id)
+        $0.view.epoch == 0 && $0.outstandingRequest == nil && !world.isFaulty($0.id)
       })
     else { return }
     attempt(.request(client.id, .get(key: "x")))
@@ -40,13 +40,15 @@ extension Trial {
     for initialMember in world.settings.initialMembers.replicas
     where world.summary(of: initialMember).view.epoch > 0 {
       attempt(.forge(Forgery(from: initialMember, to: .client(client.id), content: forgedReply)))
-      if let newest = world.inFlight.map(\.id).max() { attempt(.deliver(.number(newest))) }
+      if let newestMessageID = world.inFlight.map(\.id).max() {
+        attempt(.deliver(.number(newestMessageID)))
+      }
     }
   }
 
   /// Keeps one replica crashed during a reconfiguration and a request, then restarts it and checks
   /// that it catches up.
-  private mutating func missReconfiguration(until isOver: () -> Bool) {
+  private mutating func checkCatchUpAfterMissedReconfiguration(until isOver: () -> Bool) {
     var randomSource: RandomSource = RandomSource(world.configuration.seed)
     let crashedReplica: ReplicaID = randomSource.element(
       of: world.machines.filter { !world.isFaulty($0) })
@@ -57,16 +59,16 @@ extension Trial {
     attempt(.request(administrator, .append(key: "x", value: "1")))
     attempt(.run(.seconds(6)))
     messageLossMask = 0
-    let retired: [ReplicaID] = (change?.leaving ?? []).filter {
+    let removedReplicas: [ReplicaID] = (change?.leaving ?? []).filter {
       !world.takesPart($0) && world.summary(of: $0).view.epoch == world.members.epoch
     }
-    if retired.isEmpty || randomSource.chance(50) {
+    if removedReplicas.isEmpty || randomSource.chance(50) {
       attempt(.restart(crashedReplica))
       checkConvergence(until: isOver)
     } else {
       // All members known to the restarted replica may be gone, in which case it can learn of the
       // new epoch only from new traffic.
-      for machine in retired { attempt(.crash(machine)) }
+      for machine in removedReplicas { attempt(.crash(machine)) }
       attempt(.restart(crashedReplica))
     }
     checkLiveness(until: isOver)

@@ -43,12 +43,12 @@ package struct Trial: Sendable {
   package var statistics: WalkStatistics {
     var statistics = eventCounts
     statistics.runCount = 1
-    statistics.steps = world.step
-    statistics.violations = world.violations.count
-    statistics.livenessFailures = livenessFailure == nil ? 0 : 1
-    statistics.abandonedRuns = isAbandoned ? 1 : 0
-    statistics.divergedByLoss = divergences.contains(.messageLoss) ? 1 : 0
-    statistics.divergedByLoneViewChange = divergences.contains(.loneViewChange) ? 1 : 0
+    statistics.stepCount = world.step
+    statistics.violationCount = world.violations.count
+    statistics.livenessFailureCount = livenessFailure == nil ? 0 : 1
+    statistics.abandonedRunCount = isAbandoned ? 1 : 0
+    statistics.lossDivergenceCount = divergences.contains(.messageLoss) ? 1 : 0
+    statistics.loneViewChangeCount = divergences.contains(.loneViewChange) ? 1 : 0
     return statistics
   }
 

@@ -32,7 +32,7 @@ package struct WalkOutcome: Sendable {
     faultCommandCount = trial.faultCommandCount ?? trial.commands.count
     statistics = trial.statistics
     violations = world.violations
-    livenessFailure = trial.livenessFailure?.sentence
+    livenessFailure = trial.livenessFailure?.message
     expectation =
       violations.isEmpty
       ? trial.livenessFailure?.condition ?? .not(.violated(nil)) : .not(.violated(nil))

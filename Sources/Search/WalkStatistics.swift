@@ -4,26 +4,26 @@ internal import Simulation
 /// Event counts for one or more randomised runs.
 package struct WalkStatistics: Hashable, Sendable {
   package internal(set) var runCount = 0
-  package internal(set) var steps = 0
+  package internal(set) var stepCount = 0
   /// The number of messages that a replica or client received.
-  package private(set) var deliveries = 0
+  package private(set) var deliveryCount = 0
   /// The number of sequence numbers executed, summed over all replicas.
-  package private(set) var executions = 0
+  package private(set) var executionCount = 0
   /// How often a replica entered a new view.
   package private(set) var viewsEntered = 0
   /// The highest view that any replica was active in.
   package private(set) var highestView = View(0)
-  package internal(set) var violations = 0
+  package internal(set) var violationCount = 0
   /// The number of runs in which the cluster failed to make progress after the faults stopped.
-  package internal(set) var livenessFailures = 0
+  package internal(set) var livenessFailureCount = 0
   /// The number of runs that were stopped before the liveness check reached a verdict.
-  package internal(set) var abandonedRuns = 0
+  package internal(set) var abandonedRunCount = 0
   /// The number of runs in which a correct replica still lagged after the network had healed,
   /// because a message was dropped.
-  package internal(set) var divergedByLoss = 0
+  package internal(set) var lossDivergenceCount = 0
   /// The number of runs in which a replica started a view change that no other replica had a reason
   /// to join.
-  package internal(set) var divergedByLoneViewChange = 0
+  package internal(set) var loneViewChangeCount = 0
   /// The number of messages that each rule rejected, indexed by the rule's raw value.
   private var rejectionCounts = Array(repeating: 0, count: Rule.allCases.count)
 
@@ -37,11 +37,11 @@ package struct WalkStatistics: Hashable, Sendable {
   mutating func count(_ traceEvent: TraceEvent) {
     switch traceEvent.kind {
     case .receive(_, _, _, _, let result):
-      deliveries += 1
+      deliveryCount += 1
       if result.verdict == .refused { rejectionCounts[Int(result.rule.rawValue)] += 1 }
     case .observed(_, .judgedLater(_, let result)):
       if result.verdict == .refused { rejectionCounts[Int(result.rule.rawValue)] += 1 }
-    case .observed(_, .executedBatch): executions += 1
+    case .observed(_, .executedBatch): executionCount += 1
     case .observed(_, .view(let view, active: true, _)):
       viewsEntered += 1
       highestView = max(highestView, view)
@@ -52,16 +52,16 @@ package struct WalkStatistics: Hashable, Sendable {
   /// Adds the counts of other runs.
   package mutating func add(_ other: WalkStatistics) {
     runCount += other.runCount
-    steps += other.steps
-    deliveries += other.deliveries
-    executions += other.executions
+    stepCount += other.stepCount
+    deliveryCount += other.deliveryCount
+    executionCount += other.executionCount
     viewsEntered += other.viewsEntered
     highestView = max(highestView, other.highestView)
-    violations += other.violations
-    livenessFailures += other.livenessFailures
-    abandonedRuns += other.abandonedRuns
-    divergedByLoss += other.divergedByLoss
-    divergedByLoneViewChange += other.divergedByLoneViewChange
+    violationCount += other.violationCount
+    livenessFailureCount += other.livenessFailureCount
+    abandonedRunCount += other.abandonedRunCount
+    lossDivergenceCount += other.lossDivergenceCount
+    loneViewChangeCount += other.loneViewChangeCount
     for index in rejectionCounts.indices { rejectionCounts[index] += other.rejectionCounts[index] }
   }
 }

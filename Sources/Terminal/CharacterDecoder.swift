@@ -26,14 +26,14 @@ struct CharacterDecoder {
     if isLatin1 { return byte >= 0xA0 ? Unicode.Scalar(byte) : nil }
     if byte >= 0xC0 { pendingBytes = [] } else if pendingBytes.isEmpty { return nil }
     pendingBytes.append(byte)
-    guard pendingBytes.count == Self.length(pendingBytes[0]) else { return nil }
+    guard pendingBytes.count == Self.sequenceLength(pendingBytes[0]) else { return nil }
     defer { pendingBytes = [] }
     let scalar = String(validUTF8: pendingBytes)?.unicodeScalars.first
     return scalar.flatMap { $0.value < 0xA0 ? nil : $0 }
   }
 
-  private static func length(_ first: UInt8) -> Int {
-    switch first {
+  private static func sequenceLength(_ leadingByte: UInt8) -> Int {
+    switch leadingByte {
     case ..<0xE0: 2
     case ..<0xF0: 3
     default: 4

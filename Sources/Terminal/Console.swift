@@ -19,10 +19,10 @@ package struct Console: ~Copyable {
 
   private let attributeTable: AttributeTable
   private var displayedFrame: Frame?
-  private var row: [CTCell] = []
+  private var rowBuffer: [CTCell] = []
   private var decoder: InputDecoder
   /// The time at which to stop waiting for the rest of an unfinished escape sequence or paste.
-  private var sequenceDeadline: ContinuousClock.Instant?
+  private var escapeSequenceDeadline: ContinuousClock.Instant?
 
   /// Takes control of the terminal.
   ///
@@ -35,7 +35,7 @@ package struct Console: ~Copyable {
   package init(mouse: Bool = true, colour: Bool = true) throws(ConsoleError) {
     if let error = ConsoleError(ct_start(mouse, colour)) { throw error }
     let info = ct_info()
-    attributeTable = AttributeTable(colours: Int(info.colours))
+    attributeTable = AttributeTable(colourCount: Int(info.colours))
     depth = attributeTable.depth
     decoder = InputDecoder(isLatin1: info.latin1)
     glyphs = info.utf8 && String(cString: ct_term()) != "linux" ? .unicode : .ascii
@@ -59,9 +59,11 @@ package struct Console: ~Copyable {
   package func askForBackground() { if depth == .indexed256 { ct_query_background() } }
 
   /// Returns the reply to `askForBackground()` if it has arrived, leaving other inputs queued.
-  package mutating func takeBackground() -> Input? {
-    if read() { sequenceDeadline = decoder.sequenceTimeout.map { ContinuousClock.now + $0 } }
-    return decoder.takeBackground()
+  package mutating func takeBackgroundReply() -> Input? {
+    if readAvailableBytes() {
+      escapeSequenceDeadline = decoder.sequenceTimeout.map { ContinuousClock.now + $0 }
+    }
+    return decoder.takeBackgroundReply()
   }
 
   /// Makes the next frame repaint the whole screen, for example after the user presses Ctrl-L.
@@ -76,7 +78,7 @@ extension QuitReason {
   /// for Ctrl-C and 143 for SIGTERM.
   ///
   /// Close the console before calling this.
-  package func die() -> Never { ct_die(signal) }
+  package func terminateProcess() -> Never { ct_die(signal) }
 }
 
 // MARK: - Output
@@ -95,7 +97,7 @@ extension Console {
   /// output again.
   package mutating func present(_ screen: borrowing CellBuffer, theme: Theme) {
     guard ct_accepts_output() else { return }
-    let buffer = screen.portable
+    let buffer = screen.withPortableWidths
     // Repaint everything after a resize, because the terminal may have discarded content that did
     // not fit.
     if displayedFrame?.buffer.size != buffer.size { ct_clear() }
@@ -111,22 +113,24 @@ extension Console {
   }
 
   private mutating func send(_ cells: ArraySlice<Cell>, theme: Theme, row y: Int) {
-    row.removeAll(keepingCapacity: true)
+    rowBuffer.removeAll(keepingCapacity: true)
     // Adjacent cells mostly share a style, so look up the attributes only when the style changes.
     var style = Style.plain
     var cell = attributeTable.cell(theme.attributes(for: style, depth: depth))
-    for next in cells {
-      if next.style != style {
-        style = next.style
+    for sourceCell in cells {
+      if sourceCell.style != style {
+        style = sourceCell.style
         cell = attributeTable.cell(theme.attributes(for: style, depth: depth))
       }
-      cell.glyph = next.isRightHalf ? 0 : next.glyph.value
-      cell.isWide = next.isLeftHalf
-      func mark(_ index: Int) -> UInt32 { next[index]?.value ?? 0 }
-      cell.marks = next.hasMarks ? (mark(1), mark(2), mark(3), mark(4)) : (0, 0, 0, 0)
-      row.append(cell)
+      cell.glyph = sourceCell.isRightHalf ? 0 : sourceCell.glyph.value
+      cell.isWide = sourceCell.isLeftHalf
+      func combiningMark(_ index: Int) -> UInt32 { sourceCell[index]?.value ?? 0 }
+      cell.marks =
+        sourceCell.hasCombiningMarks
+        ? (combiningMark(1), combiningMark(2), combiningMark(3), combiningMark(4)) : (0, 0, 0, 0)
+      rowBuffer.append(cell)
     }
-    ct_put_row(Int32(y), row, Int32(row.count))
+    ct_put_row(Int32(y), rowBuffer, Int32(rowBuffer.count))
   }
 }
 
@@ -144,9 +148,9 @@ extension Console {
   package mutating func wait(milliseconds: Int? = nil) -> [Input] {
     let deadline = milliseconds.map { ContinuousClock.now + .milliseconds(Int32(clamping: $0)) }
     while true {
-      let end = [deadline, sequenceDeadline].compactMap { $0 }.min()
-      ct_wait(decoder.hasInputs ? 0 : Self.milliseconds(until: end))
-      let inputs = drain()
+      let wakeTime = [deadline, escapeSequenceDeadline].compactMap { $0 }.min()
+      ct_wait(decoder.hasInputs ? 0 : Self.milliseconds(until: wakeTime))
+      let inputs = takePendingInputs()
       if let deadline, ContinuousClock.now >= deadline { return inputs + [.tick] }
       if !inputs.isEmpty { return inputs }
     }
@@ -163,15 +167,15 @@ extension Console {
   private static let maxInputsPerWait = 500
 
   /// Returns the pending inputs in order, including any resize or quit signal.
-  private mutating func drain() -> [Input] {
+  private mutating func takePendingInputs() -> [Input] {
     let events = ct_take_events()
     if decoder.hasInputs {
       // Return the already decoded inputs before reading more bytes.
-    } else if read() {
-      sequenceDeadline = decoder.sequenceTimeout.map { ContinuousClock.now + $0 }
-    } else if let sequenceDeadline, ContinuousClock.now >= sequenceDeadline {
+    } else if readAvailableBytes() {
+      escapeSequenceDeadline = decoder.sequenceTimeout.map { ContinuousClock.now + $0 }
+    } else if let escapeSequenceDeadline, ContinuousClock.now >= escapeSequenceDeadline {
       decoder.handleTimeout()
-      self.sequenceDeadline = nil
+      self.escapeSequenceDeadline = nil
     }
     var inputs = decoder.takeInputs(limit: Self.maxInputsPerWait)
     if events.resized {
@@ -185,17 +189,17 @@ extension Console {
   /// Feeds the available bytes to the decoder, and returns whether there were any.
   ///
   /// It reads at most 64 KiB, so that endless input cannot prevent frames from being drawn.
-  private mutating func read() -> Bool {
-    for chunk in 0..<16 {
+  private mutating func readAvailableBytes() -> Bool {
+    for chunkIndex in 0..<16 {
       var count = 0
-      let bytes = [UInt8](unsafeUninitializedCapacity: 4_096) { buffer, filled in
+      let bytes = [UInt8](unsafeUninitializedCapacity: 4_096) { buffer, initialisedCount in
         guard let start = buffer.baseAddress else { return }
         count = Int(ct_read(start, Int32(buffer.count)))
-        filled = count
+        initialisedCount = count
       }
       if count == 0 {
         decoder.awaitsReply = ct_awaits_reply()
-        return chunk > 0
+        return chunkIndex > 0
       }
       decoder.feed(bytes)
     }

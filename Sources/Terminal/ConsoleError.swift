@@ -23,7 +23,7 @@ package enum ConsoleError: Error, Hashable, Sendable {
 
   init?(_ result: CTStart) {
     // Save `errno` before another call can change it.
-    let reason = errno
+    let errorCode = errno
     let name = String(cString: ct_term())
     switch result {
     case .running: return nil
@@ -31,7 +31,7 @@ package enum ConsoleError: Error, Hashable, Sendable {
     case .noName: self = .termNotSet
     case .unknownName: self = .unknownName(name)
     case .dumb: self = .dumb(name)
-    case .failed: self = .systemError(String(cString: strerror(reason)))
+    case .failed: self = .systemError(String(cString: strerror(errorCode)))
     }
   }
 }

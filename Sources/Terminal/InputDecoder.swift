@@ -10,12 +10,12 @@ struct InputDecoder {
   /// The decoded inputs that have not been returned yet.
   private var inputs: [Input] = []
   private var state = State.text
-  private var characters: CharacterDecoder
+  private var characterDecoder: CharacterDecoder
   /// Whether the next character is part of an Alt key combination, which is ignored.
   private var isAltKey = false
   /// The text received so far in a bracketed paste; nil outside a paste.
-  private var pasted: String?
-  private var mouse = MouseDecoder()
+  private var pastedText: String?
+  private var mouseDecoder = MouseDecoder()
   /// The first bytes of the terminal reply that is being received; empty outside a reply.
   private var replyBytes: [UInt8] = []
   /// Whether a query to the terminal is still unanswered.
@@ -28,7 +28,7 @@ struct InputDecoder {
     /// The last byte was ESC.
     case escape
     /// Inside a control sequence (`ESC [`), with the parameter bytes received so far.
-    case control([UInt8])
+    case controlSequence([UInt8])
     /// After `ESC O`, which is followed by one byte that names a key.
     case singleShift
     /// After `ESC [ [`, which starts a function key on the Linux console.
@@ -37,7 +37,7 @@ struct InputDecoder {
     /// far.
     case mouse([UInt8])
     /// Inside a control string, such as a terminal reply, with its length so far.
-    case string(Int)
+    case controlString(Int)
   }
 
   /// The maximum length of an escape sequence; a longer one is abandoned.
@@ -45,7 +45,7 @@ struct InputDecoder {
   /// The number of bytes kept of a terminal reply; all recognised replies are shorter.
   private static let maxReplyLength = 64
 
-  init(isLatin1: Bool = false) { characters = CharacterDecoder(isLatin1: isLatin1) }
+  init(isLatin1: Bool = false) { characterDecoder = CharacterDecoder(isLatin1: isLatin1) }
 
   /// Removes and returns the oldest decoded inputs, up to a limit.
   mutating func takeInputs(limit: Int = .max) -> [Input] {
@@ -54,7 +54,7 @@ struct InputDecoder {
   }
 
   /// Removes and returns the latest background colour report, leaving other inputs queued.
-  mutating func takeBackground() -> Input? {
+  mutating func takeBackgroundReply() -> Input? {
     let index = inputs.lastIndex { if case .background = $0 { true } else { false } }
     return index.map { inputs.remove(at: $0) }
   }
@@ -67,7 +67,7 @@ struct InputDecoder {
   var sequenceTimeout: Duration? {
     // Use a long timeout during a paste, so that pasted text that arrives late is not mistaken for
     // key presses.
-    if pasted != nil { return .seconds(10) }
+    if pastedText != nil { return .seconds(10) }
     // The Escape key sends ESC alone, whereas the rest of a sequence follows at once or after a
     // short network delay.
     if mayBeEscapeKey { return .milliseconds(awaitsReply ? 500 : 50) }
@@ -77,7 +77,7 @@ struct InputDecoder {
 
   /// Ends any unfinished sequence or paste, after no byte has arrived for `sequenceTimeout`.
   mutating func handleTimeout() {
-    if mayBeEscapeKey { add(.escape) }
+    if mayBeEscapeKey { queueKey(.escape) }
     state = .text
     replyBytes = []
     isAltKey = false
@@ -88,9 +88,9 @@ struct InputDecoder {
 
   private mutating func feed(_ byte: UInt8) {
     if byte == Self.escape {
-      if mayBeEscapeKey { add(.escape) }
+      if mayBeEscapeKey { queueKey(.escape) }
       if case .escape = state { replyBytes = [] }
-      characters.reset()
+      characterDecoder.reset()
       isAltKey = false
       state = .escape
       return
@@ -98,15 +98,15 @@ struct InputDecoder {
     switch state {
     case .text: handleTextByte(byte)
     case .escape: beginSequence(byte)
-    case .control(let parameters): handleControlByte(byte, parameters)
+    case .controlSequence(let parameters): handleControlByte(byte, parameters)
     case .singleShift:
       state = .text
-      add(Key(shifted: byte))
+      queueKey(Key(afterSingleShift: byte))
     case .linuxFunctionKey:
       state = .text
-      if (65...69).contains(byte) { add(.function(Int(byte) - 64)) }
+      if (65...69).contains(byte) { queueKey(.function(Int(byte) - 64)) }
     case .mouse(let bytes): handleMouseByte(byte, bytes)
-    case .string(let length): handleStringByte(byte, length)
+    case .controlString(let length): handleStringByte(byte, length)
     }
   }
 
@@ -119,26 +119,26 @@ struct InputDecoder {
   // MARK: Text
 
   private mutating func handleTextByte(_ byte: UInt8) {
-    guard let scalar = characters.decode(byte) else { return }
+    guard let scalar = characterDecoder.decode(byte) else { return }
     defer { isAltKey = false }
     if isAltKey { return }
-    guard pasted == nil else {
-      if let pasted, pasted.utf8.count < Input.maxPasteBytes {
-        self.pasted?.unicodeScalars.append(scalar == "\r" ? "\n" : scalar)
+    guard pastedText == nil else {
+      if let pastedText, pastedText.utf8.count < Input.maxPasteBytes {
+        self.pastedText?.unicodeScalars.append(scalar == "\r" ? "\n" : scalar)
       }
       return
     }
-    add(Key(typed: scalar))
+    queueKey(Key(typed: scalar))
   }
 
   private mutating func endPaste() {
-    if let pasted { inputs.append(.paste(pasted)) }
-    pasted = nil
+    if let pastedText { inputs.append(.paste(pastedText)) }
+    pastedText = nil
   }
 
   /// Queues a key press, unless a paste is in progress.
-  private mutating func add(_ key: Key?) {
-    if let key, pasted == nil { inputs.append(.key(key)) }
+  private mutating func queueKey(_ key: Key?) {
+    if let key, pastedText == nil { inputs.append(.key(key)) }
   }
 
   // MARK: Sequences
@@ -147,7 +147,7 @@ struct InputDecoder {
   private mutating func beginSequence(_ byte: UInt8) {
     if byte != UInt8(ascii: "\\") { replyBytes = [] }
     switch byte {
-    case UInt8(ascii: "["): state = .control([])
+    case UInt8(ascii: "["): state = .controlSequence([])
     case UInt8(ascii: "O"): state = .singleShift
     case UInt8(ascii: "\\"):
       state = .text
@@ -156,7 +156,7 @@ struct InputDecoder {
     // replies.
     case UInt8(ascii: "]"), UInt8(ascii: "P"), UInt8(ascii: "_"), UInt8(ascii: "^"),
       UInt8(ascii: "X"):
-      state = .string(0)
+      state = .controlString(0)
       replyBytes = [byte]
     default:
       // Ignore Alt plus a character, so that it does not act as Escape followed by that key.
@@ -175,13 +175,13 @@ struct InputDecoder {
       state = .text
       replyBytes = []
     } else {
-      state = .string(length + 1)
+      state = .controlString(length + 1)
       if replyBytes.count < Self.maxReplyLength { replyBytes.append(byte) }
     }
   }
 
   private mutating func endReply() {
-    if pasted == nil, let isLight = Self.isLightBackground(replyBytes) {
+    if pastedText == nil, let isLight = Self.isLightBackground(replyBytes) {
       inputs.append(.background(isLight: isLight))
     }
     replyBytes = []
@@ -190,12 +190,13 @@ struct InputDecoder {
   private mutating func handleControlByte(_ byte: UInt8, _ parameters: [UInt8]) {
     switch byte {
     case 0x20..<0x40:
-      state = parameters.count < Self.maxSequenceLength ? .control(parameters + [byte]) : .text
+      state =
+        parameters.count < Self.maxSequenceLength ? .controlSequence(parameters + [byte]) : .text
     case UInt8(ascii: "[") where parameters.isEmpty: state = .linuxFunctionKey
     case UInt8(ascii: "M") where parameters.isEmpty: state = .mouse([])
     case 0x40..<0x7F:
       state = .text
-      finish(byte, parameters)
+      handleControlSequence(byte, parameters)
     default:
       // This byte cannot occur in a control sequence, so the sequence was truncated; treat the byte
       // as text.
@@ -205,19 +206,21 @@ struct InputDecoder {
   }
 
   /// Handles a complete control sequence, given its final byte and its parameters.
-  private mutating func finish(_ last: UInt8, _ parameters: [UInt8]) {
+  private mutating func handleControlSequence(_ finalByte: UInt8, _ parameters: [UInt8]) {
     if parameters.first == UInt8(ascii: "<") {
-      let numbers = Self.numbers(parameters.dropFirst())
-      if pasted == nil, let event = mouse.event(numbers, isRelease: last == UInt8(ascii: "m")) {
+      let numbers = Self.parseParameters(parameters.dropFirst())
+      if pastedText == nil,
+        let event = mouseDecoder.event(numbers, isRelease: finalByte == UInt8(ascii: "m"))
+      {
         inputs.append(.mouse(event))
       }
       return
     }
-    let numbers = Self.numbers(parameters[...])
-    switch (last, numbers.first) {
-    case (UInt8(ascii: "~"), 200): pasted = pasted ?? ""
+    let numbers = Self.parseParameters(parameters[...])
+    switch (finalByte, numbers.first) {
+    case (UInt8(ascii: "~"), 200): pastedText = pastedText ?? ""
     case (UInt8(ascii: "~"), 201): endPaste()
-    default: add(Key(control: last, numbers))
+    default: queueKey(Key(control: finalByte, numbers))
     }
   }
 
@@ -234,11 +237,11 @@ struct InputDecoder {
       return
     }
     state = .text
-    if pasted == nil, let event = mouse.event(numbers) { inputs.append(.mouse(event)) }
+    if pastedText == nil, let event = mouseDecoder.event(numbers) { inputs.append(.mouse(event)) }
   }
 
   /// Parses semicolon-separated parameters, using -1 for an empty or invalid one.
-  private static func numbers(_ parameters: ArraySlice<UInt8>) -> [Int] {
+  private static func parseParameters(_ parameters: ArraySlice<UInt8>) -> [Int] {
     parameters.split(separator: UInt8(ascii: ";"), omittingEmptySubsequences: false).map {
       Int(String(decoding: $0, as: UTF8.self)) ?? -1
     }
@@ -255,10 +258,12 @@ extension InputDecoder {
   static func isLightBackground(_ reply: [UInt8]) -> Bool? {
     let parts = String(decoding: reply, as: UTF8.self)
       .split(separator: ":", omittingEmptySubsequences: false)
-    let counts = ["]11;rgb": 3, "]11;rgba": 4]
-    guard parts.count == 2, let count = counts[String(parts[0])] else { return nil }
+    let channelCountByPrefix = ["]11;rgb": 3, "]11;rgba": 4]
+    guard parts.count == 2, let channelCount = channelCountByPrefix[String(parts[0])] else {
+      return nil
+    }
     let channels = parts[1].split(separator: "/", omittingEmptySubsequences: false).map(intensity)
-    guard channels.count == count, !channels.contains(nil) else { return nil }
+    guard channels.count == channelCount, !channels.contains(nil) else { return nil }
     // Weight the channels by perceived brightness: green most, then red, then blue.
     let brightness = zip(channels, [299, 587, 114]).reduce(0) { $0 + ($1.0 ?? 0) * $1.1 }
     return brightness > 500 * 1_000

@@ -17,7 +17,7 @@ extension Key {
   }
 
   /// Creates the key for the byte that follows `ESC O`; nil for an unsupported key.
-  init?(shifted byte: UInt8) {
+  init?(afterSingleShift byte: UInt8) {
     switch byte {
     case UInt8(ascii: "M"): self = .enter
     case UInt8(ascii: "P")...UInt8(ascii: "S"): self = .function(Int(byte) - 79)
@@ -30,19 +30,20 @@ extension Key {
   ///
   /// The sequence's second parameter is 1 plus the sum of the modifiers (Shift 1, Alt 2, Ctrl 4).
   /// Shift is ignored, and any other modifier gives nil.
-  init?(control last: UInt8, _ numbers: [Int]) {
-    guard numbers.count < 3, numbers.count < 2 || numbers[1] == 1 || numbers[1] == 2 else {
+  init?(control finalByte: UInt8, _ parameters: [Int]) {
+    guard parameters.count < 3, parameters.count < 2 || parameters[1] == 1 || parameters[1] == 2
+    else {
       return nil
     }
-    let number = numbers.first ?? -1
-    if last == UInt8(ascii: "~") {
-      self.init(number: number)
-    } else if last == UInt8(ascii: "Z") {
+    let keyCode = parameters.first ?? -1
+    if finalByte == UInt8(ascii: "~") {
+      self.init(number: keyCode)
+    } else if finalByte == UInt8(ascii: "Z") {
       self = .backTab
     } else {
       // A key sequence that ends in a letter has no first parameter, or the parameter 1.
-      guard number == -1 || number == 1 else { return nil }
-      self.init(letter: last)
+      guard keyCode == -1 || keyCode == 1 else { return nil }
+      self.init(letter: finalByte)
     }
   }
 

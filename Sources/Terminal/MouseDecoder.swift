@@ -3,7 +3,7 @@ internal import Cells
 /// Decodes a terminal's mouse reports into `Mouse` events.
 struct MouseDecoder {
   /// The last pressed button, kept because legacy reports do not say which button was released.
-  private var lastPressed = Mouse.Button.left
+  private var lastPressedButton = Mouse.Button.left
 
   /// Decodes xterm's button code, column and row; returns nil for an unsupported event.
   ///
@@ -21,14 +21,14 @@ struct MouseDecoder {
     case 1: button = .middle
     case 2: button = .right
     case 3 where isRelease == nil && numbers[0] & 32 == 0:
-      return Mouse(lastPressed, .release, at: position)
+      return Mouse(lastPressedButton, .release, at: position)
     case 64: return isRelease == true ? nil : Mouse(.wheelUp, at: position)
     case 65: return isRelease == true ? nil : Mouse(.wheelDown, at: position)
     default: return nil
     }
     if isRelease == true { return Mouse(button, .release, at: position) }
     if numbers[0] & 32 != 0 { return Mouse(button, .drag, at: position) }
-    lastPressed = button
+    lastPressedButton = button
     return Mouse(button, at: position)
   }
 }

@@ -19,7 +19,7 @@ package struct TerminalInfo: Sendable {
   /// The terminal's size; zero if the terminal does not report it.
   package let size: Size
   /// The number of colours that the terminal's terminfo description lists.
-  package let colours: Int
+  package let colourCount: Int
   /// The output encoding, taken from the locale.
   package let encoding: Encoding
   /// Whether the terminal supports mouse reporting.
@@ -35,7 +35,7 @@ package struct TerminalInfo: Sendable {
     usesBuiltInDescription = capabilities.builtin
     error = ConsoleError(capabilities.start)
     size = Size(columns: Int(capabilities.columns), rows: Int(capabilities.rows))
-    colours = Int(capabilities.colours)
+    colourCount = Int(capabilities.colours)
     encoding = capabilities.utf8 ? .utf8 : capabilities.latin1 ? .latin1 : .ascii
     hasMouse = capabilities.mouse
   }

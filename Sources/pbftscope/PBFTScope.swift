@@ -11,7 +11,7 @@ struct PBFTScope: ParsableCommand {
   /// formats.
   static let fullVersion =
     "pbftscope \(version)" + (Embedded.commit.isEmpty ? "" : " (\(Embedded.commit))")
-    + "; writes traces of version \(Trace.version) and sessions of version \(Session.version)"
+    + "; writes traces of version \(Trace.version) and sessions of version \(Session.currentFormatVersion)"
 
   static let configuration = CommandConfiguration(
     commandName: "pbftscope",
@@ -58,7 +58,7 @@ struct PBFTScope: ParsableCommand {
       var command = try parseAsRoot()
       try command.run()
     } catch let fileError as FileError {
-      Platform.exit(fail(fileError.line).rawValue)
+      Platform.exit(fail(fileError.message).rawValue)
     } catch {
       let code = exitCode(for: error)
       let text = fullMessage(for: error)

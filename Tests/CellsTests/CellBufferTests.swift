@@ -5,14 +5,14 @@ import Testing
   @Test func `drawing a box draws a titled frame and returns the region inside it`() {
     var buffer = CellBuffer(size: Size(columns: 20, rows: 8))
 
-    let inside = buffer.box(
+    let innerRegion = buffer.drawBox(
       Region(x: 0, y: 0, columns: 20, rows: 4), title: ["R1 ★ primary"],
-      lines: Glyphs.unicode.light)
-    buffer.put("v1 h0 H10", at: inside.origin)
-    buffer.box(
+      lines: Glyphs.unicode.lightLines)
+    buffer.put("v1 h0 H10", at: innerRegion.origin)
+    buffer.drawBox(
       Region(x: 0, y: 4, columns: 10, rows: 4), title: ["too long for it"],
-      lines: Glyphs.unicode.heavy, ellipsis: "…")
-    buffer.box(Region(x: 10, y: 4, columns: 10, rows: 4), lines: Glyphs.ascii.light)
+      lines: Glyphs.unicode.heavyLines, ellipsis: "…")
+    buffer.drawBox(Region(x: 10, y: 4, columns: 10, rows: 4), lines: Glyphs.ascii.lightLines)
 
     #expect(
       buffer.text == """
@@ -31,10 +31,11 @@ import Testing
   func `a box of any size can be drawn`(columns: Int, rows: Int) {
     var buffer = CellBuffer(size: Size(columns: 3, rows: 3))
 
-    let inside = buffer.box(
-      Region(x: 1, y: 1, columns: columns, rows: rows), title: ["title"], lines: Glyphs.ascii.light)
+    let innerRegion = buffer.drawBox(
+      Region(x: 1, y: 1, columns: columns, rows: rows), title: ["title"],
+      lines: Glyphs.ascii.lightLines)
 
-    #expect(inside.columns == max(columns - 2, 0) || rows < 1)
+    #expect(innerRegion.columns == max(columns - 2, 0) || rows < 1)
     #expect(buffer[0, 0] == .blank)
   }
 
@@ -59,9 +60,9 @@ import Testing
         let region = Region(x: x, y: y, columns: y, rows: x)
         buffer.put("text", at: position, ellipsis: "~")
         buffer.fill(region)
-        buffer.box(region.inset(by: x), title: ["t"], lines: Glyphs.ascii.light)
-        buffer.horizontalLine(at: position, length: y, glyph: "-")
-        buffer.verticalLine(at: position, length: x, glyph: "|")
+        buffer.drawBox(region.inset(by: x), title: ["t"], lines: Glyphs.ascii.lightLines)
+        buffer.drawHorizontalLine(at: position, length: y, glyph: "-")
+        buffer.drawVerticalLine(at: position, length: x, glyph: "|")
         buffer[x, y] = .blank
       }
     }

@@ -5,9 +5,9 @@ import Testing
   @Test func `put draws text at the given position and returns the columns used`() {
     var buffer = CellBuffer(size: Size(columns: 12, rows: 3))
 
-    let used = buffer.put("R0 primary", at: Position(x: 1, y: 1))
+    let usedColumns = buffer.put("R0 primary", at: Position(x: 1, y: 1))
 
-    #expect(used == 10)
+    #expect(usedColumns == 10)
     #expect(buffer.text == "\n R0 primary\n")
   }
 
@@ -36,35 +36,35 @@ import Testing
 
   @Test func `spans keep their styles when drawn`() {
     var buffer = CellBuffer(size: Size(columns: 12, rows: 1))
-    let vote = Style(Role(3))
+    let voteStyle = Style(Role(3))
 
-    buffer.put(["n1 ", Span("●●", vote), Span("○", vote.bold)], at: .zero)
+    buffer.put(["n1 ", Span("●●", voteStyle), Span("○", voteStyle.bold)], at: .zero)
 
     #expect(buffer.text == "n1 ●●○")
     #expect(
       buffer.row(0).prefix(7).map(\.style) == [
-        .plain, .plain, .plain, vote, vote, vote.bold, .plain,
+        .plain, .plain, .plain, voteStyle, voteStyle, voteStyle.bold, .plain,
       ])
   }
 
   @Test func `spans can be right-aligned`() {
     var buffer = CellBuffer(size: Size(columns: 16, rows: 1))
 
-    let used = buffer.put(["? help", "  q quit"], endingAt: 16, y: 0)
+    let usedColumns = buffer.put(["? help", "  q quit"], endingAt: 16, y: 0)
 
-    #expect(used == 14)
+    #expect(usedColumns == 14)
     #expect(buffer.text == "  ? help  q quit")
   }
 
   @Test func `text wraps between words and keeps its styles`() {
-    let highlighted = Style(Role(1))
-    let spans: [Span] = ["R1 has 2 of ", Span("2f = 2 matching", highlighted), " PREPAREs"]
+    let highlightStyle = Style(Role(1))
+    let spans: [Span] = ["R1 has 2 of ", Span("2f = 2 matching", highlightStyle), " PREPAREs"]
 
     let lines = spans.wrapped(width: 14)
 
     #expect(lines.map(\.text) == ["R1 has 2 of", "2f = 2", "matching", "PREPAREs"])
-    #expect(lines[1] == [Span("2f = 2", highlighted)])
-    #expect(spans.wrapped(width: 18)[0] == ["R1 has 2 of ", Span("2f = 2", highlighted)])
+    #expect(lines[1] == [Span("2f = 2", highlightStyle)])
+    #expect(spans.wrapped(width: 18)[0] == ["R1 has 2 of ", Span("2f = 2", highlightStyle)])
     #expect([Span("abcdefgh")].wrapped(width: 3).map(\.text) == ["abc", "def", "gh"])
     #expect([Span("  two words")].wrapped(width: 5).map(\.text) == ["  two", "words"])
     #expect([Span("any")].wrapped(width: 0).isEmpty)

@@ -8,17 +8,18 @@ struct GraphemeSample: CustomTestStringConvertible {
   let name: String
   let text: String
   let columns: Int
-  let portable: String
+  let portableText: String
   /// The text that the buffer stores, which differs from `text` if the character is shortened or
   /// replaced.
-  let drawn: String
+  let drawnText: String
 
   init(
-    _ name: String, _ text: String, _ columns: Int, portable: String? = nil, drawn: String? = nil
+    _ name: String, _ text: String, _ columns: Int, portableText: String? = nil,
+    drawnText: String? = nil
   ) {
     (self.name, self.text, self.columns) = (name, text, columns)
-    self.drawn = drawn ?? text
-    self.portable = portable ?? self.drawn
+    self.drawnText = drawnText ?? text
+    self.portableText = portableText ?? self.drawnText
   }
 
   var testDescription: String { name }
@@ -30,41 +31,42 @@ struct GraphemeSample: CustomTestStringConvertible {
     GraphemeSample("Cyrillic", "Ж", 1),
     GraphemeSample(
       "a thousand accents", "q" + String(repeating: "\u{301}", count: 1_000), 1,
-      drawn: "q" + String(repeating: "\u{301}", count: 4)),
+      drawnText: "q" + String(repeating: "\u{301}", count: 4)),
     GraphemeSample("Chinese", "主", 2), GraphemeSample("Chinese outside the first plane", "𠀋", 2),
     GraphemeSample("Japanese", "の", 2),
     GraphemeSample("a Japanese letter and its mark", "ラ\u{309A}", 2),
     GraphemeSample("Korean", "한", 2),
-    GraphemeSample("Korean in pieces that are not composed", "ᄀ\u{119E}", 2, portable: "??"),
+    GraphemeSample("Korean in pieces that are not composed", "ᄀ\u{119E}", 2, portableText: "??"),
     GraphemeSample("a full-width letter", "Ａ", 2), GraphemeSample("a half-width one", "ｱ", 1),
-    GraphemeSample("a Chinese variant", "葛\u{E0100}", 2, portable: "葛"),
+    GraphemeSample("a Chinese variant", "葛\u{E0100}", 2, portableText: "葛"),
     GraphemeSample("punctuation", "。", 2),
     GraphemeSample("an emoji", "😀", 2), GraphemeSample("an emoji of the first plane", "⚡", 2),
-    GraphemeSample("an emoji of two", "👩‍💻", 2, portable: "👩"),
-    GraphemeSample("an emoji of four", "👨‍👩‍👧‍👦", 2, portable: "👨"),
-    GraphemeSample("the longest emoji", "👩🏻‍❤️‍💋‍👩🏿", 2, portable: "👩"),
-    GraphemeSample("a colour of skin", "👍🏽", 2, portable: "👍"),
-    GraphemeSample("a flag", "🇩🇪", 2, portable: "DE"),
-    GraphemeSample("a flag of tags", "🏴󠁧󠁢󠁳󠁣󠁴󠁿", 2, portable: "🏴"),
-    GraphemeSample("half a flag", "🇩", 2, portable: "D "),
-    GraphemeSample("a text made an emoji", "❤️", 2, portable: "❤ "),
-    GraphemeSample("the same as text", "❤", 1), GraphemeSample("a keycap", "1️⃣", 2, portable: "1 "),
+    GraphemeSample("an emoji of two", "👩‍💻", 2, portableText: "👩"),
+    GraphemeSample("an emoji of four", "👨‍👩‍👧‍👦", 2, portableText: "👨"),
+    GraphemeSample("the longest emoji", "👩🏻‍❤️‍💋‍👩🏿", 2, portableText: "👩"),
+    GraphemeSample("a colour of skin", "👍🏽", 2, portableText: "👍"),
+    GraphemeSample("a flag", "🇩🇪", 2, portableText: "DE"),
+    GraphemeSample("a flag of tags", "🏴󠁧󠁢󠁳󠁣󠁴󠁿", 2, portableText: "🏴"),
+    GraphemeSample("half a flag", "🇩", 2, portableText: "D "),
+    GraphemeSample("a text made an emoji", "❤️", 2, portableText: "❤ "),
+    GraphemeSample("the same as text", "❤", 1),
+    GraphemeSample("a keycap", "1️⃣", 2, portableText: "1 "),
     GraphemeSample("Hebrew", "ש", 1), GraphemeSample("Hebrew with points", "ש\u{5B8}\u{5C1}", 1),
     GraphemeSample("Arabic", "م", 1),
     GraphemeSample("Thai", "กิ", 1),
-    GraphemeSample("a vowel beside its letter", "कि", 2, portable: "क?"),
-    GraphemeSample("a letter that does not join", "ی\u{200C}", 1, portable: "ی"),
+    GraphemeSample("a vowel beside its letter", "कि", 2, portableText: "क?"),
+    GraphemeSample("a letter that does not join", "ی\u{200C}", 1, portableText: "ی"),
     GraphemeSample("a dot", "●", 1),
-    GraphemeSample("a mark without a letter", "\n\u{301}", 2, drawn: "??"),
-    GraphemeSample("an escape", "\u{1B}", 1, drawn: "?"),
-    GraphemeSample("a line break", "\n", 1, drawn: "?"),
-    GraphemeSample("two of them", "\r\n", 2, drawn: "??"),
-    GraphemeSample("a tab", "\t", 1, drawn: "?"),
-    GraphemeSample("a soft hyphen", "\u{AD}", 1, drawn: "?"),
-    GraphemeSample("no width", "\u{200B}", 1, drawn: "?"),
-    GraphemeSample("an order to run to the left", "\u{202E}", 1, drawn: "?"),
-    GraphemeSample("a private character", "\u{E000}", 1, drawn: "?"),
-    GraphemeSample("none yet", "\u{378}", 1, drawn: "?"),
+    GraphemeSample("a mark without a letter", "\n\u{301}", 2, drawnText: "??"),
+    GraphemeSample("an escape", "\u{1B}", 1, drawnText: "?"),
+    GraphemeSample("a line break", "\n", 1, drawnText: "?"),
+    GraphemeSample("two of them", "\r\n", 2, drawnText: "??"),
+    GraphemeSample("a tab", "\t", 1, drawnText: "?"),
+    GraphemeSample("a soft hyphen", "\u{AD}", 1, drawnText: "?"),
+    GraphemeSample("no width", "\u{200B}", 1, drawnText: "?"),
+    GraphemeSample("an order to run to the left", "\u{202E}", 1, drawnText: "?"),
+    GraphemeSample("a private character", "\u{E000}", 1, drawnText: "?"),
+    GraphemeSample("none yet", "\u{378}", 1, drawnText: "?"),
   ]
 }
 
@@ -82,7 +84,7 @@ extension CellBuffer {
       if row.first?.isRightHalf == true { return "half a character at 0,\(y)" }
       // The row, converted to text, must be exactly as wide as the buffer.
       var text = String.UnicodeScalarView()
-      for cell in portable.row(y) { cell.write(to: &text) }
+      for cell in withPortableWidths.row(y) { cell.write(to: &text) }
       if String(text).columns != size.columns {
         return "\(String(text).columns) columns in row \(y)"
       }
@@ -96,14 +98,14 @@ extension CellBuffer {
   func `each character takes its expected columns, alone and between others`(sample: GraphemeSample)
   {
     #expect(sample.text.columns == sample.columns)
-    for (before, after) in [("", ""), ("a", "b"), ("主", "节"), ("😀", "é")] {
+    for (prefix, suffix) in [("", ""), ("a", "b"), ("主", "节"), ("😀", "é")] {
       var buffer = CellBuffer(size: Size(columns: 10, rows: 1))
 
-      let used = buffer.put(before + sample.text + after + "|", at: .zero)
+      let usedColumns = buffer.put(prefix + sample.text + suffix + "|", at: .zero)
 
-      #expect(used == before.columns + sample.columns + after.columns + 1)
-      #expect(buffer.text == before + sample.drawn + after + "|")
-      #expect(buffer.portable.text == before + sample.portable + after + "|")
+      #expect(usedColumns == prefix.columns + sample.columns + suffix.columns + 1)
+      #expect(buffer.text == prefix + sample.drawnText + suffix + "|")
+      #expect(buffer.withPortableWidths.text == prefix + sample.portableText + suffix + "|")
       #expect(buffer.inconsistency == nil)
     }
   }
@@ -127,7 +129,7 @@ extension CellBuffer {
         var restyled = original
         restyled.restyle(region) { $0.reverse }
         var boxed = original
-        boxed.box(region, lines: Glyphs.ascii.light)
+        boxed.drawBox(region, lines: Glyphs.ascii.lightLines)
         var overwritten = original
         overwritten[x, 0] = original[x + length, 0]
         for (name, result) in [
@@ -148,8 +150,8 @@ extension CellBuffer {
       #expect(text.suffix(columns: width).columns <= width)
       #expect(text.cut(columns: width, ellipsis: "~").columns <= max(width, 1))
       var buffer = CellBuffer(size: Size(columns: 12, rows: 1))
-      let used = buffer.put(text, at: .zero, maxWidth: width, ellipsis: "~")
-      #expect(used == min(width, text.columns) && buffer.inconsistency == nil)
+      let usedColumns = buffer.put(text, at: .zero, maxWidth: width, ellipsis: "~")
+      #expect(usedColumns == min(width, text.columns) && buffer.inconsistency == nil)
       let lines = [Span(text)].wrapped(width: width)
       #expect(lines.allSatisfy { $0.columns <= max(width, sample.columns) })
     }
@@ -160,7 +162,7 @@ extension CellBuffer {
     var buffer = CellBuffer(size: Size(columns: 12, rows: 1))
     buffer.put("a主é👩‍💻b", at: .zero)
 
-    buffer.keepASCII()
+    buffer.replaceNonASCII()
 
     #expect(buffer.text == "a?????b")
   }
@@ -169,26 +171,27 @@ extension CellBuffer {
     for seed in Seeds.part(0, of: 1, outOf: 200) {
       var random = SeededRandom(seed)
       var buffer = CellBuffer(
-        size: Size(columns: random.below(14) + 1, rows: random.below(3) + 1))
+        size: Size(columns: random.next(below: 14) + 1, rows: random.next(below: 3) + 1))
       var operations: [String] = []
       for _ in 0..<60 {
-        let text = (0..<random.below(6)).map { _ in
-          GraphemeSample.all[random.below(GraphemeSample.all.count)].text
+        let text = (0..<random.next(below: 6)).map { _ in
+          GraphemeSample.all[random.next(below: GraphemeSample.all.count)].text
         }
         .joined()
-        let position = Position(x: random.below(20) - 4, y: random.below(4) - 1)
+        let position = Position(x: random.next(below: 20) - 4, y: random.next(below: 4) - 1)
         let region = Region(
-          x: position.x, y: position.y, columns: random.below(8), rows: random.below(3))
-        let style = Style(Role(UInt8(random.below(3))))
-        let operation = random.below(7)
+          x: position.x, y: position.y, columns: random.next(below: 8), rows: random.next(below: 3))
+        let style = Style(Role(UInt8(random.next(below: 3))))
+        let operation = random.next(below: 7)
         operations.append("\(operation) \(text) \(position) \(region)")
         switch operation {
         case 0, 1: buffer.put(text, at: position, style: style)
         case 2:
-          buffer.put(text, at: position, style: style, maxWidth: random.below(9), ellipsis: "…")
+          buffer.put(
+            text, at: position, style: style, maxWidth: random.next(below: 9), ellipsis: "…")
         case 3: buffer.fill(region, with: Cell("●", style))
         case 4: buffer.restyle(region) { _ in style }
-        case 5: buffer.box(region, title: [Span(text, style)], lines: Glyphs.unicode.light)
+        case 5: buffer.drawBox(region, title: [Span(text, style)], lines: Glyphs.unicode.lightLines)
         default: buffer[position.x, position.y] = buffer[region.endX, region.y]
         }
         if let inconsistency = buffer.inconsistency {
@@ -207,7 +210,7 @@ private struct SeededRandom {
 
   init(_ seed: UInt64) { state = seed &* 0x9E37_79B9_7F4A_7C15 }
 
-  mutating func below(_ limit: Int) -> Int {
+  mutating func next(below limit: Int) -> Int {
     state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
     return Int(state >> 33) % limit
   }

@@ -10,13 +10,13 @@ import Testing
     sixteen: [.standard, TextAttributes(.index(4))], monochrome: [[], .reverse])
 
   @Test func `a theme picks a style's colours according to the terminal's colour depth`() {
-    let proposal = Style(Role(1))
+    let style = Style(Role(1))
 
     #expect(
-      theme.attributes(for: proposal, depth: .indexed256)
+      theme.attributes(for: style, depth: .indexed256)
         == TextAttributes(.index(75), on: .index(234)))
-    #expect(theme.attributes(for: proposal, depth: .sixteen) == TextAttributes(.index(4)))
-    #expect(theme.attributes(for: proposal, depth: .none) == TextAttributes(emphasis: .reverse))
+    #expect(theme.attributes(for: style, depth: .sixteen) == TextAttributes(.index(4)))
+    #expect(theme.attributes(for: style, depth: .none) == TextAttributes(emphasis: .reverse))
   }
 
   @Test func `a style that the theme does not define is drawn as plain text`() {
@@ -25,11 +25,12 @@ import Testing
   }
 
   @Test func `applying reverse video to a style that is already reversed cancels it`() {
-    let alarm = Style(Role(1))
+    let reversedRoleStyle = Style(Role(1))
 
-    #expect(theme.attributes(for: alarm.reverse, depth: .none).emphasis == [])
+    #expect(theme.attributes(for: reversedRoleStyle.reverse, depth: .none).emphasis == [])
     #expect(theme.attributes(for: Style.plain.reverse, depth: .none).emphasis == .reverse)
-    #expect(theme.attributes(for: alarm.bold, depth: .none).emphasis == [.bold, .reverse])
+    #expect(
+      theme.attributes(for: reversedRoleStyle.bold, depth: .none).emphasis == [.bold, .reverse])
   }
 
   @Test func `a cell takes sixteen bytes and needs no reference counting`() {
@@ -46,8 +47,10 @@ import Testing
 
   @Test func `ASCII glyphs are all ASCII, and Unicode glyphs are one column wide`() {
     func allScalars(_ glyphs: Glyphs) -> [Unicode.Scalar] {
-      ([glyphs, glyphs.light, glyphs.heavy] as [Any]).flatMap { Mirror(reflecting: $0).children }
-        .compactMap { $0.value as? Unicode.Scalar }
+      ([glyphs, glyphs.lightLines, glyphs.heavyLines] as [Any]).flatMap {
+        Mirror(reflecting: $0).children
+      }
+      .compactMap { $0.value as? Unicode.Scalar }
     }
     #expect(allScalars(.ascii).count > 2 * 11)
     #expect(allScalars(.ascii).allSatisfy { $0.isASCII && $0 != " " })
@@ -56,18 +59,22 @@ import Testing
 
   @Test(arguments: [Glyphs.unicode, .ascii])
   func `glyphs that can appear in the same position are distinct`(glyphs: Glyphs) {
-    let votes = [glyphs.received, glyphs.kept, glyphs.empty, glyphs.refused, glyphs.done]
-    #expect(Set(votes).count == votes.count)
-    let replicas = [glyphs.primary, glyphs.crashed, glyphs.faulty]
-    #expect(Set(replicas).count == replicas.count)
-    let envelopes = [glyphs.delivery.kept, glyphs.held, glyphs.delivery.lost, glyphs.arrowRight]
-    #expect(Set(envelopes).count == envelopes.count)
-    #expect(glyphs.running != glyphs.paused && glyphs.currentPosition != glyphs.mark)
+    let voteGlyphs = [
+      glyphs.received, glyphs.incomplete, glyphs.empty, glyphs.rejected, glyphs.done,
+    ]
+    #expect(Set(voteGlyphs).count == voteGlyphs.count)
+    let replicaGlyphs = [glyphs.primary, glyphs.crashed, glyphs.faulty]
+    #expect(Set(replicaGlyphs).count == replicaGlyphs.count)
+    let messageGlyphs = [
+      glyphs.delivery.stored, glyphs.held, glyphs.delivery.lost, glyphs.arrowRight,
+    ]
+    #expect(Set(messageGlyphs).count == messageGlyphs.count)
+    #expect(glyphs.running != glyphs.paused && glyphs.currentPosition != glyphs.bullet)
   }
 
   @Test func `a box drawn with the ASCII glyphs contains only ASCII`() {
     var buffer = CellBuffer(size: Size(columns: 6, rows: 3))
-    buffer.box(buffer.region, lines: Glyphs.ascii.heavy)
+    buffer.drawBox(buffer.region, lines: Glyphs.ascii.heavyLines)
     #expect(buffer.text.allSatisfy { $0.isASCII })
     buffer[1, 1] = Cell(Glyphs.unicode.received)
     #expect(!buffer.text.allSatisfy { $0.isASCII })

@@ -10,10 +10,10 @@ public enum Checkout {
   }()
 
   /// Returns the absolute path for a path relative to the root.
-  public static func path(_ name: String) -> String { "\(root)/\(name)" }
+  public static func path(_ relativePath: String) -> String { "\(root)/\(relativePath)" }
 
   /// Returns the contents of a file, given its path relative to the root.
-  public static func text(of name: String) throws -> String {
-    try String(contentsOfFile: path(name), encoding: .utf8)
+  public static func text(of relativePath: String) throws -> String {
+    try String(contentsOfFile: path(relativePath), encoding: .utf8)
   }
 }

@@ -8,27 +8,28 @@ public let isUpdatingGoldens = ProcessInfo.processInfo.environment["UPDATE_GOLDE
 ///
 /// With `UPDATE_GOLDEN=1`, overwrites the file instead.
 public func expectGolden(
-  _ actual: String, at name: String, sourceLocation: SourceLocation = #_sourceLocation
+  _ actual: String, at relativePath: String, sourceLocation: SourceLocation = #_sourceLocation
 ) throws {
   if isUpdatingGoldens {
-    return try actual.write(toFile: Checkout.path(name), atomically: true, encoding: .utf8)
+    return try actual.write(toFile: Checkout.path(relativePath), atomically: true, encoding: .utf8)
   }
-  guard let expected = try? Checkout.text(of: name) else {
+  guard let expected = try? Checkout.text(of: relativePath) else {
     Issue.record(
-      "there is no \(name); UPDATE_GOLDEN=1 make test writes it", sourceLocation: sourceLocation)
+      "there is no \(relativePath); UPDATE_GOLDEN=1 make test writes it",
+      sourceLocation: sourceLocation)
     return
   }
   guard actual != expected else { return }
   Issue.record(
-    "\(name) has changed; UPDATE_GOLDEN=1 make test writes it:\n\(difference(expected, actual))",
+    "\(relativePath) has changed; UPDATE_GOLDEN=1 make test writes it:\n\(difference(expected, actual))",
     sourceLocation: sourceLocation)
 }
 
 /// Returns a line-by-line diff of two texts, limited to 60 changes.
 private func difference(_ expected: String, _ actual: String) -> String {
-  let old = expected.split(separator: "\n", omittingEmptySubsequences: false)
-  let new = actual.split(separator: "\n", omittingEmptySubsequences: false)
-  return new.difference(from: old).prefix(60).map { change in
+  let expectedLines = expected.split(separator: "\n", omittingEmptySubsequences: false)
+  let actualLines = actual.split(separator: "\n", omittingEmptySubsequences: false)
+  return actualLines.difference(from: expectedLines).prefix(60).map { change in
     switch change {
     case .remove(let row, let line, _): "row \(row)\n- \(line)"
     case .insert(let row, let line, _): "row \(row)\n+ \(line)"

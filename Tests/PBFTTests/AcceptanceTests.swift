@@ -9,35 +9,35 @@ import Testing
   ) {
     var replica = RejectedMessageCase.fixture.replica(1)
     for message in testCase.priorMessages { replica.deliver(message) }
-    let before = replica
+    let replicaBefore = replica
 
     let effects = replica.step(.receive(testCase.message, link: testCase.message.author))
 
     #expect(effects == [.observed(.judged(testCase.expectedResult))])
     // Only the record of replicas that have sent messages above the high watermark may change. From
     // f + 1 such senders, the replica learns that it has fallen behind.
-    replica.epochState.sendersAboveWindow = before.epochState.sendersAboveWindow
-    #expect(replica == before)
+    replica.epochState.sendersAboveWindow = replicaBefore.epochState.sendersAboveWindow
+    #expect(replica == replicaBefore)
   }
 
   @Test func `a stale timer does nothing`() {
     var replica = RejectedMessageCase.fixture.replica(1)
     replica.deliver(RejectedMessageCase.prePrepareOfA)
-    let before = replica
+    let replicaBefore = replica
     #expect(
       replica.step(.timer(.viewChange, token: 99)) == [.observed(.held(.nothingNew(.timerCurrent)))]
     )
     #expect(
       replica.step(.timer(.resend, token: 99)) == [.observed(.held(.nothingNew(.timerCurrent)))])
-    #expect(replica == before)
+    #expect(replica == replicaBefore)
   }
 
   @Test func `a request batch that arrives during a view change triggers no vote`() {
     let fixture = RejectedMessageCase.fixture
     var replica = fixture.replica(1)
-    replica.deliver(.prePrepare(fixture.prePrepare(0, 1, fixture.a.digest), nil))
-    for other in [2, 3] {
-      replica.deliver(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: other)))
+    replica.deliver(.prePrepare(fixture.prePrepare(0, 1, fixture.batchA.digest), nil))
+    for sender in [2, 3] {
+      replica.deliver(.prepare(fixture.prepare(0, 1, fixture.batchA.digest, from: sender)))
     }
     for message in RejectedMessageCase.viewChangesToView2 { replica.deliver(message) }
 
@@ -45,11 +45,12 @@ import Testing
       .receive(
         .data(
           DataMessage(
-            .batch(SequenceNumber(1), fixture.a.digest), .batch(fixture.a), replica: ReplicaID(2),
+            .batch(SequenceNumber(1), fixture.batchA.digest), .batch(fixture.batchA),
+            replica: ReplicaID(2),
             by: fixture.key(2))), link: .replica(ReplicaID(2))))
 
     #expect(effects.count == 1)
-    #expect(replica.log[SequenceNumber(1)]?.batch == fixture.a)
+    #expect(replica.log[SequenceNumber(1)]?.batch == fixture.batchA)
   }
 
   @Test func `a backup sends PREPARE only once it has the requests for the digest`() {
@@ -57,34 +58,35 @@ import Testing
     var replica = fixture.replica(1)
     let effectsWithoutBatch = replica.step(
       .receive(
-        .prePrepare(fixture.prePrepare(0, 1, fixture.a.digest), nil), link: .replica(ReplicaID(0))))
+        .prePrepare(fixture.prePrepare(0, 1, fixture.batchA.digest), nil),
+        link: .replica(ReplicaID(0))))
     #expect(
       !effectsWithoutBatch.contains(
-        .broadcast(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: 1)))))
+        .broadcast(.prepare(fixture.prepare(0, 1, fixture.batchA.digest, from: 1)))))
 
     let effectsWithBatch = replica.step(
       .receive(
-        .prePrepare(fixture.prePrepare(0, 1, fixture.a.digest), fixture.a),
+        .prePrepare(fixture.prePrepare(0, 1, fixture.batchA.digest), fixture.batchA),
         link: .replica(ReplicaID(0))))
     #expect(
       effectsWithBatch.contains(
-        .broadcast(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: 1)))))
+        .broadcast(.prepare(fixture.prepare(0, 1, fixture.batchA.digest, from: 1)))))
   }
 
   @Test func `a missing batch is fetched from every replica that voted for it`() {
     let fixture = RejectedMessageCase.fixture
     var replica = fixture.replica(1)
-    replica.deliver(.prePrepare(fixture.prePrepare(0, 1, fixture.a.digest), nil))
-    for other in [2, 3] {
-      replica.deliver(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: other)))
+    replica.deliver(.prePrepare(fixture.prePrepare(0, 1, fixture.batchA.digest), nil))
+    for sender in [2, 3] {
+      replica.deliver(.prepare(fixture.prepare(0, 1, fixture.batchA.digest, from: sender)))
     }
 
     let effects = replica.step(.timer(.resend, token: Replica.forcedToken))
 
     let fetch = Fetch(
-      .batch(SequenceNumber(1), fixture.a.digest), replica: ReplicaID(1), by: fixture.key(1))
-    for other in [0, 2, 3] {
-      #expect(effects.contains(.send(.fetch(fetch), to: .replica(ReplicaID(other)))))
+      .batch(SequenceNumber(1), fixture.batchA.digest), replica: ReplicaID(1), by: fixture.key(1))
+    for voter in [0, 2, 3] {
+      #expect(effects.contains(.send(.fetch(fetch), to: .replica(ReplicaID(voter)))))
     }
   }
 
@@ -93,8 +95,8 @@ import Testing
     var replica = fixture.replica(1)
     for message in RejectedMessageCase.viewChangesToView2 { replica.deliver(message) }
     #expect(replica.viewChangeTimer?.purpose == .newView)
-    for other in [0, 2] {
-      replica.deliver(.checkpoint(fixture.checkpoint(6, fixture.a.digest, from: other)))
+    for sender in [0, 2] {
+      replica.deliver(.checkpoint(fixture.checkpoint(6, fixture.batchA.digest, from: sender)))
     }
     #expect(replica.transfer?.sequence == SequenceNumber(6))
     #expect(replica.viewChangeTimer?.purpose == .newView)

@@ -9,10 +9,10 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
   var testDescription: String { defect }
 
   static let fixture = ReplicaFixture()
-  static let digest = fixture.a.digest
-  static let otherDigest = fixture.b.digest
+  static let digest = fixture.batchA.digest
+  static let otherDigest = fixture.batchB.digest
 
-  private static func proof(
+  private static func preparedProofCase(
     _ defect: String, _ prePrepare: PrePrepare, _ prepares: [Prepare]
   ) -> InvalidCertificateCase {
     InvalidCertificateCase(
@@ -21,7 +21,9 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
         2, from: 2, [PreparedProof(prePrepare: prePrepare, prepares: prepares)]))
   }
 
-  private static func stable(_ defect: String, _ proof: StableProof) -> InvalidCertificateCase {
+  private static func stableProofCase(_ defect: String, _ proof: StableProof)
+    -> InvalidCertificateCase
+  {
     InvalidCertificateCase(
       defect: defect, rule: .stableProof, viewChange: fixture.viewChange(2, from: 2, stable: proof))
   }
@@ -30,48 +32,48 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
     let validPrePrepare = fixture.prePrepare(0, 1, digest)
     let prepareFromR1 = fixture.prepare(0, 1, digest, from: 1)
     let prepareFromR2 = fixture.prepare(0, 1, digest, from: 2)
-    let state = Snapshot().digest
-    let twoCheckpoints = [0, 1].map { fixture.checkpoint(2, state, from: $0) }
-    func stableProof(_ checkpoints: [Checkpoint], digest: Digest? = state) -> StableProof {
+    let stateDigest = Snapshot().digest
+    let twoCheckpoints = [0, 1].map { fixture.checkpoint(2, stateDigest, from: $0) }
+    func stableProof(_ checkpoints: [Checkpoint], digest: Digest? = stateDigest) -> StableProof {
       StableProof(sequence: SequenceNumber(2), digest: digest, checkpoints: checkpoints)
     }
     return [
-      proof("one PREPARE too few", validPrePrepare, [prepareFromR1]),
-      proof("one PREPARE twice", validPrePrepare, [prepareFromR1, prepareFromR1]),
-      proof(
+      preparedProofCase("one PREPARE too few", validPrePrepare, [prepareFromR1]),
+      preparedProofCase("one PREPARE twice", validPrePrepare, [prepareFromR1, prepareFromR1]),
+      preparedProofCase(
         "a PREPARE of the primary", validPrePrepare,
         [prepareFromR1, fixture.prepare(0, 1, digest, from: 0)]),
-      proof(
+      preparedProofCase(
         "a PREPARE for another digest", validPrePrepare,
         [prepareFromR1, fixture.prepare(0, 1, otherDigest, from: 2)]),
-      proof(
+      preparedProofCase(
         "a PREPARE for another number", validPrePrepare,
         [prepareFromR1, fixture.prepare(0, 2, digest, from: 2)]),
-      proof(
+      preparedProofCase(
         "a PREPARE of another view", validPrePrepare,
         [prepareFromR1, fixture.prepare(1, 1, digest, from: 2)]),
-      proof(
+      preparedProofCase(
         "a PREPARE signed by another", validPrePrepare,
         [prepareFromR1, fixture.prepare(0, 1, digest, from: 3, by: fixture.key(2))]),
-      proof(
+      preparedProofCase(
         "a PREPARE of nobody here", validPrePrepare,
         [prepareFromR1, fixture.prepare(0, 1, digest, from: 9)]),
-      proof(
+      preparedProofCase(
         "a PRE-PREPARE of a backup", fixture.prePrepare(0, 1, digest, from: 3),
         [prepareFromR1, prepareFromR2]),
-      proof(
+      preparedProofCase(
         "a PRE-PREPARE signed by another", fixture.prePrepare(0, 1, digest, by: fixture.key(2)),
         [prepareFromR1, prepareFromR2]),
-      proof(
+      preparedProofCase(
         "a proof of the view asked for", fixture.prePrepare(2, 1, digest),
         [fixture.prepare(2, 1, digest, from: 1), fixture.prepare(2, 1, digest, from: 3)]),
-      proof(
+      preparedProofCase(
         "a proof of view -1", fixture.prePrepare(-1, 1, digest, from: 3),
         [prepareFromR1, prepareFromR2]),
-      proof(
+      preparedProofCase(
         "a proof above the window", fixture.prePrepare(0, 5, digest),
         [1, 2].map { fixture.prepare(0, 5, digest, from: $0) }),
-      proof(
+      preparedProofCase(
         "a proof for number 0", fixture.prePrepare(0, 0, digest),
         [1, 2].map { fixture.prepare(0, 0, digest, from: $0) }),
       InvalidCertificateCase(
@@ -80,30 +82,33 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
           2, from: 2,
           [
             PreparedProof(prePrepare: validPrePrepare, prepares: [prepareFromR1, prepareFromR2]),
-            fixture.proof(1, 1, fixture.b, from: [0, 2]),
+            fixture.preparedProof(1, 1, fixture.batchB, from: [0, 2]),
           ])),
       InvalidCertificateCase(
         defect: "a proof below the stable checkpoint", rule: .preparedProofs,
         viewChange: fixture.viewChange(
           2, from: 2,
           [PreparedProof(prePrepare: validPrePrepare, prepares: [prepareFromR1, prepareFromR2])],
-          stable: fixture.stable(2))),
-      stable("one CHECKPOINT too few", stableProof(twoCheckpoints)),
-      stable("one CHECKPOINT twice", stableProof(twoCheckpoints + [twoCheckpoints[0]])),
-      stable(
+          stable: fixture.stableProof(2))),
+      stableProofCase("one CHECKPOINT too few", stableProof(twoCheckpoints)),
+      stableProofCase("one CHECKPOINT twice", stableProof(twoCheckpoints + [twoCheckpoints[0]])),
+      stableProofCase(
         "a CHECKPOINT of another state",
         stableProof(twoCheckpoints + [fixture.checkpoint(2, otherDigest, from: 2)])),
-      stable(
+      stableProofCase(
         "a CHECKPOINT of another number",
-        stableProof(twoCheckpoints + [fixture.checkpoint(4, state, from: 2)])),
-      stable(
+        stableProof(twoCheckpoints + [fixture.checkpoint(4, stateDigest, from: 2)])),
+      stableProofCase(
         "a CHECKPOINT signed by another",
-        stableProof(twoCheckpoints + [fixture.checkpoint(2, state, from: 3, by: fixture.key(2))])),
-      stable(
+        stableProof(
+          twoCheckpoints + [fixture.checkpoint(2, stateDigest, from: 3, by: fixture.key(2))])),
+      stableProofCase(
         "a CHECKPOINT of nobody here",
-        stableProof(twoCheckpoints + [fixture.checkpoint(2, state, from: 9, by: fixture.key(9))])),
-      stable("a stable checkpoint without a digest", stableProof(twoCheckpoints, digest: nil)),
-      stable(
+        stableProof(
+          twoCheckpoints + [fixture.checkpoint(2, stateDigest, from: 9, by: fixture.key(9))])),
+      stableProofCase(
+        "a stable checkpoint without a digest", stableProof(twoCheckpoints, digest: nil)),
+      stableProofCase(
         "a stable checkpoint below 0",
         StableProof(sequence: SequenceNumber(-2), digest: nil, checkpoints: [])),
     ]
@@ -115,16 +120,16 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
 
   @Test(arguments: InvalidCertificateCase.all)
   func `a VIEW-CHANGE with a defective certificate is rejected and changes no state`(
-    corruption: InvalidCertificateCase
+    testCase: InvalidCertificateCase
   ) {
     var replica = fixture.replica(1)
-    let before = replica
+    let replicaBefore = replica
 
-    let result = replica.deliver(.viewChange(corruption.viewChange))
+    let result = replica.deliver(.viewChange(testCase.viewChange))
 
     #expect(result?.verdict == .refused)
-    #expect(result?.rule == corruption.rule)
-    #expect(replica == before)
+    #expect(result?.rule == testCase.rule)
+    #expect(replica == replicaBefore)
   }
 
   @Test func `a VIEW-CHANGE with valid certificates is counted`() {
@@ -132,8 +137,9 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
     let viewChange = fixture.viewChange(
       2, from: 2,
       [
-        fixture.proof(0, 3, fixture.a, from: [1, 2]), fixture.proof(1, 4, fixture.b, from: [0, 3]),
-      ], stable: fixture.stable(2))
+        fixture.preparedProof(0, 3, fixture.batchA, from: [1, 2]),
+        fixture.preparedProof(1, 4, fixture.batchB, from: [0, 3]),
+      ], stable: fixture.stableProof(2))
 
     let result = replica.deliver(.viewChange(viewChange))
 

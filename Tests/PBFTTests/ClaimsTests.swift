@@ -8,9 +8,9 @@ import Testing
 /// The cases are schedules in which dropping one selection condition would let replicas execute
 /// different requests.
 @Suite struct `Choosing what to re-propose when VIEW-CHANGE messages carry no certificates` {
-  private static let (a, b) = (Digest(of: [1]), Digest(of: [2]))
-  private static let (initialState, laterState) = (Digest(of: [3]), Digest(of: [4]))
-  private static var null: Digest { Batch.null.digest }
+  private static let (digestA, digestB) = (Digest(of: [1]), Digest(of: [2]))
+  private static let (initialStateDigest, laterStateDigest) = (Digest(of: [3]), Digest(of: [4]))
+  private static var nullDigest: Digest { Batch.null.digest }
 
   /// Returns what one replica reports in its VIEW-CHANGE: its checkpoints, and the (digest, view)
   /// pairs that it prepared and pre-prepared at sequence number 1.
@@ -24,7 +24,7 @@ import Testing
     return Claims(
       low: SequenceNumber(low),
       checkpoints: checkpoints.map {
-        Claims.Entry(SequenceNumber($0), $0 == 0 ? initialState : laterState)
+        Claims.Entry(SequenceNumber($0), $0 == 0 ? initialStateDigest : laterStateDigest)
       },
       prepared: prepared.map { [entry($0)] } ?? [],
       prePrepared: (prePrepared.isEmpty ? prepared.map { [$0] } ?? [] : prePrepared).map(entry))
@@ -35,79 +35,88 @@ import Testing
   /// `from 0: 1:A` means that the view starts from checkpoint 0 with request A at sequence number
   /// 1. `2 of 3 for n1` means that sequence number 1 is undecided, with two of the three
   /// VIEW-CHANGE messages that it needs.
-  private func choice(_ claims: [Claims], of n: Int = 4) -> String {
+  private func selectionSummary(_ claims: [Claims], replicaCount n: Int = 4) -> String {
     let fixture = ReplicaFixture()
-    let founders = (0..<n).map { ReplicaID($0) }
+    let members = (0..<n).map { ReplicaID($0) }
     let viewChanges = claims.enumerated().map { index, claims in
-      ViewChange(view: View(5), claims: claims, replica: founders[index], by: fixture.key(index))
+      ViewChange(view: View(5), claims: claims, replica: members[index], by: fixture.key(index))
     }
     let choice = Selection.choose(
-      from: viewChanges, by: Membership(epoch: 1, since: .zero, leading: founders), logSize: 4,
+      from: viewChanges, by: Membership(epoch: 1, since: .zero, leading: members), logSize: 4,
       rulesOff: [])
     switch choice {
     case .waits(let shortfall):
       return
-        "\(shortfall.have) of \(shortfall.need) for \(shortfall.sequence?.description ?? "a checkpoint")"
+        "\(shortfall.actualCount) of \(shortfall.requiredCount) for \(shortfall.sequence?.description ?? "a checkpoint")"
     case .decided(let selection):
-      let names = [Self.a: "A", Self.b: "B", Self.null: "null"]
+      let names = [Self.digestA: "A", Self.digestB: "B", Self.nullDigest: "null"]
       let rows = selection.rows.map { "\($0.sequence.number):\(names[$0.digest] ?? "?")" }
       return "from \(selection.minS.number): \(rows.joined(separator: " "))"
     }
   }
 
   @Test func `nothing is re-proposed when no replica claims a prepared request`() {
-    #expect(choice([Self.claims(), Self.claims(), Self.claims()]) == "from 0: ")
-    #expect(choice([Self.claims(), Self.claims()]) == "2 of 3 for a checkpoint")
+    #expect(selectionSummary([Self.claims(), Self.claims(), Self.claims()]) == "from 0: ")
+    #expect(selectionSummary([Self.claims(), Self.claims()]) == "2 of 3 for a checkpoint")
   }
 
-  @Test func `a replica whose stable checkpoint covers a slot does not count towards a null request`() {
+  @Test
+  func `a replica whose stable checkpoint covers a slot does not count towards a null request`() {
     // Of 7 replicas, R0 and R1 are Byzantine. R2, R3 and R4 executed request A, and the checkpoint
     // after A is stable only at R2.
-    let executed = Self.claims(checkpoints: [0, 1], prepared: (Self.a, 0))
-    let checkpointed = Self.claims(stable: 1, checkpoints: [1])
+    let executedClaims = Self.claims(checkpoints: [0, 1], prepared: (Self.digestA, 0))
+    let checkpointedClaims = Self.claims(stable: 1, checkpoints: [1])
     let allClaims = [
-      Self.claims(), Self.claims(), checkpointed, executed, Self.claims(), Self.claims(),
+      Self.claims(), Self.claims(), checkpointedClaims, executedClaims, Self.claims(),
+      Self.claims(),
     ]
-    #expect(choice(allClaims, of: 7) == "4 of 5 for n1")
-    #expect(choice(allClaims + [executed], of: 7) == "from 1: ")
+    #expect(selectionSummary(allClaims, replicaCount: 7) == "4 of 5 for n1")
+    #expect(selectionSummary(allClaims + [executedClaims], replicaCount: 7) == "from 1: ")
   }
 
   @Test func `a request that only a Byzantine replica reports as prepared is not re-proposed`() {
-    let honest = Self.claims(prepared: (Self.a, 0))
-    let byzantine = Self.claims(prepared: (Self.b, 1))
-    #expect(choice([honest, byzantine, honest]) == "0 of 3 for n1")
-    #expect(choice([honest, byzantine, honest, honest]) == "from 0: 1:A")
+    let honestClaims = Self.claims(prepared: (Self.digestA, 0))
+    let byzantineClaims = Self.claims(prepared: (Self.digestB, 1))
+    #expect(selectionSummary([honestClaims, byzantineClaims, honestClaims]) == "0 of 3 for n1")
+    #expect(
+      selectionSummary([honestClaims, byzantineClaims, honestClaims, honestClaims]) == "from 0: 1:A"
+    )
   }
 
-  @Test func `of two requests reported as prepared in one view, neither is chosen without a quorum`() {
-    let byzantine = Self.claims(prepared: (Self.b, 0))
-    let prepared = Self.claims(prepared: (Self.a, 0))
-    let deceived = Self.claims(prePrepared: [(Self.b, 0)])
-    #expect(choice([byzantine, prepared, deceived]) == "1 of 3 for n1")
-    #expect(choice([byzantine, prepared, deceived, prepared]) == "from 0: 1:A")
+  @Test
+  func `of two requests reported as prepared in one view, neither is chosen without a quorum`() {
+    let byzantineClaims = Self.claims(prepared: (Self.digestB, 0))
+    let preparedClaims = Self.claims(prepared: (Self.digestA, 0))
+    let deceivedBackupClaims = Self.claims(prePrepared: [(Self.digestB, 0)])
+    #expect(
+      selectionSummary([byzantineClaims, preparedClaims, deceivedBackupClaims]) == "1 of 3 for n1")
+    #expect(
+      selectionSummary([byzantineClaims, preparedClaims, deceivedBackupClaims, preparedClaims])
+        == "from 0: 1:A")
   }
 
   @Test func `a prepared null request is re-proposed like any other request`() {
-    let prepared = Self.claims(prepared: (Self.null, 0))
-    #expect(choice([prepared, prepared, prepared]) == "from 0: 1:null")
+    let preparedClaims = Self.claims(prepared: (Self.nullDigest, 0))
+    #expect(selectionSummary([preparedClaims, preparedClaims, preparedClaims]) == "from 0: 1:null")
   }
 
   @Test func `a request pre-prepared in an earlier view can still be chosen for the new view`() {
     // Request A prepared only at R3. View 1 then pre-prepared request B, which never prepared.
-    let prePreparedBoth = Self.claims(prePrepared: [(Self.a, 0), (Self.b, 1)])
-    let preparedA = Self.claims(prepared: (Self.a, 0), prePrepared: [(Self.a, 0), (Self.b, 1)])
-    #expect(choice([prePreparedBoth, prePreparedBoth, preparedA]) == "from 0: 1:A")
-    let prePreparedOnlyB = Self.claims(prePrepared: [(Self.b, 1)])
-    #expect(choice([prePreparedOnlyB, prePreparedOnlyB, preparedA]) == "2 of 3 for n1")
+    let prePreparedBoth = Self.claims(prePrepared: [(Self.digestA, 0), (Self.digestB, 1)])
+    let preparedA = Self.claims(
+      prepared: (Self.digestA, 0), prePrepared: [(Self.digestA, 0), (Self.digestB, 1)])
+    #expect(selectionSummary([prePreparedBoth, prePreparedBoth, preparedA]) == "from 0: 1:A")
+    let prePreparedOnlyB = Self.claims(prePrepared: [(Self.digestB, 1)])
+    #expect(selectionSummary([prePreparedOnlyB, prePreparedOnlyB, preparedA]) == "2 of 3 for n1")
   }
 
   @Test func `with signed messages, a VIEW-CHANGE that carries no certificates is rejected`() {
     let fixture = ReplicaFixture()
     var replica = fixture.replica(1)
-    let claim = ViewChange(
+    let unprovenViewChange = ViewChange(
       view: View(1), claims: Self.claims(), replica: ReplicaID(2), by: fixture.key(2))
     #expect(
-      replica.deliver(.viewChange(claim))
+      replica.deliver(.viewChange(unprovenViewChange))
         == .refused(.stableProof, Values(.have, 0, .need, 3, .n, 0)))
     #expect(replica.viewChanges.isEmpty)
   }

@@ -6,15 +6,15 @@ import Testing
     (4, 1, 3, 2), (5, 1, 4, 2), (6, 1, 4, 2), (7, 2, 5, 3), (8, 2, 6, 3), (9, 2, 6, 3),
     (10, 3, 7, 4), (13, 4, 9, 5), (16, 5, 11, 6),
   ])
-  func `quorum sizes are correct for 4 to 16 replicas`(n: Int, f: Int, quorum: Int, weak: Int)
+  func `quorum sizes are correct for 4 to 16 replicas`(n: Int, f: Int, quorum: Int, weakQuorum: Int)
     throws
   {
     let cluster = try #require(Cluster(replicaCount: n))
 
     #expect(cluster.faultsTolerated == f)
     #expect(cluster.quorum == quorum)
-    #expect(cluster.prepares == quorum - 1)
-    #expect(cluster.weakQuorum == weak)
+    #expect(cluster.prepareQuorum == quorum - 1)
+    #expect(cluster.weakQuorum == weakQuorum)
     // Any two quorums share a correct replica, the correct replicas form a quorum, and a weak
     // quorum includes a correct replica.
     #expect(2 * cluster.quorum - n > f)

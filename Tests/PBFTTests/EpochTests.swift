@@ -12,7 +12,7 @@ import Testing
   /// A state with five members from sequence number 5 on, whose first primary is R3.
   private static var state: Snapshot {
     var state = Snapshot()
-    state.epochs = [
+    state.memberships = [
       Membership(
         epoch: 1, since: SequenceNumber(4), leading: [3, 2, 1, 0, 4].map { ReplicaID($0) })
     ]
@@ -29,17 +29,17 @@ import Testing
       in: epoch ?? (n > 4 ? 1 : 0), by: fixture.key(replica))
   }
 
-  private static func stable(_ n: Int, from replicas: [Int]) -> StableProof {
+  private static func stableProof(_ n: Int, from replicas: [Int]) -> StableProof {
     StableProof(
       sequence: SequenceNumber(n), digest: state.digest,
       checkpoints: replicas.map { checkpoint(n, state.digest, from: $0) })
   }
 
   /// Returns R1, restored from a disk that holds the state after sequence number 4.
-  private static func replica() -> Replica {
+  private static func restoredReplica() -> Replica {
     var disk = StableStorage()
     disk.write(.checkpoint(fixture.checkpoint(4, state.digest, from: 1), state))
-    disk.write(.stable(stable(4, from: [0, 1, 2])))
+    disk.write(.stable(stableProof(4, from: [0, 1, 2])))
     return Replica(
       restoring: disk, as: ReplicaID(1), settings: fixture.settings, signer: fixture.key(1))
   }
@@ -47,7 +47,7 @@ import Testing
   @Test func `the state digest changes when R0 is appended to the membership`() {
     func digest(_ members: [Int]) -> Digest {
       var state = Snapshot()
-      state.epochs = [
+      state.memberships = [
         Membership(epoch: 1, since: SequenceNumber(4), leading: members.map { ReplicaID($0) })
       ]
       return state.digest
@@ -65,11 +65,12 @@ import Testing
   }
 
   @Test func `a restored replica uses the primary and quorum of its stored membership`() {
-    var replica = Self.replica()
+    var replica = Self.restoredReplica()
     #expect(replica.primary == ReplicaID(3))
-    #expect(replica.needs.quorum == 4 && replica.needs.prepares == 3)
+    #expect(replica.voteThresholds.quorum == 4 && replica.voteThresholds.prepares == 3)
     // R4 is not in the initial membership.
-    let vote = Message.prepare(Self.fixture.prepare(Self.view, 5, Self.fixture.a.digest, from: 4))
+    let vote = Message.prepare(
+      Self.fixture.prepare(Self.view, 5, Self.fixture.batchA.digest, from: 4))
     #expect(replica.deliver(vote)?.verdict != .refused)
     var initialEpochReplica = Self.fixture.replica(1)
     #expect(initialEpochReplica.deliver(vote)?.rule == .knownSender)
@@ -77,41 +78,44 @@ import Testing
     var settings = Self.fixture.settings
     settings.rulesOff = [.join]
     replica.use(settings)
-    #expect(replica.primary == ReplicaID(3) && replica.needs.quorum == 4)
+    #expect(replica.primary == ReplicaID(3) && replica.voteThresholds.quorum == 4)
   }
 
   @Test func `a CHECKPOINT counts only if its sender is a member at that sequence number`() {
-    var replica = Self.replica()
-    func rule(_ message: Message) -> Rule? { replica.deliver(message)?.rule }
-    let digest = Self.fixture.a.digest
-    #expect(rule(.checkpoint(Self.checkpoint(6, digest, from: 5))) == .knownSender)
-    #expect(rule(.checkpoint(Self.checkpoint(4, digest, from: 4))) == .knownSender)
-    #expect(rule(.checkpoint(Self.checkpoint(6, digest, from: 4))) == .checkpointCounts)
+    var replica = Self.restoredReplica()
+    func decidingRule(_ message: Message) -> Rule? { replica.deliver(message)?.rule }
+    let digest = Self.fixture.batchA.digest
+    #expect(decidingRule(.checkpoint(Self.checkpoint(6, digest, from: 5))) == .knownSender)
+    #expect(decidingRule(.checkpoint(Self.checkpoint(4, digest, from: 4))) == .knownSender)
+    #expect(decidingRule(.checkpoint(Self.checkpoint(6, digest, from: 4))) == .checkpointCounts)
   }
 
   @Test func `a CHECKPOINT counts only if signed for the epoch of its sequence number`() {
-    var replica = Self.replica()
+    var replica = Self.restoredReplica()
     #expect(
       replica.deliver(.checkpoint(Self.checkpoint(6, Self.state.digest, from: 2, in: 0)))?.rule
         == .sameEpoch)
-    for (epoch, signers) in [(0, 3), (1, 0)] {
+    for (epoch, expectedSignerCount) in [(0, 3), (1, 0)] {
       let votes = (0...2).map { Self.checkpoint(4, Self.state.digest, from: $0, in: epoch) }
       let proof = EpochProof(
-        members: Self.state.epochs[0], service: Self.state.serviceDigest, checkpoints: votes)
-      #expect(proof.signerCount(among: Self.fixture.settings.initialMembers, after: []) == signers)
-      let change = Self.fixture.viewChange(1, from: 2, stable: proof.startingCheckpoint(after: []))
-      #expect(replica.rejection(of: change)?.rule == (epoch == 0 ? nil : .stableProof))
+        members: Self.state.memberships[0], service: Self.state.serviceDigest, checkpoints: votes)
+      #expect(
+        proof.signerCount(among: Self.fixture.settings.initialMembers, after: [])
+          == expectedSignerCount)
+      let viewChange = Self.fixture.viewChange(
+        1, from: 2, stable: proof.startingCheckpoint(after: []))
+      #expect(replica.rejection(of: viewChange)?.rule == (epoch == 0 ? nil : .stableProof))
     }
   }
 
   @Test func `a checkpoint certificate needs a quorum of the members at its sequence number`() {
-    let replica = Self.replica()
+    let replica = Self.restoredReplica()
     func rejectingRule(_ stable: StableProof) -> Rule? {
       replica.rejection(of: Self.fixture.viewChange(1, from: 2, stable: stable))?.rule
     }
-    #expect(rejectingRule(Self.stable(4, from: [0, 1, 2])) == nil)
-    #expect(rejectingRule(Self.stable(4, from: [0, 1, 4])) == .stableProof)
-    #expect(rejectingRule(Self.stable(6, from: [0, 1, 2])) == .stableProof)
-    #expect(rejectingRule(Self.stable(6, from: [0, 1, 2, 4])) == nil)
+    #expect(rejectingRule(Self.stableProof(4, from: [0, 1, 2])) == nil)
+    #expect(rejectingRule(Self.stableProof(4, from: [0, 1, 4])) == .stableProof)
+    #expect(rejectingRule(Self.stableProof(6, from: [0, 1, 2])) == .stableProof)
+    #expect(rejectingRule(Self.stableProof(6, from: [0, 1, 2, 4])) == nil)
   }
 }

@@ -10,9 +10,10 @@ import Testing
     fixture.settings.usesMACs = true
     if !isRuleOn { fixture.settings.rulesOff.insert(.ownWords) }
     var replica = fixture.replica(1)
-    let proposal = fixture.prePrepare(0, 1, fixture.a.digest, by: fixture.replica(0).signer)
-    replica.deliver(.prePrepare(proposal, fixture.a))
-    let prepare = fixture.prepare(0, 1, fixture.a.digest, from: 2, by: fixture.replica(2).signer)
+    let proposal = fixture.prePrepare(0, 1, fixture.batchA.digest, by: fixture.replica(0).signer)
+    replica.deliver(.prePrepare(proposal, fixture.batchA))
+    let prepare = fixture.prepare(
+      0, 1, fixture.batchA.digest, from: 2, by: fixture.replica(2).signer)
     let message = Message.prepare(prepare)
     try #require(message.macCount == 3 && message.isAuthentic(for: replica.id))
 

@@ -17,13 +17,13 @@ import Testing
   @Test(arguments: 1...50 as ClosedRange<UInt64>)
   func `the log finds exactly the slots that were added, in any insertion order`(_ seed: UInt64) {
     var random = SplitMix64(seed)
-    var log = Log(window: 10)
+    var log = Log(windowSize: 10)
     var expectedSequences: Set<SequenceNumber> = []
     var maxSlotCount = 0
     for _ in 0..<300 {
-      let n = randomSequence(near: log.low.number, &random)
+      let n = randomSequence(near: log.lowWatermark.number, &random)
       if Int.random(in: 0..<20, using: &random) == 0, n.number < 1_000 {
-        if n > log.low { expectedSequences = expectedSequences.filter { $0 > n } }
+        if n > log.lowWatermark { expectedSequences = expectedSequences.filter { $0 > n } }
         log.advance(to: n)
       } else if Bool.random(using: &random) {
         log.addSlotIfMissing(n)
@@ -31,12 +31,13 @@ import Testing
         expectedSequences.insert(n)
       }
       maxSlotCount = max(maxSlotCount, log.slots.count)
-      let queried = randomSequence(near: log.low.number, &random)
+      let queriedSequence = randomSequence(near: log.lowWatermark.number, &random)
       #expect(
-        log[queried]?.sequence == (expectedSequences.contains(queried) ? queried : nil),
+        log[queriedSequence]?.sequence
+          == (expectedSequences.contains(queriedSequence) ? queriedSequence : nil),
         "seed \(seed)")
       #expect(log.sequenceNumbers == expectedSequences.sorted(), "seed \(seed)")
     }
-    #expect(log.low > .zero && maxSlotCount > 3, "seed \(seed)")
+    #expect(log.lowWatermark > .zero && maxSlotCount > 3, "seed \(seed)")
   }
 }

@@ -12,33 +12,36 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
   var testDescription: String { "\(expectedResult.rule.name): \(name)" }
 
   static let fixture = ReplicaFixture()
-  static let a = fixture.a
-  static let b = fixture.b
+  static let batchA = fixture.batchA
+  static let batchB = fixture.batchB
 
-  static let prePrepareOfA = Message.prePrepare(fixture.prePrepare(0, 1, a.digest), a)
+  static let prePrepareOfA = Message.prePrepare(fixture.prePrepare(0, 1, batchA.digest), batchA)
   /// Two VIEW-CHANGE messages for view 2, which make the replica join the view change and leave
   /// view 0.
   static let viewChangesToView2 = [2, 3].map { Message.viewChange(fixture.viewChange(2, from: $0)) }
   static let newViewForView2 = Message.newView(
     fixture.newView(2, [0, 2, 3].map { fixture.viewChange(2, from: $0) }))
 
-  static func hash(_ batch: Batch) -> Int { batch.digest.integerPrefix }
+  static func digestPrefix(_ batch: Batch) -> Int { batch.digest.integerPrefix }
 
   static let prePrepareCases: [RejectedMessageCase] = [
     RejectedMessageCase(
       name: "signed by another than it names",
-      message: .prePrepare(fixture.prePrepare(0, 1, a.digest, by: fixture.key(2)), a),
+      message: .prePrepare(fixture.prePrepare(0, 1, batchA.digest, by: fixture.key(2)), batchA),
       expectedResult: .refused(.authentic)),
     RejectedMessageCase(
       name: "by nobody of this cluster",
-      message: .prepare(fixture.prepare(0, 1, a.digest, from: 7)),
+      message: .prepare(fixture.prepare(0, 1, batchA.digest, from: 7)),
       expectedResult: .refused(.knownSender, Values(.replica, 7))),
     RejectedMessageCase(
-      name: "from a backup", message: .prePrepare(fixture.prePrepare(0, 1, a.digest, from: 2), a),
+      name: "from a backup",
+      message: .prePrepare(fixture.prePrepare(0, 1, batchA.digest, from: 2), batchA),
       expectedResult: .refused(.fromPrimary, Values(.replica, 2, .need, 0, .view, 0))),
     RejectedMessageCase(
-      name: "with other requests", message: .prePrepare(fixture.prePrepare(0, 1, a.digest), b),
-      expectedResult: .refused(.digestMatches, Values(.offered, hash(a), .held, hash(b)))),
+      name: "with other requests",
+      message: .prePrepare(fixture.prePrepare(0, 1, batchA.digest), batchB),
+      expectedResult: .refused(
+        .digestMatches, Values(.offered, digestPrefix(batchA), .held, digestPrefix(batchB)))),
     RejectedMessageCase(
       name: "with an invented request",
       message: { () -> Message in
@@ -47,13 +50,14 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
       }(), expectedResult: .refused(.requestsAuthentic, Values(.client, 1))),
     RejectedMessageCase(
       name: "a second one for the number", priorMessages: [prePrepareOfA],
-      message: .prePrepare(fixture.prePrepare(0, 1, b.digest), b),
-      expectedResult: .refused(.onePrePrepare, Values(.n, 1, .held, hash(a), .offered, hash(b)))),
+      message: .prePrepare(fixture.prePrepare(0, 1, batchB.digest), batchB),
+      expectedResult: .refused(
+        .onePrePrepare, Values(.n, 1, .held, digestPrefix(batchA), .offered, digestPrefix(batchB)))),
     RejectedMessageCase(
-      name: "at h", message: .prePrepare(fixture.prePrepare(0, 0, a.digest), a),
+      name: "at h", message: .prePrepare(fixture.prePrepare(0, 0, batchA.digest), batchA),
       expectedResult: .refused(.withinWatermarks, Values(.n, 0, .low, 0, .high, 4))),
     RejectedMessageCase(
-      name: "above H", message: .prePrepare(fixture.prePrepare(0, 5, a.digest), a),
+      name: "above H", message: .prePrepare(fixture.prePrepare(0, 5, batchA.digest), batchA),
       expectedResult: .refused(.withinWatermarks, Values(.n, 5, .low, 0, .high, 4))),
     RejectedMessageCase(
       name: "while the view changes", priorMessages: viewChangesToView2, message: prePrepareOfA,
@@ -66,46 +70,53 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
   static let voteCases: [RejectedMessageCase] = [
     RejectedMessageCase(
       name: "a PREPARE of the primary", priorMessages: [prePrepareOfA],
-      message: .prepare(fixture.prepare(0, 1, a.digest, from: 0)),
+      message: .prepare(fixture.prepare(0, 1, batchA.digest, from: 0)),
       expectedResult: .refused(.notFromPrimary, Values(.replica, 0, .view, 0))),
     RejectedMessageCase(
-      name: "a second PREPARE", priorMessages: [.prepare(fixture.prepare(0, 1, a.digest, from: 2))],
-      message: .prepare(fixture.prepare(0, 1, b.digest, from: 2)),
+      name: "a second PREPARE",
+      priorMessages: [.prepare(fixture.prepare(0, 1, batchA.digest, from: 2))],
+      message: .prepare(fixture.prepare(0, 1, batchB.digest, from: 2)),
       expectedResult: .refused(
-        .oneVote, Values(.replica, 2, .n, 1, .held, hash(a), .offered, hash(b)))),
+        .oneVote,
+        Values(.replica, 2, .n, 1, .held, digestPrefix(batchA), .offered, digestPrefix(batchB)))),
     RejectedMessageCase(
-      name: "a second COMMIT", priorMessages: [.commit(fixture.commit(0, 1, a.digest, from: 0))],
-      message: .commit(fixture.commit(0, 1, b.digest, from: 0)),
+      name: "a second COMMIT",
+      priorMessages: [.commit(fixture.commit(0, 1, batchA.digest, from: 0))],
+      message: .commit(fixture.commit(0, 1, batchB.digest, from: 0)),
       expectedResult: .refused(
-        .oneVote, Values(.replica, 0, .n, 1, .held, hash(a), .offered, hash(b)))),
+        .oneVote,
+        Values(.replica, 0, .n, 1, .held, digestPrefix(batchA), .offered, digestPrefix(batchB)))),
     RejectedMessageCase(
-      name: "a COMMIT above H", message: .commit(fixture.commit(0, 5, a.digest, from: 0)),
+      name: "a COMMIT above H", message: .commit(fixture.commit(0, 5, batchA.digest, from: 0)),
       expectedResult: .refused(.withinWatermarks, Values(.n, 5, .low, 0, .high, 4))),
     RejectedMessageCase(
       name: "a CHECKPOINT between two checkpoints",
-      message: .checkpoint(fixture.checkpoint(3, a.digest, from: 0)),
+      message: .checkpoint(fixture.checkpoint(3, batchA.digest, from: 0)),
       expectedResult: .refused(.checkpointInterval, Values(.n, 3, .interval, 2))),
     RejectedMessageCase(
-      name: "a CHECKPOINT at 0", message: .checkpoint(fixture.checkpoint(0, a.digest, from: 0)),
+      name: "a CHECKPOINT at 0",
+      message: .checkpoint(fixture.checkpoint(0, batchA.digest, from: 0)),
       expectedResult: .refused(.checkpointInterval, Values(.n, 0, .interval, 2))),
     RejectedMessageCase(
       name: "the same CHECKPOINT again",
-      priorMessages: [.checkpoint(fixture.checkpoint(2, a.digest, from: 0))],
-      message: .checkpoint(fixture.checkpoint(2, a.digest, from: 0)),
+      priorMessages: [.checkpoint(fixture.checkpoint(2, batchA.digest, from: 0))],
+      message: .checkpoint(fixture.checkpoint(2, batchA.digest, from: 0)),
       expectedResult: .nothingNew(
-        .oneVote, Values(.replica, 0, .n, 2, .held, hash(a), .offered, hash(a)))),
+        .oneVote,
+        Values(.replica, 0, .n, 2, .held, digestPrefix(batchA), .offered, digestPrefix(batchA)))),
     RejectedMessageCase(
       name: "a second CHECKPOINT",
-      priorMessages: [.checkpoint(fixture.checkpoint(2, a.digest, from: 0))],
-      message: .checkpoint(fixture.checkpoint(2, b.digest, from: 0)),
+      priorMessages: [.checkpoint(fixture.checkpoint(2, batchA.digest, from: 0))],
+      message: .checkpoint(fixture.checkpoint(2, batchB.digest, from: 0)),
       expectedResult: .refused(
-        .oneVote, Values(.replica, 0, .n, 2, .held, hash(a), .offered, hash(b)))),
+        .oneVote,
+        Values(.replica, 0, .n, 2, .held, digestPrefix(batchA), .offered, digestPrefix(batchB)))),
     RejectedMessageCase(
       name: "more of higher views than are kept",
       priorMessages: (0..<16).map {
-        .commit(fixture.commit($0 / 4 + 1, $0 % 4 + 1, a.digest, from: 0))
+        .commit(fixture.commit($0 / 4 + 1, $0 % 4 + 1, batchA.digest, from: 0))
       },
-      message: .commit(fixture.commit(9, 1, a.digest, from: 0)),
+      message: .commit(fixture.commit(9, 1, batchA.digest, from: 0)),
       expectedResult: .refused(.bufferBound, Values(.replica, 0, .have, 16, .need, 16))),
   ]
 
@@ -167,7 +178,7 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
         fixture.newView(
           2,
           [0, 2].map { fixture.viewChange(2, from: $0) }
-            + [fixture.viewChange(2, from: 3, [fixture.proof(0, 1, a, from: [1])])])),
+            + [fixture.viewChange(2, from: 3, [fixture.preparedProof(0, 1, batchA, from: [1])])])),
       expectedResult: .refused(.newViewQuorum, Values(.have, 2, .need, 3, .view, 2))),
     RejectedMessageCase(
       name: "an O that leaves out what is proved",
@@ -175,7 +186,8 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
         fixture.newView(
           2,
           [0, 2].map { fixture.viewChange(2, from: $0) }
-            + [fixture.viewChange(2, from: 3, [fixture.proof(0, 1, a, from: [1, 3])])])),
+            + [fixture.viewChange(2, from: 3, [fixture.preparedProof(0, 1, batchA, from: [1, 3])])])
+      ),
       expectedResult: .refused(.newViewComputed, Values(.have, 0, .need, 1, .minS, 0, .maxS, 1))),
     RejectedMessageCase(
       name: "an O with another digest",
@@ -183,8 +195,10 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
         fixture.newView(
           2,
           [0, 2].map { fixture.viewChange(2, from: $0) }
-            + [fixture.viewChange(2, from: 3, [fixture.proof(0, 1, a, from: [1, 3])])],
-          [fixture.prePrepare(2, 1, b.digest)])),
+            + [
+              fixture.viewChange(2, from: 3, [fixture.preparedProof(0, 1, batchA, from: [1, 3])])
+            ],
+          [fixture.prePrepare(2, 1, batchB.digest)])),
       expectedResult: .refused(.newViewComputed, Values(.have, 1, .need, 1, .minS, 0, .maxS, 1))),
   ]
 
@@ -193,16 +207,17 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
       name: "that nobody asked for",
       message: .data(
         DataMessage(
-          .batch(SequenceNumber(1), a.digest), .batch(a), replica: ReplicaID(2),
+          .batch(SequenceNumber(1), batchA.digest), .batch(batchA), replica: ReplicaID(2),
           by: fixture.key(2))), expectedResult: .refused(.dataWanted, Values(.n, 1))),
     RejectedMessageCase(
       name: "other than what was asked for",
-      priorMessages: [.prePrepare(fixture.prePrepare(0, 1, a.digest), nil)],
+      priorMessages: [.prePrepare(fixture.prePrepare(0, 1, batchA.digest), nil)],
       message: .data(
         DataMessage(
-          .batch(SequenceNumber(1), a.digest), .batch(b), replica: ReplicaID(2),
+          .batch(SequenceNumber(1), batchA.digest), .batch(batchB), replica: ReplicaID(2),
           by: fixture.key(2))),
-      expectedResult: .refused(.dataDigest, Values(.n, 1, .held, hash(a), .offered, hash(b)))),
+      expectedResult: .refused(
+        .dataDigest, Values(.n, 1, .held, digestPrefix(batchA), .offered, digestPrefix(batchB)))),
     RejectedMessageCase(
       name: "an invented request behind a digest",
       priorMessages: [
@@ -220,7 +235,7 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
     RejectedMessageCase(
       name: "a question for what is not held",
       message: .fetch(
-        Fetch(.batch(SequenceNumber(1), a.digest), replica: ReplicaID(2), by: fixture.key(2))),
+        Fetch(.batch(SequenceNumber(1), batchA.digest), replica: ReplicaID(2), by: fixture.key(2))),
       expectedResult: .refused(.dataHeld, Values(.n, 1, .replica, 2))),
   ]
 

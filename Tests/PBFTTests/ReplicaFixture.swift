@@ -24,11 +24,11 @@ struct ReplicaFixture {
   }
 
   /// A batch with one request from client 0.
-  var a: Batch { Batch([request(0)]) }
+  var batchA: Batch { Batch([request(0)]) }
   /// A batch with one request from client 1.
-  var b: Batch { Batch([request(1)]) }
+  var batchB: Batch { Batch([request(1)]) }
   /// A batch with one request from client 2.
-  var d: Batch { Batch([request(2)]) }
+  var batchD: Batch { Batch([request(2)]) }
 
   func prePrepare(
     _ view: Int, _ n: Int, _ digest: Digest, from replica: Int? = nil, by signer: Signer? = nil
@@ -61,14 +61,14 @@ struct ReplicaFixture {
       by: signer ?? key(replica))
   }
 
-  func proof(_ view: Int, _ n: Int, _ batch: Batch, from backups: [Int]) -> PreparedProof {
+  func preparedProof(_ view: Int, _ n: Int, _ batch: Batch, from backups: [Int]) -> PreparedProof {
     PreparedProof(
       prePrepare: prePrepare(view, n, batch.digest),
       prepares: backups.map { prepare(view, n, batch.digest, from: $0) })
   }
 
   /// Returns a stable-checkpoint certificate for the empty state at sequence number `n`.
-  func stable(_ n: Int, from replicas: [Int] = [0, 1, 2]) -> StableProof {
+  func stableProof(_ n: Int, from replicas: [Int] = [0, 1, 2]) -> StableProof {
     let digest = Snapshot().digest
     return StableProof(
       sequence: SequenceNumber(n), digest: digest,
@@ -77,7 +77,7 @@ struct ReplicaFixture {
 
   func viewChange(
     _ view: Int, from replica: Int, _ prepared: [PreparedProof] = [],
-    stable: StableProof = .start, by signer: Signer? = nil
+    stable: StableProof = .initial, by signer: Signer? = nil
   ) -> ViewChange {
     ViewChange(
       view: View(view), stable: stable, prepared: prepared, replica: ReplicaID(replica),

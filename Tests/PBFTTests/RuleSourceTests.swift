@@ -3,18 +3,18 @@ import Testing
 
 @Suite struct `Paper citations of the rules` {
   @Test func `each rule from the 2002 paper names its section`() {
-    let expected: [Rule: String] = [
+    let expectedSections: [Rule: String] = [
       .requestVouched: "TOCS 4.3", .ownCheckpoint: "TOCS 4.4", .checkpointVouched: "TOCS 4.4",
       .prePreparedSet: "TOCS 4.5", .claimsInWindow: "TOCS 4.5", .viewChangeAck: "TOCS 4.5",
       .checkpointChoice: "TOCS 4.5", .noConflict: "TOCS 4.5", .vouchedPrepared: "TOCS 4.5",
       .nullBelow: "TOCS 4.5", .preparedNullKept: "TOCS 4.5", .keyCurrent: "TOCS 5.2.2",
       .writeQuorum: "TOCS 6.1", .flowControl: "TOCS 6.1", .stateTransfer: "TOCS 6.2.2",
     ]
-    var found: [Rule: String] = [:]
+    var actualSections: [Rule: String] = [:]
     for rule in Rule.allCases where rule.section.hasPrefix("TOCS") {
-      found[rule] = rule.section
+      actualSections[rule] = rule.section
     }
-    #expect(found == expected)
+    #expect(actualSections == expectedSections)
   }
 
   @Test func `a rule that appears in no paper gives "extension" as its source`() {

@@ -4,9 +4,9 @@ import Testing
 @Suite struct `Computing the set O of a NEW-VIEW (§4.4)` {
   let fixture = ReplicaFixture()
 
-  private func rows(_ viewChanges: [ViewChange]) -> [String] {
+  private func reproposalDescriptions(_ viewChanges: [ViewChange]) -> [String] {
     let names = [
-      fixture.a.digest: "A", fixture.b.digest: "B", fixture.d.digest: "D",
+      fixture.batchA.digest: "A", fixture.batchB.digest: "B", fixture.batchD.digest: "D",
       Batch.null.digest: "null",
     ]
     return Selection(from: viewChanges, rulesOff: []).rows.map { row in
@@ -21,13 +21,13 @@ import Testing
   }
 
   @Test func `a request with a prepared certificate in some VIEW-CHANGEs is re-proposed`() {
-    let proof = fixture.proof(0, 1, fixture.a, from: [1, 2])
+    let proof = fixture.preparedProof(0, 1, fixture.batchA, from: [1, 2])
     let viewChanges = [
       fixture.viewChange(1, from: 1, [proof]), fixture.viewChange(1, from: 2, [proof]),
       fixture.viewChange(1, from: 3),
     ]
-    #expect(rows(viewChanges) == ["1:A v0 R1 R2"])
-    #expect(rows(viewChanges.reversed()) == rows(viewChanges))
+    #expect(reproposalDescriptions(viewChanges) == ["1:A v0 R1 R2"])
+    #expect(reproposalDescriptions(viewChanges.reversed()) == reproposalDescriptions(viewChanges))
   }
 
   @Test func `the set O is empty when no request has prepared`() {
@@ -39,33 +39,34 @@ import Testing
 
   @Test func `a gap between two prepared sequence numbers is filled with a null request`() {
     let proofs = [
-      fixture.proof(0, 1, fixture.a, from: [1, 2]), fixture.proof(0, 3, fixture.d, from: [2, 3]),
+      fixture.preparedProof(0, 1, fixture.batchA, from: [1, 2]),
+      fixture.preparedProof(0, 3, fixture.batchD, from: [2, 3]),
     ]
     let viewChanges =
       [fixture.viewChange(1, from: 1, proofs)] + [2, 3].map { fixture.viewChange(1, from: $0) }
-    #expect(rows(viewChanges) == ["1:A v0 R1", "2:null no proof", "3:D v0 R1"])
+    #expect(reproposalDescriptions(viewChanges) == ["1:A v0 R1", "2:null no proof", "3:D v0 R1"])
   }
 
   @Test func `the certificate from the highest view wins, regardless of message order`() {
     let viewChanges = [
-      fixture.viewChange(3, from: 1, [fixture.proof(0, 1, fixture.a, from: [1, 2])]),
-      fixture.viewChange(3, from: 2, [fixture.proof(2, 1, fixture.b, from: [0, 1])]),
-      fixture.viewChange(3, from: 3, [fixture.proof(1, 1, fixture.d, from: [0, 2])]),
+      fixture.viewChange(3, from: 1, [fixture.preparedProof(0, 1, fixture.batchA, from: [1, 2])]),
+      fixture.viewChange(3, from: 2, [fixture.preparedProof(2, 1, fixture.batchB, from: [0, 1])]),
+      fixture.viewChange(3, from: 3, [fixture.preparedProof(1, 1, fixture.batchD, from: [0, 2])]),
     ]
-    #expect(rows(viewChanges) == ["1:B v2 R2"])
-    #expect(rows(viewChanges.reversed()) == ["1:B v2 R2"])
+    #expect(reproposalDescriptions(viewChanges) == ["1:B v2 R2"])
+    #expect(reproposalDescriptions(viewChanges.reversed()) == ["1:B v2 R2"])
   }
 
   @Test func `sequence numbers up to the latest stable checkpoint are not re-proposed`() {
-    let proofs = (1...3).map { fixture.proof(0, $0, fixture.a, from: [1, 2]) }
+    let proofs = (1...3).map { fixture.preparedProof(0, $0, fixture.batchA, from: [1, 2]) }
     let viewChanges = [
       fixture.viewChange(1, from: 1, proofs),
-      fixture.viewChange(1, from: 2, stable: fixture.stable(2)),
+      fixture.viewChange(1, from: 2, stable: fixture.stableProof(2)),
       fixture.viewChange(1, from: 3),
     ]
     let selection = Selection(from: viewChanges, rulesOff: [])
     #expect(selection.minS == SequenceNumber(2) && selection.maxS == SequenceNumber(3))
-    #expect(selection.stable == fixture.stable(2))
-    #expect(rows(viewChanges) == ["3:A v0 R1"])
+    #expect(selection.stableProof == fixture.stableProof(2))
+    #expect(reproposalDescriptions(viewChanges) == ["3:A v0 R1"])
   }
 }

@@ -49,7 +49,7 @@ import Testing
     var withReply = Snapshot()
     withReply.replies[ClientID(1)] = ReplyTable.Entry(timestamp: Timestamp(1), result: "r")
     #expect(withReply.digest != Snapshot().digest)
-    #expect(withReply.replies.all.map(\.client) == [ClientID(1)])
+    #expect(withReply.replies.entriesByClient.map(\.client) == [ClientID(1)])
   }
 }
 
@@ -60,10 +60,11 @@ import Testing
     encoder.append(258)
     encoder.append(-1)
     encoder.append("é")
-    let tag: [UInt8] = [0, 0, 0, 0, 0, 0, 0, 1, 84]
-    let number: [UInt8] = [0, 0, 0, 0, 0, 0, 1, 2]
-    let text: [UInt8] = [0, 0, 0, 0, 0, 0, 0, 2, 0xC3, 0xA9]
-    #expect(encoder.bytes == tag + number + Array(repeating: 255, count: 8) + text)
+    let tagBytes: [UInt8] = [0, 0, 0, 0, 0, 0, 0, 1, 84]
+    let integerBytes: [UInt8] = [0, 0, 0, 0, 0, 0, 1, 2]
+    let stringBytes: [UInt8] = [0, 0, 0, 0, 0, 0, 0, 2, 0xC3, 0xA9]
+    #expect(
+      encoder.bytes == tagBytes + integerBytes + Array(repeating: 255, count: 8) + stringBytes)
   }
 
   @Test func `different splits of the same text encode to different bytes`() {

@@ -6,46 +6,47 @@ import Testing
   let fixture = ReplicaFixture(scheme: .ed25519)
   let digest = Digest(of: [1, 2, 3])
 
-  private func content(_ tag: String, _ view: Int = 0, _ n: Int = 1, _ replica: Int = 1) -> Encoder
+  private func encodedVote(_ tag: String, _ view: Int = 0, _ n: Int = 1, _ replica: Int = 1)
+    -> Encoder
   {
     .vote(tag, View(view), SequenceNumber(n), digest, ReplicaID(replica))
   }
 
   @Test func `a signature verifies with the key and content that produced it`() throws {
-    let bytes = try #require(fixture.key(1).signatureBytes(for: content("PREPARE")))
+    let bytes = try #require(fixture.key(1).signatureBytes(for: encodedVote("PREPARE")))
     #expect(bytes.count == 64)
-    #expect(fixture.key(1).verifies(bytes, over: content("PREPARE")))
+    #expect(fixture.key(1).verifies(bytes, over: encodedVote("PREPARE")))
     #expect(fixture.prepare(0, 1, digest, from: 1).isFromClaimedSender)
   }
 
   @Test func `a signature does not verify with a different key`() throws {
-    let bytes = try #require(fixture.key(1).signatureBytes(for: content("PREPARE")))
+    let bytes = try #require(fixture.key(1).signatureBytes(for: encodedVote("PREPARE")))
     for other in [0, 2, 3] {
-      #expect(!fixture.key(other).verifies(bytes, over: content("PREPARE")))
+      #expect(!fixture.key(other).verifies(bytes, over: encodedVote("PREPARE")))
     }
     #expect(
       !Signer(owner: .replica(ReplicaID(1)), seed: 2, scheme: .ed25519)
-        .verifies(bytes, over: content("PREPARE")))
+        .verifies(bytes, over: encodedVote("PREPARE")))
   }
 
   @Test func `a signature does not verify over different content`() throws {
-    let bytes = try #require(fixture.key(1).signatureBytes(for: content("PREPARE")))
-    for other in [
-      content("PREPARE", 1), content("PREPARE", 0, 2), content("PREPARE", 0, 1, 2),
+    let bytes = try #require(fixture.key(1).signatureBytes(for: encodedVote("PREPARE")))
+    for otherContent in [
+      encodedVote("PREPARE", 1), encodedVote("PREPARE", 0, 2), encodedVote("PREPARE", 0, 1, 2),
       .vote("PREPARE", View(0), SequenceNumber(1), Digest(of: []), ReplicaID(1)),
     ] {
-      #expect(!fixture.key(1).verifies(bytes, over: other))
+      #expect(!fixture.key(1).verifies(bytes, over: otherContent))
     }
   }
 
   @Test func `a signature for one message type does not verify for another type`() throws {
-    let bytes = try #require(fixture.key(1).signatureBytes(for: content("PREPARE")))
+    let bytes = try #require(fixture.key(1).signatureBytes(for: encodedVote("PREPARE")))
     for tag in ["COMMIT", "PRE-PREPARE", "CHECKPOINT"] {
-      #expect(!fixture.key(1).verifies(bytes, over: content(tag)))
+      #expect(!fixture.key(1).verifies(bytes, over: encodedVote(tag)))
     }
-    let commit = try #require(fixture.key(1).signatureBytes(for: content("COMMIT")))
-    #expect(fixture.key(1).verifies(commit, over: content("COMMIT")))
-    #expect(!fixture.key(1).verifies(commit, over: content("PREPARE")))
+    let commitSignature = try #require(fixture.key(1).signatureBytes(for: encodedVote("COMMIT")))
+    #expect(fixture.key(1).verifies(commitSignature, over: encodedVote("COMMIT")))
+    #expect(!fixture.key(1).verifies(commitSignature, over: encodedVote("PREPARE")))
   }
 
   @Test(arguments: Scheme.allCases)
@@ -58,22 +59,24 @@ import Testing
   }
 
   @Test func `simulated and real Ed25519 signatures produce equal messages`() {
-    let ideal = ReplicaFixture(scheme: .ideal)
-    #expect(ideal.prepare(0, 1, digest, from: 1) == fixture.prepare(0, 1, digest, from: 1))
-    #expect(ideal.request(0) == fixture.request(0))
-    #expect(ideal.viewChange(1, from: 1).digest == fixture.viewChange(1, from: 1).digest)
+    let idealSchemeFixture = ReplicaFixture(scheme: .ideal)
+    #expect(
+      idealSchemeFixture.prepare(0, 1, digest, from: 1) == fixture.prepare(0, 1, digest, from: 1))
+    #expect(idealSchemeFixture.request(0) == fixture.request(0))
+    #expect(
+      idealSchemeFixture.viewChange(1, from: 1).digest == fixture.viewChange(1, from: 1).digest)
   }
 
   @Test func `an authenticator can be valid for some recipients and invalid for others`() {
     let fixture = ReplicaFixture()
     let key = fixture.key(0).failing(for: ReplicaSet([ReplicaID(2), ReplicaID(15)]))
     let proposal = Message.prePrepare(
-      fixture.prePrepare(0, 1, fixture.a.digest, by: key), fixture.a)
+      fixture.prePrepare(0, 1, fixture.batchA.digest, by: key), fixture.batchA)
     #expect(proposal.signedBy == .replica(ReplicaID(0)))
-    let verdicts = (1...3).map { number in
-      var replica = fixture.replica(number)
+    let decidingRules = (1...3).map { replicaIndex in
+      var replica = fixture.replica(replicaIndex)
       return replica.deliver(proposal)?.rule
     }
-    #expect(verdicts == [.onePrePrepare, .authentic, .onePrePrepare])
+    #expect(decidingRules == [.onePrePrepare, .authentic, .onePrePrepare])
   }
 }

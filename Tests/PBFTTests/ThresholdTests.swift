@@ -26,10 +26,11 @@ import Testing
 
   @Test func `vote thresholds depend on which rules are disabled`() {
     func thresholds(_ disabledRules: RuleSet, _ cluster: Cluster = .four) -> [Int] {
-      let thresholds = Settings(cluster: cluster, rulesOff: disabledRules).needs
+      let thresholds = Settings(cluster: cluster, rulesOff: disabledRules).voteThresholds
       return [
-        thresholds.prepares, thresholds.quorum, thresholds.stable, thresholds.stateTransfer,
-        thresholds.join, thresholds.newView,
+        thresholds.prepares, thresholds.quorum, thresholds.stableCheckpoint,
+        thresholds.stateTransfer,
+        thresholds.joinViewChange, thresholds.newView,
         thresholds.replies,
       ]
     }
@@ -46,7 +47,7 @@ import Testing
     #expect(thresholds([.clusterSize, .quorum], .three) == [1, 2, 2, 2, 2, 2, 2])
     var settings = Settings()
     settings.rulesOff.insert(.quorum)
-    #expect(settings.needs.quorum == 2)
+    #expect(settings.voteThresholds.quorum == 2)
     settings.rulesOff.remove(.quorum)
     #expect(settings == Settings())
   }
@@ -59,9 +60,9 @@ import Testing
   @Test(arguments: 0..<20)
   func `shuffled primaries cycle through a permutation of the replicas`(seed: UInt64) {
     let settings = Settings(primaries: .permuted(seed: seed))
-    let first = (0..<4).map { settings.primary(of: View($0)).index }
-    #expect(first.sorted() == [0, 1, 2, 3], "seed \(seed)")
-    #expect((4..<8).map { settings.primary(of: View($0)).index } == first, "seed \(seed)")
+    let firstCycle = (0..<4).map { settings.primary(of: View($0)).index }
+    #expect(firstCycle.sorted() == [0, 1, 2, 3], "seed \(seed)")
+    #expect((4..<8).map { settings.primary(of: View($0)).index } == firstCycle, "seed \(seed)")
     #expect((0..<4).contains(settings.primary(of: View(-1)).index))
   }
 
@@ -75,8 +76,8 @@ import Testing
     coverage.count(.accepted(.commitCounts, Values(.have, 2, .need, 3)), of: .commit)
     #expect(coverage[.withinWatermarks] == (1, 1))
     #expect(coverage[.committed] == (0, 1))
-    let doubled = Coverage.merge(coverage, coverage)
-    #expect(doubled[.authentic] == (4, 0))
+    let doubledCoverage = Coverage.merge(coverage, coverage)
+    #expect(doubledCoverage[.authentic] == (4, 0))
     coverage.count(rejection, of: .commit, without: [.withinWatermarks, .authentic])
     #expect(coverage[.authentic] == (2, 0) && coverage[.withinWatermarks] == (1, 1))
   }

@@ -8,7 +8,7 @@ import Testing
 
   /// Returns a random vote, which occasionally has a different digest, an older view or an invalid
   /// signature.
-  private func vote(_ random: inout SplitMix64) -> Vote {
+  private func randomVote(_ random: inout SplitMix64) -> Vote {
     func isRare() -> Bool { Int.random(in: 0..<12, using: &random) == 0 }
     let replica = ReplicaID(Int.random(in: 0..<13, using: &random))
     return Vote(
@@ -21,30 +21,30 @@ import Testing
     var (uniformCount, mixedCount) = (0, 0)
     for seed in Seeds.part(0, of: 1, outOf: 300) {
       var random = SplitMix64(seed)
-      var (voteSet, reference) = (VoteSet(), [Vote]())
+      var (voteSet, expectedVotes) = (VoteSet(), [Vote]())
       for _ in 0..<30 {
         if Int.random(in: 0..<8, using: &random) == 0,
-          let removed = reference.randomElement(using: &random)
+          let removed = expectedVotes.randomElement(using: &random)
         {
           voteSet.remove(removed.replica)
-          reference.removeAll { $0.replica == removed.replica }
+          expectedVotes.removeAll { $0.replica == removed.replica }
         } else {
-          let vote = vote(&random)
+          let vote = randomVote(&random)
           // A replica votes twice only when a rule is disabled, so only every third seed allows
           // duplicates.
           if seed % 3 > 0, voteSet.contains(vote.replica) { continue }
           voteSet.append(vote)
-          reference.append(vote)
+          expectedVotes.append(vote)
         }
-        var rebuilt = VoteSet()
-        for vote in reference { rebuilt.append(vote) }
-        if Array(voteSet) != reference || voteSet != rebuilt {
-          fail("\(reference.count) votes differ", seed)
+        var rebuiltSet = VoteSet()
+        for vote in expectedVotes { rebuiltSet.append(vote) }
+        if Array(voteSet) != expectedVotes || voteSet != rebuiltSet {
+          fail("\(expectedVotes.count) votes differ", seed)
         }
-        let senders = reference.reduce(UInt16(0)) { $0 | 1 << UInt16($1.replica.number) }
-        if voteSet.senders != senders { fail("others have voted", seed) }
+        let senderBitmask = expectedVotes.reduce(UInt16(0)) { $0 | 1 << UInt16($1.replica.number) }
+        if voteSet.senderMask != senderBitmask { fail("others have voted", seed) }
         if Fingerprint.bits(of: { $0.combine(voteSet) })
-          != Fingerprint.bits(of: { $0.combine(reference) })
+          != Fingerprint.bits(of: { $0.combine(expectedVotes) })
         {
           fail("another fingerprint", seed)
         }

@@ -13,22 +13,24 @@
       ///
       /// Every terminal supports that query, which the program sends right after the colour query.
       private static let deviceAttributesReply = "\u{1B}[?62;22c"
-      private static let (dark, light) = ("48;5;234m", "48;5;231m")
+      private static let (darkBackgroundCode, lightBackgroundCode) = ("48;5;234m", "48;5;231m")
 
       private func launch(
         _ arguments: [String] = [], _ environment: [String: String] = [:]
       ) throws -> (PseudoTerminal, TemporaryFolder) {
-        let scratch = try TemporaryFolder()
+        let stateFolder = try TemporaryFolder()
         let terminal = try #require(
           PseudoTerminal(
             arguments + ["--no-tour", "--no-journal"], of: builtProgram("pbftscope"), columns: 80,
             rows: 24,
-            state: scratch.path,
+            state: stateFolder.path,
             environment: ["COLORFGBG": "", "COLORTERM": ""].merging(environment) { $1 }))
-        return (terminal, scratch)
+        return (terminal, stateFolder)
       }
 
-      @Test(arguments: [("ffff/ffff/ffff", light), ("1e1e/1e1e/1e1e", dark)])
+      @Test(arguments: [
+        ("ffff/ffff/ffff", lightBackgroundCode), ("1e1e/1e1e/1e1e", darkBackgroundCode),
+      ])
       func `the background colour that the terminal reports selects the theme`(
         colour: String, backgroundCode: String
       ) throws {
@@ -41,7 +43,7 @@
       @Test func `a late background-colour reply is applied and is not read as key presses`() throws
       {
         let (terminal, _) = try launch()
-        #expect(terminal.read(for: Tmux.timeout, until: Self.dark))
+        #expect(terminal.read(for: Tmux.timeout, until: Self.darkBackgroundCode))
         terminal.read(for: .milliseconds(300))
         for piece in [
           "\u{1B}]11;rgb:ff", "ff/ffff/ff", "ff\u{1B}", "\\", Self.deviceAttributesReply,
@@ -55,29 +57,29 @@
 
       @Test func `the theme follows COLORFGBG if the terminal does not reply`() throws {
         let (terminal, _) = try launch([], ["COLORFGBG": "0;15"])
-        #expect(terminal.read(for: Tmux.timeout, until: Self.light))
+        #expect(terminal.read(for: Tmux.timeout, until: Self.lightBackgroundCode))
       }
 
       @Test func `the background colour is not queried if a theme is configured`() throws {
-        let (terminal, scratch) = try launch(["--theme", "dark"])
+        let (terminal, stateFolder) = try launch(["--theme", "dark"])
         #expect(!terminal.read(for: .seconds(1), until: "\u{1B}]11"))
         terminal.type("t")
         #expect(terminal.read(for: Tmux.timeout, until: "theme light"))
-        try scratch.write("theme light\n", to: "pbftscope/config")
-        let (other, _) = try launch([], ["XDG_CONFIG_HOME": scratch.path])
-        #expect(!other.read(for: .seconds(1), until: "\u{1B}]11"))
-        other.type("t")
-        #expect(other.read(for: Tmux.timeout, until: "theme high-contrast"))
+        try stateFolder.write("theme light\n", to: "pbftscope/config")
+        let (configuredTerminal, _) = try launch([], ["XDG_CONFIG_HOME": stateFolder.path])
+        #expect(!configuredTerminal.read(for: .seconds(1), until: "\u{1B}]11"))
+        configuredTerminal.type("t")
+        #expect(configuredTerminal.read(for: Tmux.timeout, until: "theme high-contrast"))
       }
 
       @Test func `a colour reply that arrives after quitting does not reach the shell`() throws {
-        let scratch = try TemporaryFolder()
+        let stateFolder = try TemporaryFolder()
         let program = builtProgram("pbftscope")
-        let line =
+        let shellCommand =
           "'\(program)' --no-tour --no-journal; stty -icanon min 0 time 10; echo; echo =$(cat | od -An -c)="
         let terminal = try #require(
           PseudoTerminal(
-            ["-c", line], of: "/bin/sh", columns: 80, rows: 24, state: scratch.path))
+            ["-c", shellCommand], of: "/bin/sh", columns: 80, rows: 24, state: stateFolder.path))
         #expect(terminal.read(for: Tmux.timeout, until: Self.backgroundQuery))
         terminal.type("q")
         // The program waits up to one second for the reply to its colour query.

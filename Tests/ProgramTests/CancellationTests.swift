@@ -13,15 +13,15 @@ extension RealProgram {
       let mirror = try await MirroredTerminal.started(columns: 100, rows: 28)
       try mirror.terminal.type(":load 300ms")
       try mirror.terminal.press("Enter")
-      try await mirror.terminal.shows("load 300ms")
+      try await mirror.terminal.waitForText("load 300ms")
       try mirror.terminal.type(":run 99999s")
       try mirror.terminal.press("Enter")
-      try await mirror.terminal.shows("Esc stops")
+      try await mirror.terminal.waitForText("Esc stops")
       return mirror
     }
 
     /// Returns the step number shown in the timeline row of `screen`.
-    private func step(_ screen: String) throws -> Int {
+    private func stepNumber(on screen: String) throws -> Int {
       try #require(screen.matches(of: #/step (\d+)\/\d+/#).last.flatMap { Int($0.output.1) })
     }
 
@@ -31,30 +31,32 @@ extension RealProgram {
       let mirror = try await startLongRun()
       try mirror.terminal.type("cnq:quit")
       try mirror.terminal.press("Enter", "Escape")
-      let screen = try await mirror.terminal.shows("stopped at step")
+      let screen = try await mirror.terminal.waitForText("stopped at step")
       let loaded = try mirror.loadedJournal()
-      #expect(loaded.history.step == (try step(screen)) && loaded.history.branches.count == 1)
-      #expect(loaded.scenario.session?.commands == ["request alice append x a", "load 300ms"])
+      #expect(
+        loaded.history.step == (try stepNumber(on: screen)) && loaded.history.branches.count == 1)
+      #expect(
+        loaded.scenario.session?.nonSteppingCommands == ["request alice append x a", "load 300ms"])
       try mirror.terminal.press("l")
-      try await mirror.terminal.shows("step \(loaded.history.step + 1)/")
+      try await mirror.terminal.waitForText("step \(loaded.history.step + 1)/")
     }
 
     @Test func `pressing Esc cancels a search and leaves the history unchanged`() async throws {
       let mirror = try await MirroredTerminal.started(columns: 100, rows: 28)
       try mirror.terminal.type(":search --seconds 9999")
       try mirror.terminal.press("Enter")
-      try await mirror.terminal.shows("of 9999 s; Esc stops")
+      try await mirror.terminal.waitForText("of 9999 s; Esc stops")
       try mirror.terminal.press("Escape")
-      #expect(try step(await mirror.terminal.shows("nothing has changed")) == 1)
+      #expect(try stepNumber(on: await mirror.terminal.waitForText("nothing has changed")) == 1)
       try mirror.terminal.type(":rule committed off")
       try mirror.terminal.press("Enter", "F")
-      try await mirror.terminal.shows("Agreement is violated")
+      try await mirror.terminal.waitForText("Agreement is violated")
     }
 
     @Test func `the first Ctrl-C stops a long run, and the second quits`() async throws {
       let mirror = try await startLongRun()
       try mirror.terminal.press("C-c")
-      try await mirror.terminal.shows("stopped at step")
+      try await mirror.terminal.waitForText("stopped at step")
       try mirror.terminal.press("C-c")
       try await mirror.terminal.expectExit(status: 130)
     }
@@ -64,17 +66,17 @@ extension RealProgram {
       signal: String, status: Int
     ) async throws {
       let mirror = try await startLongRun()
-      let displayedStep = try step(try mirror.terminal.screen())
-      let process = try #require(try mirror.terminal.processID(of: "pbftscope"))
-      try Tmux.shell("kill -\(signal) \(process)")
+      let displayedStep = try stepNumber(on: try mirror.terminal.screen())
+      let processID = try #require(try mirror.terminal.processID(of: "pbftscope"))
+      try Tmux.shell("kill -\(signal) \(processID)")
       try await mirror.terminal.expectExit(status: status)
       #expect(try mirror.loadedJournal().history.step >= displayedStep)
     }
 
     @Test func `a SIGTERM ends the program even if a SIGINT follows at once`() async throws {
       let mirror = try await startLongRun()
-      let process = try #require(try mirror.terminal.processID(of: "pbftscope"))
-      try Tmux.shell("kill -TERM \(process); kill -INT \(process)")
+      let processID = try #require(try mirror.terminal.processID(of: "pbftscope"))
+      try Tmux.shell("kill -TERM \(processID); kill -INT \(processID)")
       try await mirror.terminal.expectExit(status: 143)
     }
 
@@ -83,17 +85,17 @@ extension RealProgram {
       signal: String
     ) async throws {
       let mirror = try await startLongRun()
-      let process = try #require(try mirror.terminal.processID(of: "pbftscope"))
-      try Tmux.shell("kill -\(signal) \(process)")
+      let processID = try #require(try mirror.terminal.processID(of: "pbftscope"))
+      try Tmux.shell("kill -\(signal) \(processID)")
       try await mirror.terminal.eventually("the shell is back", mirror.terminal.modes) {
         !$0.hasSuffix("pbftscope")
       }
-      try Tmux.shell("kill -INT \(process); kill -CONT \(process)")
+      try Tmux.shell("kill -INT \(processID); kill -CONT \(processID)")
       // A process stopped by SIGSTOP leaves the terminal in raw mode, where Enter does not end a
       // line, so press Ctrl-J.
       try mirror.terminal.type("fg")
       try mirror.terminal.press("C-j")
-      try await mirror.terminal.shows("stopped at step")
+      try await mirror.terminal.waitForText("stopped at step")
       try mirror.terminal.press("q")
       try await mirror.terminal.expectExit(status: 0)
     }
@@ -102,21 +104,21 @@ extension RealProgram {
       async throws
     {
       let mirror = try await startLongRun()
-      let displayedStep = try step(try mirror.terminal.screen())
-      let process = try #require(try mirror.terminal.processID(of: "pbftscope"))
-      let journal = try #require(try mirror.journals().first)
+      let displayedStep = try stepNumber(on: try mirror.terminal.screen())
+      let processID = try #require(try mirror.terminal.processID(of: "pbftscope"))
+      let journal = try #require(try mirror.journalPaths().first)
       try mirror.terminal.close()
-      try await mirror.terminal.eventually("the program has ended", { kill(process, 0) }) {
+      try await mirror.terminal.eventually("the program has ended", { kill(processID, 0) }) {
         $0 != 0
       }
-      #expect(try MirroredTerminal.session(journal).history.step >= displayedStep)
+      #expect(try MirroredTerminal.loadSession(at: journal).history.step >= displayedStep)
     }
 
     @Test func `pasted commands run in order even if one of them is a long run`() async throws {
       let mirror = try await MirroredTerminal.started(columns: 100, rows: 28)
       try mirror.terminal.type(":")
       try mirror.terminal.paste("load 300ms\nrun 60s\ncrash R0\n")
-      try await mirror.terminal.shows("ran 3 pasted lines (last result: crash R0")
+      try await mirror.terminal.waitForText("ran 3 pasted lines (last result: crash R0")
     }
 
     /// Writes a session file that is slow to load, and returns its path.
@@ -136,10 +138,10 @@ extension RealProgram {
       let path = try writeLongSession(mirror.terminal)
       try mirror.terminal.type(":load \"\(path)\"")
       try mirror.terminal.press("Enter")
-      try await mirror.terminal.shows("reading long.pbft: line 4 of ")
+      try await mirror.terminal.waitForText("reading long.pbft: line 4 of ")
       try mirror.terminal.type("q")
       try mirror.terminal.press("Escape")
-      try await mirror.terminal.shows("loading was cancelled")
+      try await mirror.terminal.waitForText("loading was cancelled")
       try mirror.press(.escape, "Escape")
       try await mirror.waitUntilScreenMatches()
     }
@@ -150,13 +152,13 @@ extension RealProgram {
     ) async throws {
       let terminal = try Tmux(columns: 160)
       let path = try writeLongSession(terminal)
-      let before = try String(contentsOfFile: path, encoding: .utf8)
+      let originalText = try String(contentsOfFile: path, encoding: .utf8)
       try terminal.runProgram("\(command)'\(path)'")
-      try await terminal.shows("reading long.pbft: line 4 of ")
+      try await terminal.waitForText("reading long.pbft: line 4 of ")
       try terminal.press("Escape")
-      try await terminal.shows("loading was cancelled, and nothing has changed")
+      try await terminal.waitForText("loading was cancelled, and nothing has changed")
       try await terminal.expectExit(status: 2)
-      #expect(try String(contentsOfFile: path, encoding: .utf8) == before)
+      #expect(try String(contentsOfFile: path, encoding: .utf8) == originalText)
     }
   }
 }
@@ -166,7 +168,7 @@ extension Session {
   ///
   /// Those two are omitted because autosave records a long run as a series of `step` and `run`
   /// lines that depends on timing.
-  fileprivate var commands: [String] {
+  fileprivate var nonSteppingCommands: [String] {
     lines.compactMap {
       guard case .command(let command) = $0.entry else { return nil }
       switch command {

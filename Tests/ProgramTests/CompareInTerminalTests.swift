@@ -12,15 +12,15 @@ extension RealProgram {
     ) async throws {
       var mirror = try await MirroredTerminal.started(
         demo: "demos/32-byzantine-fault-compared.pbft", columns: columns, rows: rows)
-      var stopsWithViolation = 0
+      var violationScreenCount = 0
       for stop in 1...7 {
         try mirror.press(.character(" "), "Space")
         let screen = try await mirror.waitUntilScreenMatches()
         #expect(screen.contains(" \(stop)/7 "))
         #expect(screen.contains("─ VR") && screen.contains("─ Multi-Paxos"))
-        if screen.contains("VIOLATED agreement") { stopsWithViolation += 1 }
+        if screen.contains("VIOLATED agreement") { violationScreenCount += 1 }
       }
-      #expect(stopsWithViolation >= 4)
+      #expect(violationScreenCount >= 4)
       for _ in 0..<15 {
         try mirror.press(.left, "Left")
         try await mirror.waitUntilScreenMatches()

@@ -20,13 +20,13 @@ extension RealProgram {
         if mirror.model.tab != .cluster { try mirror.type("C") }
         mirror.expectPanes(try await mirror.waitUntilScreenMatches())
       }
-      let end = mirror.model.history.step
-      #expect(end > 100)
+      let lastStep = mirror.model.history.step
+      #expect(lastStep > 100)
       try mirror.press(.home, "Home")
       try await mirror.waitUntilScreenMatches()
       #expect(mirror.model.history.step == 0)
 
-      while mirror.model.history.step < end {
+      while mirror.model.history.step < lastStep {
         try mirror.press(.right, "Right")
         mirror.expectPanes(try await mirror.waitUntilScreenMatches())
       }
@@ -48,24 +48,25 @@ extension MirroredTerminal {
   /// Checks that each pane on the screen shows its replica's view, watermarks and phases.
   fileprivate func expectPanes(_ screen: String) {
     let rows = screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst()
-    let width = size.columns / 4
+    let paneWidth = size.columns / 4
     for (index, replica) in model.world.replicas.enumerated() {
-      let pane = rows.map { String($0.dropFirst(index * width).prefix(width)) }
+      let pane = rows.map { String($0.dropFirst(index * paneWidth).prefix(paneWidth)) }
         .prefix { !$0.hasPrefix("└") && !$0.hasPrefix("┗") }.joined(separator: "\n")
       let context = "R\(index) at step \(model.history.step) of \(size.columns)x\(size.rows)"
 
-      let view = pane.firstMatch(of: #/view (\d+)/#)
-      #expect(view.flatMap { Int($0.output.1) } == replica.view.number, "view of \(context)")
+      let viewMatch = pane.firstMatch(of: #/view (\d+)/#)
+      #expect(viewMatch.flatMap { Int($0.output.1) } == replica.view.number, "view of \(context)")
       #expect(
-        pane.contains("watermarks \(replica.low.number)-\(replica.high.number)"), "\(context)")
+        pane.contains("watermarks \(replica.lowWatermark.number)-\(replica.highWatermark.number)"),
+        "\(context)")
       let slotRows = pane.matches(of: #/(\d+) +[A-Z] +(pre-prepared|prepared|committed|executed)/#)
-      let hasPhase =
+      let expectsSlotRows =
         replica.lastExecuted > .zero || replica.log.slots.contains { $0.prePrepare != nil }
-      #expect(slotRows.isEmpty != hasPhase, "\(context): \(pane)")
+      #expect(slotRows.isEmpty != expectsSlotRows, "\(context): \(pane)")
       for match in slotRows {
         let n = SequenceNumber(Int(match.output.1) ?? 0)
         #expect(
-          match.output.2 == (n <= replica.lastExecuted ? "executed" : replica.phase(of: n).word),
+          match.output.2 == (n <= replica.lastExecuted ? "executed" : replica.phase(of: n).name),
           "\(n) at \(context)")
       }
     }

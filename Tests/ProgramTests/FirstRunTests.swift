@@ -7,15 +7,15 @@ extension RealProgram {
     @Test func `the tour starts only on the first run, and Esc leaves it`() async throws {
       let terminal = try Tmux()
       try terminal.runProgram(isFirstRun: true)
-      try await terminal.shows("1/5 Press")
+      try await terminal.waitForText("1/5 Press")
       try terminal.press("Right")
-      try await terminal.shows("2/5")
+      try await terminal.waitForText("2/5")
       try terminal.press("Escape")
-      try await terminal.shows("you left the tour")
+      try await terminal.waitForText("you left the tour")
       try terminal.press("q")
       try await terminal.expectExit(status: 0)
       try terminal.runProgram(isFirstRun: true)
-      let screen = try await terminal.shows("? help")
+      let screen = try await terminal.waitForText("? help")
       #expect(!screen.contains("1/5"))
       try terminal.press("q")
       try await terminal.expectExit(status: 0)
@@ -24,7 +24,7 @@ extension RealProgram {
     @Test func `the --tour flag starts the tour even if the program has run before`() async throws {
       let terminal = try Tmux()
       try terminal.runProgram("--tour --no-journal")
-      try await terminal.shows("1/5 Press")
+      try await terminal.waitForText("1/5 Press")
       try terminal.press("q")
       try await terminal.expectExit(status: 0)
     }

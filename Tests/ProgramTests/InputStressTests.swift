@@ -11,7 +11,8 @@ extension RealProgram {
       var mirror = try await MirroredTerminal.started()
       var random = SeededRandom(seed: 3)
       for _ in 0..<40 {
-        try mirror.resize(columns: 1 + random.below(180), rows: 1 + random.below(60))
+        try mirror.resize(
+          columns: 1 + random.integer(below: 180), rows: 1 + random.integer(below: 60))
         try mirror.press(.right, "Right")
       }
       try mirror.resize(columns: 90, rows: 26)
@@ -32,8 +33,8 @@ extension RealProgram {
       var random = SeededRandom(seed: 5)
       // Avoid the last row, where a click could quit the program or start a run.
       for _ in 0..<60 {
-        let button = [0, 0, 0, 1, 2, 64, 65][random.below(7)]
-        try mirror.click(random.below(80), random.below(23), button: button)
+        let button = [0, 0, 0, 1, 2, 64, 65][random.integer(below: 7)]
+        try mirror.click(random.integer(below: 80), random.integer(below: 23), button: button)
       }
       try mirror.click(500, 200)
       try await mirror.waitUntilScreenMatches()
@@ -68,8 +69,8 @@ extension RealProgram {
       try mirror.type(":" + text)
       try await mirror.waitUntilScreenMatches()
       try mirror.press(.enter, "Enter")
-      let answer = try await mirror.waitUntilScreenMatches()
-      #expect(answer.contains("Command"))
+      let screenAfterEnter = try await mirror.waitUntilScreenMatches()
+      #expect(screenAfterEnter.contains("Command"))
       try mirror.press(.escape, "Escape")
       try await mirror.waitUntilScreenMatches()
       #expect(mirror.model.overlay == nil)
@@ -87,7 +88,7 @@ private struct SeededRandom {
 
   init(seed: UInt64) { state = seed }
 
-  mutating func below(_ limit: Int) -> Int {
+  mutating func integer(below limit: Int) -> Int {
     state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
     return Int(state >> 33) % limit
   }

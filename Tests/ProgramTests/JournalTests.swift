@@ -12,29 +12,29 @@ extension RealProgram {
     // The arguments use ␀ for NUL, because a real NUL would cut off the test's failure message.
     @Test(arguments: ["step 1", "crsh R0\n", "st␀␀␀", "␀␀␀␀"])
     func `resuming from a journal with a damaged last line warns and starts a new journal`(
-      written: String
+      damagedLine: String
     )
       async throws
     {
-      let line = written.replacing("␀", with: "\u{0}")
+      let line = damagedLine.replacing("␀", with: "\u{0}")
       var mirror = try await MirroredTerminal.started()
       for _ in 0..<4 { try mirror.press(.right, "Right") }
       try await mirror.waitUntilScreenMatches()
       try mirror.kill()
-      let journal = try #require(try mirror.journals().first)
+      let journal = try #require(try mirror.journalPaths().first)
       let intactText = try String(contentsOfFile: journal, encoding: .utf8)
       #expect(intactText.hasSuffix("\n"))
       try (intactText + line).write(toFile: journal, atomically: false, encoding: .utf8)
 
-      var resumed = try await mirror.resumed(
+      var resumedMirror = try await mirror.resumed(
         expecting: "ignored the last line")
 
-      #expect(resumed.model.history.step == 5)
-      try resumed.press(.right, "Right")
-      try await resumed.waitUntilScreenMatches()
+      #expect(resumedMirror.model.history.step == 5)
+      try resumedMirror.press(.right, "Right")
+      try await resumedMirror.waitUntilScreenMatches()
       #expect(try String(contentsOfFile: journal, encoding: .utf8) == intactText + line)
-      #expect(try resumed.journals().count == 2)
-      #expect(try resumed.loadedJournal().report.lines == [])
+      #expect(try resumedMirror.journalPaths().count == 2)
+      #expect(try resumedMirror.loadedJournal().report.lines == [])
     }
 
     @Test func `no journal is written before the first action, or ever with --no-journal`()
@@ -43,19 +43,19 @@ extension RealProgram {
       var mirror = try await MirroredTerminal.started()
       try mirror.type("?")
       try await mirror.waitUntilScreenMatches()
-      #expect(try mirror.journals() == [])
+      #expect(try mirror.journalPaths() == [])
       try mirror.kill()
       let terminal = mirror.terminal
       try terminal.restart()
       try terminal.runProgram("--no-journal")
-      try await terminal.shows("q quit")
+      try await terminal.waitForText("q quit")
       try terminal.press("Right", "Right")
-      try await terminal.shows("step 3")
-      #expect(try mirror.journals() == [])
+      try await terminal.waitForText("step 3")
+      #expect(try mirror.journalPaths() == [])
       try terminal.press("q")
       try await terminal.expectExit(status: 0)
       try terminal.runProgram("resume")
-      try await terminal.shows("there is nothing to resume in")
+      try await terminal.waitForText("there is nothing to resume in")
       try await terminal.expectExit(status: 2)
     }
 
@@ -94,9 +94,9 @@ extension RealProgram {
       }
       try "mine".write(toFile: folder + "/notes.txt", atomically: false, encoding: .utf8)
       try terminal.runProgram()
-      try await terminal.shows("q quit")
-      let remaining = try FileManager.default.contentsOfDirectory(atPath: folder).sorted()
-      #expect(remaining == names.suffix(20) + ["notes.txt", "toured"])
+      try await terminal.waitForText("q quit")
+      let remainingFiles = try FileManager.default.contentsOfDirectory(atPath: folder).sorted()
+      #expect(remainingFiles == names.suffix(20) + ["notes.txt", "toured"])
 
       try terminal.press("n")
       try await terminal.eventually(
@@ -110,7 +110,7 @@ extension RealProgram {
     {
       let terminal = try Tmux(columns: 120, environment: "-u HOME -u XDG_STATE_HOME")
       try terminal.runProgram()
-      try await terminal.shows(
+      try await terminal.waitForText(
         "autosave is off because neither XDG_STATE_HOME nor HOME names a folder")
     }
 
@@ -119,15 +119,15 @@ extension RealProgram {
     {
       let terminal = try Tmux(columns: 200, environment: "XDG_STATE_HOME=/dev/null")
       try terminal.runProgram()
-      try await terminal.shows("q quit")
+      try await terminal.waitForText("q quit")
       try terminal.press("Right")
-      try await terminal.shows("autosave is paused: /dev/null")
+      try await terminal.waitForText("autosave is paused: /dev/null")
       try terminal.press("Right")
       try await terminal.eventually("all goes on without it", terminal.screen) {
         $0.contains("step 3") && !$0.contains("autosave")
       }
       try terminal.press("q")
-      try await terminal.shows("pbftscope: the latest steps were not autosaved: /dev/null")
+      try await terminal.waitForText("pbftscope: the latest steps were not autosaved: /dev/null")
       try await terminal.expectExit(status: 0)
     }
 
@@ -136,19 +136,19 @@ extension RealProgram {
     {
       var mirror = try await MirroredTerminal.started(columns: 200)
       let folder = mirror.terminal.stateHome + "/pbftscope"
-      let hidden = folder + "-hidden"
+      let movedFolderPath = folder + "-hidden"
       // Temporarily replace the journal folder with a regular file.
-      try FileManager.default.moveItem(atPath: folder, toPath: hidden)
+      try FileManager.default.moveItem(atPath: folder, toPath: movedFolderPath)
       try "no folder".write(toFile: folder, atomically: false, encoding: .utf8)
       try mirror.press(.right, "Right")
-      try await mirror.terminal.shows("autosave is paused: ")
+      try await mirror.terminal.waitForText("autosave is paused: ")
       try FileManager.default.removeItem(atPath: folder)
-      try FileManager.default.moveItem(atPath: hidden, toPath: folder)
+      try FileManager.default.moveItem(atPath: movedFolderPath, toPath: folder)
       try await mirror.terminal.eventually(
         "it is journalled again",
         {
           try mirror.press(.right, "Right")
-          return try mirror.journals().count
+          return try mirror.journalPaths().count
         }
       ) { $0 == 1 }
       // The next key press clears the autosave message.
@@ -162,7 +162,7 @@ extension RealProgram {
       for _ in 0..<3 { try mirror.press(.right, "Right") }
       try await mirror.waitUntilScreenMatches()
       try FileManager.default.removeItem(atPath: mirror.terminal.stateHome + "/pbftscope")
-      #expect(try mirror.journals() == [])
+      #expect(try mirror.journalPaths() == [])
       try mirror.press(.right, "Right")
       try await mirror.waitUntilScreenMatches()
       #expect(try mirror.loadedJournal().history.world == mirror.model.history.world)
@@ -170,13 +170,13 @@ extension RealProgram {
 
     @Test func `the journal ends with a complete line when the disk fills up`() async throws {
       let terminal = try Tmux(columns: 200)
-      try await terminal.shows("$")
+      try await terminal.waitForText("$")
       try terminal.run("ulimit -f 1")
       try terminal.runProgram()
-      try await terminal.shows("q quit")
+      try await terminal.waitForText("q quit")
       for step in 2...30 {
         try terminal.press("l")
-        try await terminal.shows("step \(step)/\(step) ")
+        try await terminal.waitForText("step \(step)/\(step) ")
       }
       try terminal.press("q")
       try await terminal.expectExit(status: 0)
@@ -196,18 +196,18 @@ extension MirroredTerminal {
   ///
   /// The files are sorted by modification time, because names from the same second differ only by a
   /// process ID, which can wrap around.
-  func journals() throws -> [String] {
+  func journalPaths() throws -> [String] {
     let folder = terminal.stateHome + "/pbftscope"
     guard FileManager.default.fileExists(atPath: folder) else { return [] }
     return try Tmux.shell("ls -tr '\(folder)'").split(separator: "\n")
       .filter { $0.hasSuffix(".pbft") }.map { "\(folder)/\($0)" }
   }
 
-  func loadedJournal() throws -> SessionReader.Loaded {
-    try Self.session(try #require(try journals().last))
+  func loadedJournal() throws -> SessionReader.LoadedSession {
+    try Self.loadSession(at: try #require(try journalPaths().last))
   }
 
-  static func session(_ path: String) throws -> SessionReader.Loaded {
+  static func loadSession(at path: String) throws -> SessionReader.LoadedSession {
     try SessionReader.read(try String(contentsOfFile: path, encoding: .utf8))
   }
 
@@ -232,7 +232,7 @@ extension MirroredTerminal {
   ) async throws -> MirroredTerminal {
     try terminal.restart()
     try terminal.runProgram(arguments)
-    try await terminal.shows(message)
+    try await terminal.waitForText(message)
     let model = Model(history: model.history, lesson: model.lesson)
     var mirror = MirroredTerminal(terminal: terminal, model: model, size: size)
     try mirror.resize(columns: size.columns, rows: size.rows)

@@ -14,12 +14,12 @@ import TmuxSupport
   func `replaying the journal reproduces the history, even after a resume`(seed: UInt64) throws {
     var session = try JournalledModel(seed: seed)
     for round in 1...160 {
-      session.act()
+      session.performRandomAction()
       // Update the journal after most inputs, but sometimes only after several, as happens when a
       // key is held down.
-      if round % 5 != 3 { session.record() }
+      if round % 5 != 3 { session.updateJournal() }
       guard round % 40 == 0 else { continue }
-      session.record()
+      session.updateJournal()
       do {
         try session.checkResumable()
       } catch {
@@ -57,35 +57,39 @@ private struct JournalledModel {
       scenario = Scenario(configuration: Configuration(clientCount: 3, scheme: .ideal), lines: [])
       model = Model(history: History(scenario.configuration, limit: stepLimit))
     }
-    journal = writer.beginning(scenario, program: "0.1")
+    journal = writer.fileHeader(scenario, program: "0.1")
     _ = model.update(.resize(Size(columns: 100, rows: 30)))
     // Create two branches before the random input starts.
-    for line in ["request alice append x 1", "step 12", "back 3", "crash R1"] { enter(line) }
+    for line in ["request alice append x 1", "step 12", "back 3", "crash R1"] { enterCommand(line) }
     maxBranchCount = model.history.branches.count
   }
 
   // MARK: Random input
 
-  private mutating func below(_ bound: Int) -> Int { Int.random(in: 0..<bound, using: &random) }
-  private mutating func pick<Value>(_ values: [Value]) -> Value { values[below(values.count)] }
+  private mutating func randomInteger(below bound: Int) -> Int {
+    Int.random(in: 0..<bound, using: &random)
+  }
+  private mutating func pick<Value>(_ values: [Value]) -> Value {
+    values[randomInteger(below: values.count)]
+  }
 
-  mutating func act() {
-    switch below(10) {
+  mutating func performRandomAction() {
+    switch randomInteger(below: 10) {
     case 0...4:
       let keys: [Key] = [
         .right, .right, .right, .left, .home, .end, .up, .down, .tab, .backspace, .pageUp,
         .pageDown, .enter, .escape, .character(" "), .character(" "),
       ]
       let characters = Array("abcdefghijklmnoprstuvwxyzABCDEFGHIJKLMNOPRSTUVWXYZ0123[]{}<>,.;+-")
-      press(below(2) == 0 ? pick(keys) : .character(pick(characters)))
+      press(randomInteger(below: 2) == 0 ? pick(keys) : .character(pick(characters)))
     case 5:
-      for _ in 0..<below(30) { _ = model.update(.tick) }
+      for _ in 0..<randomInteger(below: 30) { _ = model.update(.tick) }
     case 6:
-      let position = Position(x: below(100), y: below(30))
+      let position = Position(x: randomInteger(below: 100), y: randomInteger(below: 30))
       _ = model.update(.mouse(Mouse(.left, at: position)))
       _ = model.update(.mouse(Mouse(.left, .release, at: position)))
-    case 7: enter(randomCommandLine())
-    case 8: enterSuggested()
+    case 7: enterCommand(randomCommandLine())
+    case 8: enterSuggestedCommand()
     default: saveOrLoad()
     }
     maxBranchCount = max(maxBranchCount, model.history.branches.count)
@@ -93,7 +97,7 @@ private struct JournalledModel {
 
   private mutating func press(_ key: Key) { _ = model.update(.key(key)) }
 
-  private mutating func enter(_ line: String) {
+  private mutating func enterCommand(_ line: String) {
     press(.escape)
     press(.escape)
     press(.character(":"))
@@ -103,7 +107,7 @@ private struct JournalledModel {
   }
 
   /// Enters a command built from the command palette's completions.
-  private mutating func enterSuggested() {
+  private mutating func enterSuggestedCommand() {
     let words = [
       "request", "deliver", "drop", "duplicate", "hold", "release", "alter", "load", "crash",
       "restart", "fire", "delay", "cut", "lose", "heal", "partition", "rule", "silence",
@@ -114,8 +118,8 @@ private struct JournalledModel {
     press(.escape)
     press(.character(":"))
     for character in pick(words) + " " { press(.character(character)) }
-    for _ in 0..<1 + below(5) {
-      for _ in 0..<below(6) { press(.down) }
+    for _ in 0..<1 + randomInteger(below: 5) {
+      for _ in 0..<randomInteger(below: 6) { press(.down) }
       press(.tab)
     }
     press(.enter)
@@ -131,11 +135,14 @@ private struct JournalledModel {
     ])
     return pick([
       "name \(name)", "name \(name)", "note \"\(note)\"", "note \"\(note)\"",
-      "forget \(branch.name)", "goto \(below(branch.end + 2)) of \(branch.name)",
-      "goto \(branch.name)", "goto \(below(model.history.end + 1))", "step \(1 + below(60))",
-      "back \(1 + below(20))", "back 30ms", "run \(1 + below(400))ms", "run 1us", "run 7us",
-      "break R1 prepared \(1 + below(3))", "break not idle", "break violated",
-      "break time \(below(900))ms", "break off", "break off not idle", "back until R1 prepared 1",
+      "forget \(branch.name)", "goto \(randomInteger(below: branch.end + 2)) of \(branch.name)",
+      "goto \(branch.name)", "goto \(randomInteger(below: model.history.end + 1))",
+      "step \(1 + randomInteger(below: 60))",
+      "back \(1 + randomInteger(below: 20))", "back 30ms", "run \(1 + randomInteger(below: 400))ms",
+      "run 1us", "run 7us",
+      "break R1 prepared \(1 + randomInteger(below: 3))", "break not idle", "break violated",
+      "break time \(randomInteger(below: 900))ms", "break off", "break off not idle",
+      "back until R1 prepared 1",
       "run until executed 2 at any correct within 2s", "request alice append \"x y\" \"\(note)\"",
       "request bob put # \"\(note)\"", "load 150ms", "load off", "next view", "back fault",
     ])
@@ -143,7 +150,7 @@ private struct JournalledModel {
 
   /// Saves the current session, or replaces it with a session that was saved earlier.
   private mutating func saveOrLoad() {
-    guard below(3) == 0, let text = savedSessions.randomElement(using: &random),
+    guard randomInteger(below: 3) == 0, let text = savedSessions.randomElement(using: &random),
       let loaded = try? SessionReader.read(text, limit: stepLimit)
     else {
       savedSessions.append(
@@ -151,11 +158,11 @@ private struct JournalledModel {
       return
     }
     // Bring the current journal up to date before it is replaced.
-    record()
+    updateJournal()
     open(loaded, journal: text)
   }
 
-  private mutating func open(_ loaded: SessionReader.Loaded, journal text: String) {
+  private mutating func open(_ loaded: SessionReader.LoadedSession, journal text: String) {
     let lesson =
       loaded.scenario.lines.isEmpty
       ? nil : Lesson(loaded.scenario, reachedStops: loaded.reachedStops.map(\.moment))
@@ -172,7 +179,7 @@ private struct JournalledModel {
     (model.lesson?.reachedMoments ?? []).enumerated().map { ReachedStop($0.offset + 1, $0.element) }
   }
 
-  mutating func record() {
+  mutating func updateJournal() {
     journal += writer.lines(model.history, reached: reachedStops).map { $0 + "\n" }.joined()
   }
 
@@ -182,16 +189,18 @@ private struct JournalledModel {
     for text in [journal, savedFile] {
       let loaded = try SessionReader.read(text, limit: stepLimit)
       let difference = Self.difference(model.history, loaded.history)
-      if let difference { throw Disagreement(description: difference) }
-      if loaded.reachedStops != reachedStops { throw Disagreement(description: "other stops") }
+      if let difference { throw ReplayMismatch(description: difference) }
+      if loaded.reachedStops != reachedStops { throw ReplayMismatch(description: "other stops") }
       #expect(
         SessionWriter.file(scenario, loaded.history, reached: reachedStops, program: "0.1")
           == savedFile)
     }
-    if below(2) == 0 { open(try SessionReader.read(journal, limit: stepLimit), journal: journal) }
+    if randomInteger(below: 2) == 0 {
+      open(try SessionReader.read(journal, limit: stepLimit), journal: journal)
+    }
   }
 
-  private struct Disagreement: Error, CustomStringConvertible { let description: String }
+  private struct ReplayMismatch: Error, CustomStringConvertible { let description: String }
 
   /// Describes the first difference between two histories, or returns nil if they match.
   private static func difference(_ expected: History, _ actual: History) -> String? {
@@ -200,7 +209,7 @@ private struct JournalledModel {
     }
     for (index, (branch, actualBranch)) in zip(expected.branches, actual.branches).enumerated() {
       let end = Moment(branch: index, step: branch.end)
-      guard branch.parent == actualBranch.parent, branch.fork == actualBranch.fork,
+      guard branch.parent == actualBranch.parent, branch.forkStep == actualBranch.forkStep,
         branch.end == actualBranch.end,
         branch.marks == actualBranch.marks, expected.world(at: end) == actual.world(at: end)
       else { return "\(branch.name) is another" }

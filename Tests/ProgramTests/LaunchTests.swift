@@ -13,10 +13,10 @@ extension RealProgram {
 
       let screen = try mirror.terminal.screen()
 
-      for words in [
+      for expectedText in [
         "R0 ★ primary", "R1 backup", "R2 backup", "R3 backup", "y why", "Waiting for", "q quit",
       ] {
-        #expect(screen.contains(words))
+        #expect(screen.contains(expectedText))
       }
     }
 
@@ -57,14 +57,15 @@ extension RealProgram {
       environment: String, error: ConsoleError
     ) async throws {
       let terminal = try Tmux(columns: 140)
-      try await terminal.shows("$")
+      try await terminal.waitForText("$")
       let modes = try terminal.modes()
 
       try terminal.runProgram(prefix: "env \(environment)")
 
-      let line = "pbftscope: " + error.description.split(separator: "\n").joined(separator: "; ")
-      #expect(line.contains("try: TERM="))
-      try await terminal.shows(line + "; or `pbftscope --plain`\n$")
+      let errorLine =
+        "pbftscope: " + error.description.split(separator: "\n").joined(separator: "; ")
+      #expect(errorLine.contains("try: TERM="))
+      try await terminal.waitForText(errorLine + "; or `pbftscope --plain`\n$")
       try await terminal.expectExit(status: 2)
       #expect(try terminal.modes() == modes)
     }
@@ -75,7 +76,7 @@ extension RealProgram {
       let terminal = try Tmux(columns: 120, rows: 250)
       try terminal.runProgram("demos")
 
-      let screen = try await terminal.shows("\nViewstamped Replication and Multi-Paxos\n")
+      let screen = try await terminal.waitForText("\nViewstamped Replication and Multi-Paxos\n")
 
       let headings = screen.matches(of: #/\n\n(\S.*)\n  (\S+) /#)
       #expect(headings.first?.output.1.hasPrefix("Start here") == true, "\(screen)")
@@ -91,7 +92,7 @@ extension RealProgram {
       try "solved 1\n02-two-and-two 1\n".write(
         toFile: folder + "/solved", atomically: false, encoding: .utf8)
       try terminal.runProgram()
-      try await terminal.shows("q quit")
+      try await terminal.waitForText("q quit")
 
       try terminal.type("SE")
 
@@ -103,7 +104,7 @@ extension RealProgram {
     @Test func `piping the output gives an error that suggests --plain`() async throws {
       let terminal = try Tmux(columns: 200)
       try terminal.runProgram("| cat")
-      try await terminal.shows("try `pbftscope --plain`")
+      try await terminal.waitForText("try `pbftscope --plain`")
     }
   }
 
@@ -113,32 +114,34 @@ extension RealProgram {
     @Test(arguments: ExitMethod.allCases)
     func `every way of exiting restores the terminal's modes`(method: ExitMethod) async throws {
       let terminal = try Tmux()
-      try await terminal.shows("$")
-      let (modes, lineModes) = (try terminal.modes(), try terminal.lineModes())
+      try await terminal.waitForText("$")
+      let (modes, lineModes) = (try terminal.modes(), try terminal.sttySettings())
       try terminal.runProgram()
-      try await terminal.shows("q quit")
+      try await terminal.waitForText("q quit")
       #expect(try terminal.modes().hasPrefix("alternate 1 cursor 0 mouse 1"))
-      let process = try #require(try terminal.processID(of: "pbftscope"))
+      let processID = try #require(try terminal.processID(of: "pbftscope"))
 
-      let status: Int
+      let expectedStatus: Int
       switch method {
       case .quitKey:
         try terminal.press("q")
-        status = 0
+        expectedStatus = 0
       case .interrupt:
         try terminal.press("C-c")
-        status = 130
+        expectedStatus = 130
       case .terminated:
-        try Tmux.shell("kill -TERM \(process)")
-        status = 143
+        try Tmux.shell("kill -TERM \(processID)")
+        expectedStatus = 143
       case .hungUp:
-        try Tmux.shell("kill -HUP \(process)")
-        status = 129
+        try Tmux.shell("kill -HUP \(processID)")
+        expectedStatus = 129
       }
 
-      try await terminal.expectExit(status: status)
+      try await terminal.expectExit(status: expectedStatus)
       try await terminal.eventually("its modes are as before", terminal.modes) { $0 == modes }
-      try await terminal.eventually("its line is as before", terminal.lineModes) { $0 == lineModes }
+      try await terminal.eventually("its line is as before", terminal.sttySettings) {
+        $0 == lineModes
+      }
     }
   }
 }

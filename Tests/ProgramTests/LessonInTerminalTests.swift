@@ -22,12 +22,12 @@ extension RealProgram {
       let lessons = try Self.lessons()
       #expect(lessons.count >= 21)
       let tmux = try Tmux()
-      for (name, stops) in lessons {
+      for (name, stopCount) in lessons {
         try tmux.runProgram("--no-journal \(name)")
-        try await tmux.shows("Press space to begin")
-        for stop in 1...stops {
+        try await tmux.waitForText("Press space to begin")
+        for stop in 1...stopCount {
           try tmux.press(key)
-          try await tmux.shows(" \(stop)/\(stops) ")
+          try await tmux.waitForText(" \(stop)/\(stopCount) ")
         }
         try tmux.press("q")
         try await tmux.expectExit(status: 0)
@@ -56,26 +56,26 @@ extension RealProgram {
         atPath: tmux.stateHome, withIntermediateDirectories: true)
       try (scenario + "\n").write(toFile: path, atomically: true, encoding: .utf8)
       try tmux.runProgram("'\(path)'")
-      try await tmux.shows("Press space to begin")
+      try await tmux.waitForText("Press space to begin")
       try tmux.press("Space")
-      try await tmux.shows("[R0]   [R1]")
+      try await tmux.waitForText("[R0]   [R1]")
       try tmux.press("1")
-      try await tmux.shows("✓ Answer: R1")
+      try await tmux.waitForText("✓ Answer: R1")
       try tmux.press("Space")
-      try await tmux.shows("3/4 Crash R2.")
+      try await tmux.waitForText("3/4 Crash R2.")
       try tmux.press("2", "c")
-      try await tmux.shows("solved; press space for the lesson's next stop")
+      try await tmux.waitForText("solved; press space for the lesson's next stop")
       try tmux.press("Space")
-      try await tmux.shows("4/4 The end.")
+      try await tmux.waitForText("4/4 The end.")
     }
 
     @Test func `the notes command prints presenter notes for the running lesson`() async throws {
       let tmux = try Tmux()
       try tmux.runProgram("10-computing-set-o")
-      try await tmux.shows("Press space to begin")
+      try await tmux.waitForText("Press space to begin")
       for stop in 1...4 {
         try tmux.press("Space")
-        try await tmux.shows(" \(stop)/12 ")
+        try await tmux.waitForText(" \(stop)/12 ")
       }
       let notes = try runShell(
         "XDG_STATE_HOME='\(tmux.stateHome)' '\(builtProgram("pbftscope"))' notes --once"

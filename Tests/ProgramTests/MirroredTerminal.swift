@@ -27,14 +27,15 @@ struct MirroredTerminal {
     let path = demo.map { repositoryPath($0.contains("/") ? $0 : "demos/\($0)") }
     try terminal.runProgram("--no-motion " + (path.map { "'\($0)'" } ?? ""))
     let size = Size(columns: columns, rows: rows)
-    var mirror = MirroredTerminal(terminal: terminal, model: try model(path, glyphs), size: size)
-    mirror.model.preferences.hasMotion = false
+    var mirror = MirroredTerminal(
+      terminal: terminal, model: try initialModel(path, glyphs), size: size)
+    mirror.model.preferences.showsAnimations = false
     _ = mirror.model.update(.resize(size))
     try await mirror.waitUntilScreenMatches()
     return mirror
   }
 
-  private static func model(_ path: String?, _ glyphs: Glyphs) throws -> Model {
+  private static func initialModel(_ path: String?, _ glyphs: Glyphs) throws -> Model {
     if let path {
       let scenario = try Scenario(parsing: String(contentsOfFile: path, encoding: .utf8))
       var model = Model(
@@ -65,12 +66,12 @@ struct MirroredTerminal {
         let scenario = try Scenario(parsing: String(contentsOfFile: path, encoding: .utf8))
         return DemoFile(
           name: String(name.dropLast(5)), path: path, title: scenario.title ?? "",
-          stops: scenario.stopCount, kind: kind, topics: scenario.metadata.topics)
+          stopCount: scenario.stopCount, kind: kind, topics: scenario.metadata.topics)
       }
   }
 
   /// The text that the model draws, which the terminal should show.
-  var expectedScreen: String { trimmingTrailingSpace(draw(model, size).portable.text) }
+  var expectedScreen: String { trimmingTrailingSpace(draw(model, size).withPortableWidths.text) }
 
   /// Waits until the terminal shows `expectedScreen`.
   @discardableResult
@@ -83,8 +84,8 @@ struct MirroredTerminal {
 
   // MARK: Input sent to both the terminal and the model
 
-  mutating func press(_ key: Key, _ name: String) throws {
-    try terminal.press(name)
+  mutating func press(_ key: Key, _ tmuxKeyName: String) throws {
+    try terminal.press(tmuxKeyName)
     _ = model.update(.key(key))
   }
 
@@ -101,18 +102,18 @@ struct MirroredTerminal {
     let buttons: [Int: Mouse.Button] = [
       0: .left, 1: .middle, 2: .right, 64: .wheelUp, 65: .wheelDown,
     ]
-    guard let mouse = buttons[button] else { return }
+    guard let mouseButton = buttons[button] else { return }
     let position = Position(x: x, y: y)
-    let report = "\(button);\(x + 1);\(y + 1)"
-    try terminal.send("\u{1B}[<\(report)M" + (button < 64 ? "\u{1B}[<\(report)m" : ""))
-    _ = model.update(.mouse(Mouse(mouse, at: position)))
-    if button < 64 { _ = model.update(.mouse(Mouse(mouse, .release, at: position))) }
+    let mouseReport = "\(button);\(x + 1);\(y + 1)"
+    try terminal.send("\u{1B}[<\(mouseReport)M" + (button < 64 ? "\u{1B}[<\(mouseReport)m" : ""))
+    _ = model.update(.mouse(Mouse(mouseButton, at: position)))
+    if button < 64 { _ = model.update(.mouse(Mouse(mouseButton, .release, at: position))) }
   }
 
   /// Sends a press, drag or release of the left mouse button.
   mutating func sendLeftButton(_ action: Mouse.Action, _ x: Int, _ y: Int) throws {
-    let report = "\(action == .drag ? 32 : 0);\(x + 1);\(y + 1)"
-    try terminal.send("\u{1B}[<\(report)" + (action == .release ? "m" : "M"))
+    let mouseReport = "\(action == .drag ? 32 : 0);\(x + 1);\(y + 1)"
+    try terminal.send("\u{1B}[<\(mouseReport)" + (action == .release ? "m" : "M"))
     _ = model.update(.mouse(Mouse(.left, action, at: Position(x: x, y: y))))
   }
 

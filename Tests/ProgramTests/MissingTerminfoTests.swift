@@ -23,9 +23,9 @@ extension RealProgram {
     ])
     func `common terminal types work without a terminfo database`(name: String) async throws {
       let terminal = try Tmux()
-      try await terminal.shows("$")
+      try await terminal.waitForText("$")
       try terminal.runProgram(prefix: "env TERM=\(name) \(SystemWithoutTerminfo.commandPrefix)")
-      let screen = try await terminal.shows("q quit")
+      let screen = try await terminal.waitForText("q quit")
       #expect(screen.contains(" 4 replicas  view 0  primary R0 "))
       #expect(screen.contains("R0"))
       try terminal.type("q")
@@ -34,15 +34,15 @@ extension RealProgram {
 
     @Test func `the program reports a substituted or missing terminal description`() async throws {
       let terminal = try Tmux(columns: 140)
-      try await terminal.shows("$")
+      try await terminal.waitForText("$")
       try terminal.runProgram(
         "doctor", prefix: "env TERM=xterm-kitty \(SystemWithoutTerminfo.commandPrefix)")
-      try await terminal.shows(
+      try await terminal.waitForText(
         "TERM=xterm-kitty, treated as xterm-256color; using a built-in description because the system has none"
       )
       try terminal.runProgram(
         "", prefix: "env TERM=nonsense \(SystemWithoutTerminfo.commandPrefix)")
-      try await terminal.shows("this system has no description of TERM=nonsense")
+      try await terminal.waitForText("this system has no description of TERM=nonsense")
     }
   }
 }

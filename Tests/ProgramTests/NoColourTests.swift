@@ -9,20 +9,20 @@ extension RealProgram {
       environment: String
     ) async throws {
       let terminal = try Tmux()
-      try await terminal.shows("$")
-      let recording = FileManager.default.temporaryDirectory
+      try await terminal.waitForText("$")
+      let recordingURL = FileManager.default.temporaryDirectory
         .appendingPathComponent(UUID().uuidString)
-      defer { try? FileManager.default.removeItem(at: recording) }
-      try terminal.record(to: recording.path)
+      defer { try? FileManager.default.removeItem(at: recordingURL) }
+      try terminal.record(to: recordingURL.path)
 
       if environment.isEmpty {
         try terminal.runProgram("--theme mono")
       } else {
         try terminal.runProgram(prefix: environment)
       }
-      try await terminal.shows("q quit")
+      try await terminal.waitForText("q quit")
       for keys in ["llll", "Lt", "Q", "V", "R", "T", "C", "b"] { try terminal.type(keys) }
-      try await terminal.shows("Faults for R0")
+      try await terminal.waitForText("Faults for R0")
       try terminal.press("Escape")
       try await terminal.eventually("it is closed", terminal.screen) {
         !$0.contains("Faults for R0")
@@ -30,10 +30,10 @@ extension RealProgram {
       try terminal.type("q")
       try await terminal.expectExit(status: 0)
 
-      let bytes = try String(decoding: Data(contentsOf: recording), as: UTF8.self)
-      #expect(bytes.contains("\u{1B}[1m") || bytes.contains(";1m"))
-      #expect(bytes.contains("\u{1B}[7m") || bytes.contains(";7m"))
-      #expect(!bytes.contains(#/\x1B\[([0-9;]*;)?[34][0-8](;[0-9;]*)?m/#))
+      let rawOutput = try String(decoding: Data(contentsOf: recordingURL), as: UTF8.self)
+      #expect(rawOutput.contains("\u{1B}[1m") || rawOutput.contains(";1m"))
+      #expect(rawOutput.contains("\u{1B}[7m") || rawOutput.contains(";7m"))
+      #expect(!rawOutput.contains(#/\x1B\[([0-9;]*;)?[34][0-8](;[0-9;]*)?m/#))
     }
   }
 }

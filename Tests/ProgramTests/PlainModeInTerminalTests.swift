@@ -11,9 +11,9 @@ extension RealProgram {
     @Test func `the --plain prompt shows the current step and branch`() async throws {
       let terminal = try Tmux(columns: 120, rows: 40)
       try terminal.runProgram("--plain")
-      try await terminal.shows("step 1 main>")
+      try await terminal.waitForText("step 1 main>")
       try terminal.run("step 3")
-      try await terminal.shows("step 4 main>")
+      try await terminal.waitForText("step 4 main>")
       #expect(try terminal.screen().contains("step 2, 0.07 s: R0 receives REQUEST"))
       try terminal.run("quit")
       try await terminal.expectExit(status: 0)
@@ -22,11 +22,11 @@ extension RealProgram {
     @Test func `the --plain mode exits on Ctrl-C and at the end of input`() async throws {
       let terminal = try Tmux(columns: 120, rows: 40)
       try terminal.runProgram("--plain")
-      try await terminal.shows("step 1 main>")
+      try await terminal.waitForText("step 1 main>")
       try terminal.press("C-c")
       try await terminal.expectExit(status: 130)
       try terminal.runProgram("--plain")
-      try await terminal.shows("step 1 main>")
+      try await terminal.waitForText("step 1 main>")
       try terminal.press("C-d")
       try await terminal.expectExit(status: 0)
     }
@@ -34,30 +34,31 @@ extension RealProgram {
     @Test func `pressing Ctrl-C stops a long run without leaving --plain mode`() async throws {
       let terminal = try Tmux(columns: 120, rows: 40)
       try terminal.runProgram("--plain")
-      try await terminal.shows("step 1 main>")
+      try await terminal.waitForText("step 1 main>")
       try terminal.run("load 300ms")
-      try await terminal.shows("step 2 main>")
+      try await terminal.waitForText("step 2 main>")
       try terminal.run("run 99999s")
-      let process = try #require(try terminal.processID(of: "pbftscope"))
+      let processID = try #require(try terminal.processID(of: "pbftscope"))
       // The program blocks SIGINT only while a command runs, so a blocked SIGINT shows that the run
       // has started.
-      try await terminal.eventually("it is at work", { try Self.blockedSignals(process) }) {
+      try await terminal.eventually("it is at work", { try Self.blockedSignals(processID) }) {
         $0 & 1 << (SIGINT - 1) != 0
       }
       try terminal.press("C-c")
-      let screen = try await terminal.shows("s` to continue")
-      let stop = try #require(screen.firstMatch(of: #/stopped at step ([\d,]+), /#)?.output.1)
-      let step = try #require(Int(stop.filter { $0 != "," }))
+      let screen = try await terminal.waitForText("s` to continue")
+      let stoppedStepText = try #require(
+        screen.firstMatch(of: #/stopped at step ([\d,]+), /#)?.output.1)
+      let step = try #require(Int(stoppedStepText.filter { $0 != "," }))
       #expect(screen.contains("steps 3 to \(step) were not printed"))
-      try await terminal.shows("step \(step) main>")
+      try await terminal.waitForText("step \(step) main>")
       try terminal.run("step")
-      try await terminal.shows("step \(step + 1) main>")
+      try await terminal.waitForText("step \(step + 1) main>")
       try terminal.press("C-c")
       try await terminal.expectExit(status: 130)
     }
 
-    private static func blockedSignals(_ process: pid_t) throws -> UInt64 {
-      let status = try String(contentsOfFile: "/proc/\(process)/status", encoding: .utf8)
+    private static func blockedSignals(_ processID: pid_t) throws -> UInt64 {
+      let status = try String(contentsOfFile: "/proc/\(processID)/status", encoding: .utf8)
       let mask = try #require(status.firstMatch(of: #/SigBlk:\s*(\w+)/#)?.output.1)
       return try #require(UInt64(mask, radix: 16))
     }
@@ -65,7 +66,7 @@ extension RealProgram {
     @Test func `the --plain mode works with TERM=dumb`() async throws {
       let terminal = try Tmux(columns: 120, rows: 40, environment: "TERM=dumb")
       try terminal.runProgram("--plain")
-      try await terminal.shows("step 1 main>")
+      try await terminal.waitForText("step 1 main>")
       try terminal.run("quit")
       try await terminal.expectExit(status: 0)
     }
@@ -80,16 +81,17 @@ extension RealProgram {
       let terminal = try Tmux(columns: 100, rows: 28)
       try terminal.run("cd '\(folder)'")
       try terminal.runProgram()
-      try await terminal.shows("q quit")
+      try await terminal.waitForText("q quit")
       try terminal.type("llLs")
-      try await terminal.shows("saved: pbftscope-main-3-ladder.svg and pbftscope-main-3-ladder.txt")
+      try await terminal.waitForText(
+        "saved: pbftscope-main-3-ladder.svg and pbftscope-main-3-ladder.txt")
       // Saving an unchanged screen again creates no new file.
       try terminal.type("sss")
-      try await terminal.shows("already saved: pbftscope-main-3-ladder.svg")
+      try await terminal.waitForText("already saved: pbftscope-main-3-ladder.svg")
       try terminal.type("Cs")
-      try await terminal.shows("saved: pbftscope-main-3-cluster.svg")
+      try await terminal.waitForText("saved: pbftscope-main-3-cluster.svg")
       try terminal.type("Ls")
-      try await terminal.shows("saved: pbftscope-main-3-ladder-2.svg")
+      try await terminal.waitForText("saved: pbftscope-main-3-ladder-2.svg")
       try terminal.press("q")
       try await terminal.expectExit(status: 0)
 

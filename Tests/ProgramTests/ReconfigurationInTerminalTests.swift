@@ -13,7 +13,7 @@ extension RealProgram {
       scenario: String, headerBefore: String, replicaCountAfter: Int
     ) async throws {
       // The header abbreviates the epoch and the cluster size when space is short.
-      let epochOne = try Regex(
+      let epochOneHeaderPattern = try Regex(
         "^ (e1|epoch 1,) (n=\(replicaCountAfter)|\(replicaCountAfter) replicas) ")
       var mirror = try await MirroredTerminal.started(
         demo: "Tests/IntegrationTests/ScenarioFiles/members-\(scenario).pbft", columns: 80, rows: 24
@@ -22,7 +22,7 @@ extension RealProgram {
       try await mirror.waitUntilScreenMatches()
       try mirror.type(":back view")
       try mirror.press(.enter, "Enter")
-      #expect(try await mirror.waitUntilScreenMatches().contains(epochOne))
+      #expect(try await mirror.waitUntilScreenMatches().contains(epochOneHeaderPattern))
       for _ in 0..<12 {
         try mirror.press(.left, "Left")
         try await mirror.waitUntilScreenMatches()
@@ -32,7 +32,7 @@ extension RealProgram {
         try mirror.press(.right, "Right")
         try await mirror.waitUntilScreenMatches()
       }
-      #expect(try await mirror.waitUntilScreenMatches().contains(epochOne))
+      #expect(try await mirror.waitUntilScreenMatches().contains(epochOneHeaderPattern))
     }
   }
 }

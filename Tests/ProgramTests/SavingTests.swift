@@ -8,12 +8,14 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `Saving and loading` {
-    @Test func `the export command in the command palette writes the run as an SVG figure`() async throws {
+    @Test func `the export command in the command palette writes the run as an SVG figure`()
+      async throws
+    {
       var mirror = try await MirroredTerminal.started(
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)
       try mirror.press(.character(" "), "Space")
       let path = try mirror.scratchFile("figure.svg")
-      try await mirror.enter("export \"\(path)\" --seq 1", shows: "exported: ")
+      try await mirror.runCommand("export \"\(path)\" --seq 1", expecting: "exported: ")
       #expect(try String(contentsOfFile: path, encoding: .utf8).contains("Seq 1 in view 0"))
     }
 
@@ -28,23 +30,24 @@ extension RealProgram {
       try await mirror.waitUntilScreenMatches()
       let path = try mirror.scratchFile("session.pbft")
 
-      try await mirror.enter("save \"\(path)\"", shows: "saved: ")
-      let saved = mirror.model
+      try await mirror.runCommand("save \"\(path)\"", expecting: "saved: ")
+      let savedModel = mirror.model
       try mirror.press(.right, "Right")
       try await mirror.waitUntilScreenMatches()
       try mirror.terminal.press("q")
       try await mirror.terminal.expectExit(status: 0)
 
-      let opened = try await saved.expectOpened(in: mirror, "'\(path)'", message: "q quit")
-      #expect(opened.model.history.step == saved.history.step)
-      #expect(opened.model.history.branches.count == 2)
+      let reopenedMirror = try await savedModel.expectOpened(
+        in: mirror, "'\(path)'", message: "q quit")
+      #expect(reopenedMirror.model.history.step == savedModel.history.step)
+      #expect(reopenedMirror.model.history.branches.count == 2)
       let loaded = try SessionReader.read(String(contentsOfFile: path, encoding: .utf8))
-      #expect(loaded.history.world == saved.history.world)
+      #expect(loaded.history.world == savedModel.history.world)
       #expect(loaded.reachedStops.count == 2)
       // The lesson continues from the last pause that it reached before the session was saved.
-      var continued = opened
-      try continued.press(.character(" "), "Space")
-      try await continued.waitUntilScreenMatches()
+      var continuedMirror = reopenedMirror
+      try continuedMirror.press(.character(" "), "Space")
+      try await continuedMirror.waitUntilScreenMatches()
     }
 
     @Test func `loading a session from the command palette replaces the current session`()
@@ -53,84 +56,88 @@ extension RealProgram {
       var mirror = try await MirroredTerminal.started()
       for _ in 0..<5 { try mirror.press(.right, "Right") }
       let path = try mirror.scratchFile("session.pbft")
-      try await mirror.enter("save \"\(path)\"", shows: "saved: ")
-      let saved = mirror.model
+      try await mirror.runCommand("save \"\(path)\"", expecting: "saved: ")
+      let savedModel = mirror.model
       for _ in 0..<5 { try mirror.press(.right, "Right") }
       try await mirror.waitUntilScreenMatches()
 
       try mirror.type(":load \"\(path)\"")
       try mirror.terminal.press("Enter")
-      try await mirror.terminal.shows("loaded: ")
-      let loaded = try await saved.expectOpened(in: mirror)
+      try await mirror.terminal.waitForText("loaded: ")
+      let reloadedMirror = try await savedModel.expectOpened(in: mirror)
 
-      var continued = loaded
-      try continued.press(.right, "Right")
-      try await continued.waitUntilScreenMatches()
+      var continuedMirror = reloadedMirror
+      try continuedMirror.press(.right, "Right")
+      try await continuedMirror.waitUntilScreenMatches()
       // The session that `load` replaced is still complete in its own autosave journal.
-      let steps = try continued.journals().map { path in
+      let finalSteps = try continuedMirror.journalPaths().map { path in
         try SessionReader.read(String(contentsOfFile: path, encoding: .utf8)).history.step
       }
-      #expect(steps.sorted() == [7, 11])
+      #expect(finalSteps.sorted() == [7, 11])
 
       // A title added by hand survives saving, even though the file has no scenario lines.
-      let titled = "title \"By hand\"\n" + (try String(contentsOfFile: path, encoding: .utf8))
-      try titled.write(toFile: path, atomically: false, encoding: .utf8)
+      let textWithTitle =
+        "title \"By hand\"\n" + (try String(contentsOfFile: path, encoding: .utf8))
+      try textWithTitle.write(toFile: path, atomically: false, encoding: .utf8)
       try mirror.type(":load \"\(path)\"")
       try mirror.terminal.press("Enter")
-      try await mirror.terminal.shows("the file was edited or damaged in lines 1 to 4")
+      try await mirror.terminal.waitForText("the file was edited or damaged in lines 1 to 4")
       try mirror.type(":save \"\(path)\"")
       try mirror.terminal.press("Enter")
-      try await mirror.terminal.shows("saved: ")
-      let checksum = #/checksum ~\w+/#
+      try await mirror.terminal.waitForText("saved: ")
+      let checksumPattern = #/checksum ~\w+/#
       #expect(
-        try String(contentsOfFile: path, encoding: .utf8).replacing(checksum, with: "")
-          == titled.replacing(checksum, with: ""))
-      #expect(try MirroredTerminal.session(path).report.lines == [])
+        try String(contentsOfFile: path, encoding: .utf8).replacing(checksumPattern, with: "")
+          == textWithTitle.replacing(checksumPattern, with: ""))
+      #expect(try MirroredTerminal.loadSession(at: path).report.lines == [])
 
       try mirror.type(":load \"\(path)\" to line 5")
       try mirror.terminal.press("Enter")
-      try await mirror.terminal.shows("loaded: ")
+      try await mirror.terminal.waitForText("loaded: ")
     }
 
     @Test func `loading an invalid file gives an error and changes nothing`() async throws {
       var mirror = try await MirroredTerminal.started(columns: 160, rows: 30)
       try mirror.press(.right, "Right")
-      let bad = try mirror.scratchFile("bad.pbft")
+      let invalidFilePath = try mirror.scratchFile("bad.pbft")
       let text = "world seed=1\nsession 1 \"0.1\"\nrequest alice get x\nrestart R0\n"
-      try text.write(toFile: bad, atomically: false, encoding: .utf8)
+      try text.write(toFile: invalidFilePath, atomically: false, encoding: .utf8)
       for (path, message) in [
-        (bad, "line 4, step 1: `restart R0`: R0 is running"), ("/nowhere", "there is no such file"),
+        (invalidFilePath, "line 4, step 1: `restart R0`: R0 is running"),
+        ("/nowhere", "there is no such file"),
         ("/tmp", "this is a folder"), ("/dev/zero", "this is not a regular file"),
       ] {
-        try await mirror.enter("load \"\(path)\"", shows: message)
+        try await mirror.runCommand("load \"\(path)\"", expecting: message)
         #expect(mirror.model.history.step == 2)
       }
-      #expect(try String(contentsOfFile: bad, encoding: .utf8) == text)
+      #expect(try String(contentsOfFile: invalidFilePath, encoding: .utf8) == text)
     }
 
     @Test func `the offer to load the valid part of a file is shown in full on a small screen`()
       async throws
     {
       var mirror = try await MirroredTerminal.started()
-      let bad = try mirror.scratchFile("bad.pbft")
+      let invalidFilePath = try mirror.scratchFile("bad.pbft")
       let text = "world seed=1\nsession 1 \"0.1\"\nrequest alice get x\nrestart R0\n"
-      try text.write(toFile: bad, atomically: false, encoding: .utf8)
-      let offer = "load \"\(bad)\" to line 4"
-      try mirror.type(":load \"\(bad)\"")
+      try text.write(toFile: invalidFilePath, atomically: false, encoding: .utf8)
+      let suggestedCommand = "load \"\(invalidFilePath)\" to line 4"
+      try mirror.type(":load \"\(invalidFilePath)\"")
       try mirror.terminal.press("Enter")
       // The suggested command wraps over several rows of the command palette, so compare without
       // spaces.
-      let message = "can be loaded (3 lines, up to step 1): \(offer)".filter { $0 != " " }
+      let message = "can be loaded (3 lines, up to step 1): \(suggestedCommand)".filter {
+        $0 != " "
+      }
       try await mirror.terminal.eventually(
         "\(message) is offered", { try mirror.terminal.screen() }
       ) {
         $0.filter { !$0.isWhitespace && $0 != "┃" }.contains(message)
       }
       try mirror.terminal.press("C-u")
-      try mirror.terminal.type(offer)
+      try mirror.terminal.type(suggestedCommand)
       try mirror.terminal.press("Enter")
-      try await mirror.terminal.shows("loaded: ")
-      try await mirror.terminal.shows("step 1/1")
+      try await mirror.terminal.waitForText("loaded: ")
+      try await mirror.terminal.waitForText("step 1/1")
     }
 
     @Test func `saved lesson progress is ignored if it skips one of the lesson's pauses`()
@@ -143,11 +150,12 @@ extension RealProgram {
         try (text + reachedLines).write(toFile: scenarioPath, atomically: false, encoding: .utf8)
         try mirror.terminal.restart()
         try mirror.terminal.runProgram("'\(scenarioPath)'")
-        try await mirror.terminal.shows("q quit")
+        try await mirror.terminal.waitForText("q quit")
         try mirror.terminal.type(":save \"\(scenarioPath)\"")
         try mirror.terminal.press("Enter")
-        try await mirror.terminal.shows("saved: ")
-        #expect(try MirroredTerminal.session(scenarioPath).reachedStops.count == expectedCount)
+        try await mirror.terminal.waitForText("saved: ")
+        #expect(
+          try MirroredTerminal.loadSession(at: scenarioPath).reachedStops.count == expectedCount)
       }
     }
 
@@ -156,20 +164,21 @@ extension RealProgram {
       let scenarioPath = try mirror.scratchFile("page.pbft")
       let demo = try String(
         contentsOfFile: repositoryPath("demos/2-primary-crash.pbft"), encoding: .utf8)
-      let session = demo + "session 1 \"0.1\"\nrequest alice append x a\nstep 3\n"
-      try session.write(toFile: scenarioPath, atomically: false, encoding: .utf8)
+      let sessionText = demo + "session 1 \"0.1\"\nrequest alice append x a\nstep 3\n"
+      try sessionText.write(toFile: scenarioPath, atomically: false, encoding: .utf8)
       try mirror.terminal.restart()
-      try await mirror.terminal.shows("$")
+      try await mirror.terminal.waitForText("$")
       try mirror.terminal.run("ulimit -f 1")
       try mirror.terminal.runProgram("--no-journal '\(scenarioPath)'")
-      try await mirror.terminal.shows("q quit")
+      try await mirror.terminal.waitForText("q quit")
       try mirror.terminal.type(":save \"\(scenarioPath)\"")
       try mirror.terminal.press("Enter")
-      try await mirror.terminal.shows("the output is incomplete: ")
-      #expect(try String(contentsOfFile: scenarioPath, encoding: .utf8) == session)
-      let remaining = try FileManager.default.contentsOfDirectory(atPath: mirror.terminal.stateHome)
+      try await mirror.terminal.waitForText("the output is incomplete: ")
+      #expect(try String(contentsOfFile: scenarioPath, encoding: .utf8) == sessionText)
+      let remainingFiles = try FileManager.default.contentsOfDirectory(
+        atPath: mirror.terminal.stateHome)
       // Apart from the journal folder, only the scenario remains: there is no partly written file.
-      #expect(remaining.filter { $0 != "pbftscope" } == ["page.pbft"])
+      #expect(remainingFiles.filter { $0 != "pbftscope" } == ["page.pbft"])
     }
 
     @Test func `saving never overwrites a file that does not belong to the session`() async throws {
@@ -181,29 +190,33 @@ extension RealProgram {
       try "step\n".write(toFile: otherScenarioPath, atomically: false, encoding: .utf8)
       let scenarioPath = try mirror.scratchFile("page.pbft")
 
-      try await mirror.enter("save \"\(notesPath)\"", shows: "already exists with other content")
+      try await mirror.runCommand(
+        "save \"\(notesPath)\"", expecting: "already exists with other content")
       #expect(try String(contentsOfFile: notesPath, encoding: .utf8) == "my notes\n")
-      try await mirror.enter(
-        "save \"\(otherScenarioPath)\"", shows: "already exists with other content")
+      try await mirror.runCommand(
+        "save \"\(otherScenarioPath)\"", expecting: "already exists with other content")
       #expect(try String(contentsOfFile: otherScenarioPath, encoding: .utf8) == "step\n")
-      try await mirror.enter(
-        "save \"\(mirror.terminal.stateHome)\"", shows: "is not a regular file")
-      try await mirror.enter("save \"/nowhere/at/all\"", shows: "cannot be written")
-      let journal = try #require(try mirror.journals().first)
-      try await mirror.enter("save \"\(journal)\"", shows: "is the journal of a running pbftscope")
+      try await mirror.runCommand(
+        "save \"\(mirror.terminal.stateHome)\"", expecting: "is not a regular file")
+      try await mirror.runCommand("save \"/nowhere/at/all\"", expecting: "cannot be written")
+      let journal = try #require(try mirror.journalPaths().first)
+      try await mirror.runCommand(
+        "save \"\(journal)\"", expecting: "is the journal of a running pbftscope")
 
-      try await mirror.enter("save \"\(scenarioPath)\"", shows: "saved: ")
+      try await mirror.runCommand("save \"\(scenarioPath)\"", expecting: "saved: ")
       #expect(
         try SessionReader.read(String(contentsOfFile: scenarioPath, encoding: .utf8)).linesPlayed
           > 0)
       try mirror.press(.right, "Right")
-      try await mirror.enter("save \"\(scenarioPath)\"", shows: "saved: ")
+      try await mirror.runCommand("save \"\(scenarioPath)\"", expecting: "saved: ")
       // A file that the user has changed since the last save is not overwritten either.
       try "my notes\n".write(toFile: scenarioPath, atomically: false, encoding: .utf8)
-      try await mirror.enter("save \"\(scenarioPath)\"", shows: "already exists with other content")
+      try await mirror.runCommand(
+        "save \"\(scenarioPath)\"", expecting: "already exists with other content")
       #expect(try String(contentsOfFile: scenarioPath, encoding: .utf8) == "my notes\n")
-      let remaining = try FileManager.default.contentsOfDirectory(atPath: mirror.terminal.stateHome)
-      #expect(remaining.sorted() == ["mine.txt", "other.pbft", "page.pbft", "pbftscope"])
+      let remainingFiles = try FileManager.default.contentsOfDirectory(
+        atPath: mirror.terminal.stateHome)
+      #expect(remainingFiles.sorted() == ["mine.txt", "other.pbft", "page.pbft", "pbftscope"])
     }
   }
 }
@@ -217,10 +230,10 @@ extension MirroredTerminal {
   }
 
   /// Runs `line` in the command palette, waits for `message`, and closes the palette.
-  fileprivate mutating func enter(_ line: String, shows message: String) async throws {
+  fileprivate mutating func runCommand(_ line: String, expecting message: String) async throws {
     try type(":" + line)
     try terminal.press("Enter")
-    try await terminal.shows(message)
+    try await terminal.waitForText(message)
     try press(.escape, "Escape")
     try await waitUntilScreenMatches()
   }
@@ -238,13 +251,14 @@ extension Model {
       try mirror.terminal.restart()
       try mirror.terminal.runProgram(arguments)
     }
-    try await mirror.terminal.shows(message)
+    try await mirror.terminal.waitForText(message)
     let model = Model(history: history, lesson: lesson)
-    var reopened = MirroredTerminal(terminal: mirror.terminal, model: model, size: mirror.size)
-    try reopened.resize(columns: mirror.size.columns, rows: mirror.size.rows)
+    var reopenedMirror = MirroredTerminal(
+      terminal: mirror.terminal, model: model, size: mirror.size)
+    try reopenedMirror.resize(columns: mirror.size.columns, rows: mirror.size.rows)
     // The next key press clears the status message.
-    if arguments == nil { try reopened.press(.escape, "Escape") }
-    try await reopened.waitUntilScreenMatches()
-    return reopened
+    if arguments == nil { try reopenedMirror.press(.escape, "Escape") }
+    try await reopenedMirror.waitUntilScreenMatches()
+    return reopenedMirror
   }
 }

@@ -13,8 +13,8 @@ extension RealProgram {
         demo: "2-primary-crash.pbft", columns: 80, rows: 24)
       for _ in 0..<3 { try mirror.press(.character(" "), "Space") }
       try await mirror.waitUntilScreenMatches()
-      let end = mirror.model.history.step
-      #expect(end > 20)
+      let lastStep = mirror.model.history.step
+      #expect(lastStep > 20)
 
       // Drag the timeline bar from right to left.
       for (action, x) in [
@@ -24,7 +24,7 @@ extension RealProgram {
         try await mirror.waitUntilScreenMatches()
       }
       let step = mirror.model.history.step
-      #expect(step > 0 && step < end)
+      #expect(step > 0 && step < lastStep)
 
       // Silence R2 at this step to create a branch, then compare the two branches.
       try mirror.press(.character("2"), "2")

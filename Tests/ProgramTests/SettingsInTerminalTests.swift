@@ -19,22 +19,22 @@ extension RealProgram {
       let terminal = try terminal(
         "theme light\nascii on\nmouse off\npace x2\nkey F6 step\nkey F7 faster\n")
       try terminal.runProgram()
-      let screen = try await terminal.shows("Right step")
+      let screen = try await terminal.waitForText("Right step")
       #expect(screen.unicodeScalars.allSatisfy { $0.isASCII })
       #expect(try terminal.colouredScreen().contains("48;5;231m"))
-      #expect(try terminal.value("#{mouse_any_flag}") == "0")
+      #expect(try terminal.expandFormat("#{mouse_any_flag}") == "0")
       try terminal.press("F6")
-      try await terminal.shows("step 2/2")
+      try await terminal.waitForText("step 2/2")
       try terminal.press("F7")
-      try await terminal.shows("speed x6")
+      try await terminal.waitForText("speed x6")
     }
 
     @Test func `command-line options override the settings file`() async throws {
       let terminal = try terminal("theme light\nascii on\nmouse off\n")
       try terminal.runProgram("--theme dark --no-ascii --mouse")
-      try await terminal.shows("┏ R0 ★ primary")
+      try await terminal.waitForText("┏ R0 ★ primary")
       #expect(try terminal.colouredScreen().contains("48;5;234m"))
-      #expect(try terminal.value("#{mouse_any_flag}") == "1")
+      #expect(try terminal.expandFormat("#{mouse_any_flag}") == "1")
     }
 
     @Test func `a bad settings line is reported until a key press, and other lines still apply`()
@@ -42,9 +42,9 @@ extension RealProgram {
     {
       let terminal = try terminal("them light\nkey F6 step\n")
       try terminal.runProgram()
-      try await terminal.shows("\"them\";")
+      try await terminal.waitForText("\"them\";")
       try terminal.press("F6")
-      let screen = try await terminal.shows("step 2/2")
+      let screen = try await terminal.waitForText("step 2/2")
       #expect(!screen.contains("\"them\";"))
     }
 
@@ -53,11 +53,11 @@ extension RealProgram {
     {
       let terminal = try terminal("pace 3\ntheme blue\n", columns: 200)
       try terminal.run("clear; echo quit | '\(builtProgram("pbftscope"))' --plain --no-journal")
-      try await terminal.shows("config: line 1, column 6: there is no pace \"3\"")
-      try await terminal.shows("config: line 2, column 7: there is no theme \"blue\"")
+      try await terminal.waitForText("config: line 1, column 6: there is no pace \"3\"")
+      try await terminal.waitForText("config: line 2, column 7: there is no theme \"blue\"")
       try terminal.run("clear; '\(builtProgram("pbftscope"))' | cat")
-      try await terminal.shows("config: line 1, column 6: there is no pace \"3\"")
-      try await terminal.shows("the screen needs a terminal")
+      try await terminal.waitForText("config: line 1, column 6: there is no pace \"3\"")
+      try await terminal.waitForText("the screen needs a terminal")
     }
 
     /// Each case is a shell command that replaces the settings file, and the text expected on
@@ -76,8 +76,8 @@ extension RealProgram {
       let file = terminal.configHome + "/pbftscope/config"
       try Tmux.shell("rm '\(file)'; \(command) '\(file)'")
       try terminal.runProgram()
-      try await terminal.shows(expectedText)
-      try await terminal.shows("q quit")
+      try await terminal.waitForText(expectedText)
+      try await terminal.waitForText("q quit")
     }
   }
 }

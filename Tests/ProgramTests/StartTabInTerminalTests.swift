@@ -18,61 +18,61 @@ extension RealProgram {
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)
       let terminal = mirror.terminal
       try terminal.type("2c")
-      try await terminal.shows("R2 ✗ CRASHED")
+      try await terminal.waitForText("R2 ✗ CRASHED")
 
       // The open demo, Lesson 2, is selected, and Lesson 1 is above it.
       try terminal.type("S")
-      try await terminal.shows("►Lesson 2 ")
-      try await terminal.shows("open now")
+      try await terminal.waitForText("►Lesson 2 ")
+      try await terminal.waitForText("open now")
       try terminal.press("Up", "Enter")
-      try await terminal.shows("opened: ")
-      try await terminal.shows("0/12")
+      try await terminal.waitForText("opened: ")
+      try await terminal.waitForText("0/12")
       try terminal.press("Space")
-      try await terminal.shows("1/12")
+      try await terminal.waitForText("1/12")
 
       try terminal.type("S")
-      try await terminal.shows("Enter restarts this demo")
+      try await terminal.waitForText("Enter restarts this demo")
       try terminal.press("Enter")
-      try await terminal.shows("0/12")
-      try await terminal.shows("step 0/0")
+      try await terminal.waitForText("0/12")
+      try await terminal.waitForText("step 0/0")
       try terminal.type("n")
-      try await terminal.shows("step 1/1")
+      try await terminal.waitForText("step 1/1")
 
       // Move past the exercises and the common questions to the cluster settings.
       try terminal.type("SE")
       try terminal.press("Tab", "Tab")
-      try await terminal.shows("►n ")
+      try await terminal.waitForText("►n ")
       try terminal.press("Enter")
-      try await terminal.shows("f = 2, a quorum is 5")
+      try await terminal.waitForText("f = 2, a quorum is 5")
       try terminal.press("Down", "Down", "Down", "Enter")
-      try await terminal.shows("n=7 is set for the new cluster")
+      try await terminal.waitForText("n=7 is set for the new cluster")
       // Move down past the remaining settings to the start button.
       for _ in 0..<26 { try terminal.press("Down") }
-      try await terminal.shows("►Start the new cluster with n=7")
+      try await terminal.waitForText("►Start the new cluster with n=7")
       try terminal.press("Enter")
-      try await terminal.shows("new cluster: n=7")
-      try await terminal.shows("PBFTScope  7 replicas")
+      try await terminal.waitForText("new cluster: n=7")
+      try await terminal.waitForText("PBFTScope  7 replicas")
       try terminal.press("Right")
-      try await terminal.shows("step 2/2")
+      try await terminal.waitForText("step 2/2")
 
       // Opening a missing demo changes nothing.
       try terminal.type(":open \"demos/nowhere.pbft\"")
       try terminal.press("Enter")
-      try await terminal.shows("there is no such file")
+      try await terminal.waitForText("there is no such file")
       try terminal.press("C-u")
       try terminal.type("open again")
       try terminal.press("Enter")
-      try await terminal.shows("step 1/1")
+      try await terminal.waitForText("step 1/1")
       try terminal.type("q")
       try await terminal.expectExit(status: 0)
 
-      let journals = try mirror.journals()
+      let journals = try mirror.journalPaths()
       let summaries = try journals.map { path -> String in
-        let session = try MirroredTerminal.session(path)
+        let session = try MirroredTerminal.loadSession(at: path)
         let n = session.history.world.replicas.count
-        let crashed = session.history.world.isCrashed(ReplicaID(2)) ? " crashed" : ""
+        let crashedSuffix = session.history.world.isCrashed(ReplicaID(2)) ? " crashed" : ""
         return
-          "\(session.scenario.title ?? "-") n=\(n) stops \(session.reachedStops.count)\(crashed)"
+          "\(session.scenario.title ?? "-") n=\(n) stops \(session.reachedStops.count)\(crashedSuffix)"
       }
       #expect(
         summaries.sorted() == [

@@ -24,7 +24,7 @@ extension RealProgram {
     ) async throws {
       var mirror = try await startCrashDemo(columns, rows)
       for tab in Tab.allCases {
-        try mirror.type(String(tab.letter))
+        try mirror.type(String(tab.shortcutKey))
         try await mirror.waitUntilScreenMatches()
         #expect(mirror.model.tab == tab)
         for (key, name) in [
@@ -52,7 +52,7 @@ extension RealProgram {
       try mirror.press(.character(" "), "Space")
       try await mirror.waitUntilScreenMatches()
       for tab in Tab.allCases {
-        try mirror.type(String(tab.letter))
+        try mirror.type(String(tab.shortcutKey))
         try await mirror.waitUntilScreenMatches()
       }
       try mirror.type(":request bob put 账 \"é主👩‍💻\"")
@@ -78,8 +78,8 @@ extension RealProgram {
         for _ in 0..<2 where mirror.model.tab != tab {
           let row = mirror.expectedScreen.split(separator: "\n", omittingEmptySubsequences: false)[
             1]
-          let name = try #require(row.firstRange(of: tab.title) ?? row.firstRange(of: "more"))
-          try mirror.click(row.distance(from: row.startIndex, to: name.lowerBound), 1)
+          let nameRange = try #require(row.firstRange(of: tab.title) ?? row.firstRange(of: "more"))
+          try mirror.click(row.distance(from: row.startIndex, to: nameRange.lowerBound), 1)
           try await mirror.waitUntilScreenMatches()
         }
         #expect(mirror.model.tab == tab)
@@ -101,7 +101,7 @@ extension RealProgram {
 
     @Test func `the m key turns mouse reporting off and on`() async throws {
       var mirror = try await startCrashDemo(80, 24)
-      func mouseFlag() throws -> String { try mirror.terminal.value("#{mouse_any_flag}") }
+      func mouseFlag() throws -> String { try mirror.terminal.expandFormat("#{mouse_any_flag}") }
       let initialFlag = try mouseFlag()
       #expect(initialFlag == "1")
       for expected in ["0", "1"] {

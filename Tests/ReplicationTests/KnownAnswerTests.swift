@@ -24,19 +24,24 @@ import Testing
   func `signatures match the Ed25519 test vectors in RFC 8032 section 7_1`(
     _ seed: String, _ publicKey: String, _ message: String, _ signature: String
   ) {
-    let keys = KeyPair(seed: bytes(seed))
-    #expect(keys.publicKey == bytes(publicKey))
-    #expect(keys.signature(over: bytes(message)) == bytes(signature))
-    #expect(KeyPair.verifies(bytes(signature), over: bytes(message), under: keys.publicKey))
-    #expect(!KeyPair.verifies(bytes(signature), over: bytes(message) + [0], under: keys.publicKey))
+    let keys = KeyPair(seed: bytes(fromHex: seed))
+    #expect(keys.publicKey == bytes(fromHex: publicKey))
+    #expect(keys.signature(over: bytes(fromHex: message)) == bytes(fromHex: signature))
     #expect(
-      !KeyPair.verifies(bytes(signature).dropLast(), over: bytes(message), under: keys.publicKey))
-    #expect(!KeyPair.verifies([], over: bytes(message), under: keys.publicKey))
+      KeyPair.verifies(
+        bytes(fromHex: signature), over: bytes(fromHex: message), under: keys.publicKey))
+    #expect(
+      !KeyPair.verifies(
+        bytes(fromHex: signature), over: bytes(fromHex: message) + [0], under: keys.publicKey))
+    #expect(
+      !KeyPair.verifies(
+        bytes(fromHex: signature).dropLast(), over: bytes(fromHex: message), under: keys.publicKey))
+    #expect(!KeyPair.verifies([], over: bytes(fromHex: message), under: keys.publicKey))
     for index in 0..<64 {
-      var forged = bytes(signature)
-      forged[index] ^= 1
+      var corruptedSignature = bytes(fromHex: signature)
+      corruptedSignature[index] ^= 1
       #expect(
-        !KeyPair.verifies(forged, over: bytes(message), under: keys.publicKey),
+        !KeyPair.verifies(corruptedSignature, over: bytes(fromHex: message), under: keys.publicKey),
         "byte \(index) was changed")
     }
   }
@@ -57,7 +62,7 @@ import Testing
     #expect(Digest(of: Array(text.utf8)).description == digest)
   }
 
-  private func bytes(_ digits: String) -> [UInt8] {
+  private func bytes(fromHex digits: String) -> [UInt8] {
     let digits = Array(digits)
     return stride(from: 0, to: digits.count, by: 2).compactMap {
       UInt8(String(digits[$0...$0 + 1]), radix: 16)

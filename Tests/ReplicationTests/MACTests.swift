@@ -6,8 +6,9 @@ import Testing
   private let replicas = (0..<4).map { ReplicaID($0) }
   private let content = Encoder(tag: "content")
 
-  private func signer(_ number: Int, _ scheme: Scheme) -> Signer {
-    Signer(owner: .replica(replicas[number]), seed: 1, scheme: scheme).usingMACs(for: replicas)
+  private func signer(_ replicaIndex: Int, _ scheme: Scheme) -> Signer {
+    Signer(owner: .replica(replicas[replicaIndex]), seed: 1, scheme: scheme).usingMACs(
+      for: replicas)
   }
 
   /// Returns the indices of the replicas that accept a message from `signer` as coming from R0.
@@ -17,36 +18,39 @@ import Testing
   }
 
   @Test(arguments: Scheme.allCases)
-  func `each receiver verifies only its own MAC, with real or simulated cryptography`(scheme: Scheme) {
-    let honest = signer(0, scheme)
-    #expect(acceptingReplicas(for: honest) == [1, 2, 3])
-    #expect(acceptingReplicas(for: honest.failing(for: ReplicaSet([replicas[2]]))) == [1, 3])
-    #expect(acceptingReplicas(for: honest.failing(for: ReplicaSet(replicas))) == [])
-    #expect(acceptingReplicas(for: honest.addressing(replicas[3])) == [3])
-    #expect(acceptingReplicas(for: honest.usingSignatures) == [0, 1, 2, 3])
-    #expect(acceptingReplicas(for: honest.withCorruptSignatures) == [])
+  func `each receiver verifies only its own MAC, with real or simulated cryptography`(
+    scheme: Scheme
+  ) {
+    let honestSigner = signer(0, scheme)
+    #expect(acceptingReplicas(for: honestSigner) == [1, 2, 3])
+    #expect(acceptingReplicas(for: honestSigner.failing(for: ReplicaSet([replicas[2]]))) == [1, 3])
+    #expect(acceptingReplicas(for: honestSigner.failing(for: ReplicaSet(replicas))) == [])
+    #expect(acceptingReplicas(for: honestSigner.addressing(replicas[3])) == [3])
+    #expect(acceptingReplicas(for: honestSigner.usingSignatures) == [0, 1, 2, 3])
+    #expect(acceptingReplicas(for: honestSigner.withCorruptSignatures) == [])
     #expect(acceptingReplicas(for: signer(1, scheme)) == [])
-    #expect(acceptingReplicas(for: honest.advanced(toEpoch: 1), in: 0) == [])
-    #expect(acceptingReplicas(for: honest.advanced(toEpoch: 1), in: 1) == [1, 2, 3])
+    #expect(acceptingReplicas(for: honestSigner.advanced(toEpoch: 1), in: 0) == [])
+    #expect(acceptingReplicas(for: honestSigner.advanced(toEpoch: 1), in: 1) == [1, 2, 3])
   }
 
   @Test func `no replica accepts MACs made with keys from a different seed`() {
     let owner = Principal.replica(replicas[0])
     let ring = KeyRing(
-      of: owner, in: 0, issued: KeyDirectory(seed: 2), published: KeyDirectory(seed: 1))
+      of: owner, in: 0, privateKeyDirectory: KeyDirectory(seed: 2),
+      publicKeyDirectory: KeyDirectory(seed: 1))
     #expect(acceptingReplicas(for: Signer(owner: owner, keys: ring).usingMACs(for: replicas)) == [])
   }
 
   @Test func `the MAC differs for every combination of sender, receiver and session key`() {
     var tags: [[UInt8]] = []
     for sender in replicas.indices {
-      for counter in 0..<Authenticator.keyCount {
+      for keyNumber in 0..<Authenticator.keyCount {
         var signer = signer(sender, .ideal)
-        for other in replicas where other.index != sender { signer.useKey(counter, for: other) }
+        for other in replicas where other.index != sender { signer.useKey(keyNumber, for: other) }
         let checks = KeyDirectory(seed: 1).repeatMACChecks(
           of: signer.sign { content }, over: content, claiming: KeyName(signer.owner, epoch: nil),
           client: nil)
-        #expect(checks.allSatisfy { $0.isValid && $0.keyNumber == counter })
+        #expect(checks.allSatisfy { $0.isValid && $0.keyNumber == keyNumber })
         tags += checks.map(\.tag)
       }
     }
@@ -55,7 +59,8 @@ import Testing
 
   @Test func `a MAC does not verify for other bytes`() {
     let name = SessionKeyName(
-      sender: KeyName(.replica(replicas[0]), epoch: nil), receiver: .replica(replicas[1]), number: 0
+      sender: KeyName(.replica(replicas[0]), epoch: nil), receiver: .replica(replicas[1]),
+      keyNumber: 0
     )
     let key = SessionKey(name, from: KeyDirectory(seed: 1).masterKey)
     #expect(key.verifies(key.mac(over: [1, 2]), over: [1, 2]))
@@ -63,9 +68,10 @@ import Testing
   }
 
   @Test func `with 16 replicas and the highest key number, each receiver still gets one MAC`() {
-    let all = (0..<16).map { ReplicaID($0) }
-    var signer = Signer(owner: .replica(all[15]), seed: 1, scheme: .ideal).usingMACs(for: all)
-    for other in all.dropLast() { signer.useKey(Authenticator.keyCount - 1, for: other) }
+    let allReplicas = (0..<16).map { ReplicaID($0) }
+    var signer = Signer(owner: .replica(allReplicas[15]), seed: 1, scheme: .ideal).usingMACs(
+      for: allReplicas)
+    for other in allReplicas.dropLast() { signer.useKey(Authenticator.keyCount - 1, for: other) }
     #expect(signer.sign { content }.authenticator.count == 15)
     #expect(
       signer.sign(as: signer.owner, in: 0, for: ClientID(0)) { content }.authenticator.count == 1)

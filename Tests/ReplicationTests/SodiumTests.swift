@@ -11,7 +11,7 @@ import Testing
   @Test func `libsodium is initialised when several threads compute their first digest`() async {
     await #expect(processExitsWith: .success) {
       DispatchQueue.concurrentPerform(iterations: 8) { _ in
-        precondition(Digest(of: []).first == 0xe3b0_c442_98fc_1c14)
+        precondition(Digest(of: []).firstWord == 0xe3b0_c442_98fc_1c14)
       }
       #expect(sodium_init() == 1)
     }
@@ -27,7 +27,7 @@ import Testing
   @Test func `digests work if the host program has already initialised libsodium`() async {
     await #expect(processExitsWith: .success) {
       #expect(sodium_init() == 0)
-      #expect(Digest(of: []).first == 0xe3b0_c442_98fc_1c14)
+      #expect(Digest(of: []).firstWord == 0xe3b0_c442_98fc_1c14)
     }
   }
 }

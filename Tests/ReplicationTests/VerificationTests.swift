@@ -9,7 +9,8 @@ import Testing
   func `a signature is valid only if it matches the published key`(keySeed: UInt64, isValid: Bool) {
     let owner = Principal.replica(ReplicaID(1))
     let keys = KeyRing(
-      of: owner, in: 0, issued: KeyDirectory(seed: keySeed), published: KeyDirectory(seed: 1))
+      of: owner, in: 0, privateKeyDirectory: KeyDirectory(seed: keySeed),
+      publicKeyDirectory: KeyDirectory(seed: 1))
     for epoch in [nil, 0, 3] {
       let signature = Signer(owner: owner, keys: keys).sign(as: owner, in: epoch) {
         Encoder(tag: "test")

@@ -6,13 +6,13 @@ import Testing
 
 @Suite struct `The explanation of an attack` {
   private func explanationLines(
-    _ settings: String, goal: String = "violated agreement", byzantine: Int? = nil
+    _ settings: String, goal: String = "violated agreement", byzantineCount: Int? = nil
   )
     throws -> [String]
   {
     let world = try playScenario(settings).world
     return try AttackExplanation(
-      #require(world.search(goal, byzantine: byzantine).attack), from: world
+      #require(world.search(goal, byzantine: byzantineCount).attack), from: world
     ).lines
   }
 
@@ -34,10 +34,10 @@ import Testing
 
   @Test func `an attack explanation notes when there are more faults than are tolerated`() throws {
     #expect(
-      try explanationLines("", byzantine: 2).last
+      try explanationLines("", byzantineCount: 2).last
         == "This run has 2 faulty replicas, but the cluster tolerates 1.")
     #expect(
-      try explanationLines("protocol=paxos", byzantine: 1).last?.hasSuffix(
+      try explanationLines("protocol=paxos", byzantineCount: 1).last?.hasSuffix(
         "Multi-Paxos tolerates only crashes.") == true)
   }
 

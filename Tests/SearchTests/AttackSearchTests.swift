@@ -12,7 +12,9 @@ import Testing
     "durable-pre-prepared", "durable-view", "one-pre-prepare", "prepared", "new-view-quorum",
     "new-view-computed", "not-from-primary", "prepared-proofs", "one-vote",
   ])
-  func `the attack search finds an agreement violation that needs a safety rule to be off`(rule: String)
+  func `the attack search finds an agreement violation that needs a safety rule to be off`(
+    rule: String
+  )
     throws
   {
     let world = try playScenario("without=\(rule)").world
@@ -20,11 +22,11 @@ import Testing
       let attack = try #require(world.search(seed: seed).attack, "seed \(seed)")
       #expect((1...6).contains(attack.moveCount))
       #expect(try world.expectReplays(attack) <= 1)
-      var control = try playScenario("").world
+      var worldWithAllRules = try playScenario("").world
       for command in attack.commands.dropLast() + [.run(.seconds(10))] {
-        _ = try? control.perform(command)
+        _ = try? worldWithAllRules.perform(command)
       }
-      #expect(control.violations.isEmpty, "seed \(seed)")
+      #expect(worldWithAllRules.violations.isEmpty, "seed \(seed)")
     }
   }
 
@@ -32,11 +34,11 @@ import Testing
     ("", 2), ("auth=macs", 2), ("protocol=vr", 1), ("protocol=paxos", 1), ("n=7", 3),
   ])
   func `the search violates agreement with one more Byzantine replica than is tolerated`(
-    settings: String, count: Int
+    settings: String, byzantineCount: Int
   ) throws {
     let world = try playScenario(settings).world
-    let attack = try #require(world.search(byzantine: count).attack)
-    #expect(try world.expectReplays(attack) == count)
+    let attack = try #require(world.search(byzantine: byzantineCount).attack)
+    #expect(try world.expectReplays(attack) == byzantineCount)
   }
 
   @Test(arguments: [
@@ -82,17 +84,21 @@ import Testing
   }
 
   @Test func `replicas that are already faulty count towards the search's fault limit`() throws {
-    let crashed = try playScenario("", "crash R3").world
+    let worldWithOneCrash = try playScenario("", "crash R3").world
     let goal = "R3 crashed and R0 faulty"
-    #expect(try crashed.search(goal, plans: 1_000).attack == nil)
-    #expect(try crashed.search(goal, byzantine: 2).attack != nil)
-    let twoCrashed = try playScenario("", "crash R1", "crash R2").world
-    #expect(try twoCrashed.search("R0 crashed and R3 crashed", plans: 8_000).attack == nil)
-    let byzantine = try playScenario("", "misbehave R3 lie-to-clients").world
-    #expect(try byzantine.search("R0 faulty or R1 faulty or R2 faulty", plans: 1_000).attack == nil)
+    #expect(try worldWithOneCrash.search(goal, plans: 1_000).attack == nil)
+    #expect(try worldWithOneCrash.search(goal, byzantine: 2).attack != nil)
+    let worldWithTwoCrashes = try playScenario("", "crash R1", "crash R2").world
+    #expect(try worldWithTwoCrashes.search("R0 crashed and R3 crashed", plans: 8_000).attack == nil)
+    let worldWithByzantineReplica = try playScenario("", "misbehave R3 lie-to-clients").world
+    #expect(
+      try worldWithByzantineReplica.search("R0 faulty or R1 faulty or R2 faulty", plans: 1_000)
+        .attack == nil)
   }
 
-  @Test func `the attack search respects its limits on attacker actions and Byzantine replicas`() throws {
+  @Test func `the attack search respects its limits on attacker actions and Byzantine replicas`()
+    throws
+  {
     let world = try playScenario("without=one-pre-prepare").world
     #expect(try world.search(byzantine: 0, plans: 1_000).attack == nil)
     #expect(try playScenario("").world.search("view 4", moves: 1, plans: 500).attack == nil)
@@ -112,9 +118,9 @@ import Testing
   }
 
   @Test func `the search can start from a state that already violates another invariant`() throws {
-    let start = try playScenario("without=prepared").world
-    var world = start
-    for command in try #require(start.search("violated prepared-unique").attack).commands {
+    let initialWorld = try playScenario("without=prepared").world
+    var world = initialWorld
+    for command in try #require(initialWorld.search("violated prepared-unique").attack).commands {
       _ = try world.perform(command)
     }
     try world.expectReplays(#require(world.search().attack))
@@ -124,13 +130,13 @@ import Testing
     throws
   {
     let world = try playScenario("without=durable-view").world
-    let singleJob = try world.search()
-    let attack = try #require(singleJob.attack)
+    let singleJobSearch = try world.search()
+    let attack = try #require(singleJobSearch.attack)
     #expect(attack.planNumber > 2 * PlanBatch.size)
-    var incremental = try AttackSearch(for: attack.goal, from: world, limits: SearchLimits())
-    while !incremental.isOver { incremental.proceed() }
-    for other in [try world.search(jobs: 2), try world.search(jobs: 7), incremental] {
-      #expect(other.attack == attack && other.planCount == singleJob.planCount)
+    var incrementalSearch = try AttackSearch(for: attack.goal, from: world, limits: SearchLimits())
+    while !incrementalSearch.isOver { incrementalSearch.proceed() }
+    for otherSearch in [try world.search(jobs: 2), try world.search(jobs: 7), incrementalSearch] {
+      #expect(otherSearch.attack == attack && otherSearch.planCount == singleJobSearch.planCount)
     }
     #expect(try world.search(seed: 2).attack != attack)
   }
@@ -140,20 +146,20 @@ import Testing
     // mutations of them. No plan reaches the goal.
     let world = try playScenario("without=committed").world
     let goal = "violated only-requested"
-    let unsharded = try world.search(goal, plans: 1_600)
+    let unshardedSearch = try world.search(goal, plans: 1_600)
     let shards = try (1...4).map {
       try world.search(goal, plans: 1_600, shard: #require(Shard("\($0)/4")))
     }
     #expect(shards.map(\.planCount) == [500, 500, 350, 250])
-    #expect(shards.map(\.stepCount).reduce(0, +) == unsharded.stepCount)
+    #expect(shards.map(\.stepCount).reduce(0, +) == unshardedSearch.stepCount)
   }
 
   @Test func `mutating an attack plan keeps about three quarters of its random choices`() {
     var random = RandomSource(1)
     let seeds = PlanSeeds(&random)
     let unchangedCount = (0..<100).map { _ in
-      let mutated = seeds.mutated(&random)
-      return PlanSeeds.Decision.allCases.count { mutated[$0] == seeds[$0] }
+      let mutatedSeeds = seeds.mutated(&random)
+      return PlanSeeds.Decision.allCases.count { mutatedSeeds[$0] == seeds[$0] }
     }.reduce(0, +)
     #expect((70...80).contains(unchangedCount / PlanSeeds.Decision.allCases.count))
   }
@@ -162,16 +168,16 @@ import Testing
   func `a malformed or out-of-range shard is rejected`(text: String) { #expect(Shard(text) == nil) }
 
   @Test func `delta debugging reduces a list to exactly the required elements`() {
-    for needed in [[], [0], [19], [3, 4, 17], Array(0..<20)] {
+    for requiredElements in [[], [0], [19], [3, 4, 17], Array(0..<20)] {
       var debugger = DeltaDebugger(Array(0..<20))
       while let candidate = debugger.candidate {
-        if needed.allSatisfy(candidate.contains) {
+        if requiredElements.allSatisfy(candidate.contains) {
           debugger.accept(candidate)
         } else {
           debugger.reject()
         }
       }
-      #expect(debugger.shortestPassing == needed)
+      #expect(debugger.shortestPassing == requiredElements)
     }
   }
 }

@@ -7,11 +7,11 @@ extension Campaign {
   ///
   /// Tests compare the result with that of the parallel `search`.
   mutating func run(
-    seeds: some Sequence<UInt64>, until isOver: (Campaign) -> Bool = { _ in false }
+    seeds: some Sequence<UInt64>, until shouldStop: (Campaign) -> Bool = { _ in false }
   ) {
     for seed in seeds {
-      if isOver(self) { return }
-      record(Self.outcome(of: seed, like: self) { isOver(self) })
+      if shouldStop(self) { return }
+      record(Self.outcome(of: seed, like: self) { shouldStop(self) })
     }
   }
 }

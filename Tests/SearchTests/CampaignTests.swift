@@ -11,31 +11,31 @@ import Testing
   @Test func `the statistics of a series of random runs do not depend on the order of the seeds`() {
     var campaign = Campaign()
     campaign.run(seeds: 1...8)
-    var reordered = Campaign()
-    reordered.run(seeds: [1, 3, 5, 7, 2, 4, 6, 8])
-    #expect(reordered.statistics == campaign.statistics)
+    var reorderedCampaign = Campaign()
+    reorderedCampaign.run(seeds: [1, 3, 5, 7, 2, 4, 6, 8])
+    #expect(reorderedCampaign.statistics == campaign.statistics)
     #expect(campaign.statistics.runCount == 8 && campaign.failure == nil)
-    #expect(campaign.statistics.deliveries > 1_000 && campaign.statistics.rejections.count > 5)
+    #expect(campaign.statistics.deliveryCount > 1_000 && campaign.statistics.rejections.count > 5)
   }
 
   @Test(arguments: [1, 2, 5])
   func `random runs give the same result in parallel as in sequence`(jobs: Int) throws {
     // With this rule off, the first seeds pass and several later seeds fail, so the parallel search
     // must pick the earliest failure.
-    var sequential = Campaign(rulesOff: [.committed])
-    sequential.run(seeds: 1...300) { $0.failure != nil }
+    var sequentialCampaign = Campaign(rulesOff: [.committed])
+    sequentialCampaign.run(seeds: 1...300) { $0.failure != nil }
     var campaign = Campaign(rulesOff: [.committed])
     campaign.search(from: 1, jobs: jobs)
     let failure = try #require(campaign.failure)
     #expect(
-      failure.scenario == sequential.failure?.scenario
-        && campaign.statistics == sequential.statistics)
-    #expect(failure.statistics == sequential.failure?.statistics)
-    #expect(failure.faultCommandCount == sequential.failure?.faultCommandCount)
+      failure.scenario == sequentialCampaign.failure?.scenario
+        && campaign.statistics == sequentialCampaign.statistics)
+    #expect(failure.statistics == sequentialCampaign.failure?.statistics)
+    #expect(failure.faultCommandCount == sequentialCampaign.failure?.faultCommandCount)
     #expect(UInt64(campaign.statistics.runCount) == failure.seed)
-    var bounded = Campaign()
-    bounded.search(from: .max - 2, jobs: jobs)
-    #expect(bounded.statistics.runCount == 3)
+    var campaignNearMaxSeed = Campaign()
+    campaignNearMaxSeed.search(from: .max - 2, jobs: jobs)
+    #expect(campaignNearMaxSeed.statistics.runCount == 3)
   }
 
   @Test func `a series of random runs ends when its stop condition becomes true`() {
@@ -47,40 +47,41 @@ import Testing
   @Test func `a random run is abandoned at the step limit, or earlier if asked to stop`() {
     // With this seed, a client is forced to retry so often that it waits for days of simulated
     // time.
-    let rules: RuleSet = [.timeout, .resend, .reconnect]
-    let longRun = RandomWalk.outcome(of: 16_000, rulesOff: rules)
-    #expect(longRun.statistics.abandonedRuns == 1 && longRun.statistics.steps >= Trial.maxSteps)
+    let disabledRules: RuleSet = [.timeout, .resend, .reconnect]
+    let longRun = RandomWalk.outcome(of: 16_000, rulesOff: disabledRules)
+    #expect(
+      longRun.statistics.abandonedRunCount == 1 && longRun.statistics.stepCount >= Trial.maxSteps)
     #expect(longRun.isSuccess && longRun.problemDescriptions.isEmpty)
     var pollCount = 0
-    var campaign = Campaign(rulesOff: rules)
+    var campaign = Campaign(rulesOff: disabledRules)
     campaign.run(seeds: 16_000...) { _ in
       pollCount += 1
       return pollCount > 10
     }
-    #expect(campaign.statistics.runCount == 1 && campaign.statistics.abandonedRuns == 1)
-    #expect(campaign.statistics.steps < Trial.maxSteps / 10)
+    #expect(campaign.statistics.runCount == 1 && campaign.statistics.abandonedRunCount == 1)
+    #expect(campaign.statistics.stepCount < Trial.maxSteps / 10)
   }
 
   @Test(arguments: [Rule.committed, .proofsInViewChange])
   func `a violation found by random runs is minimised to a replayable scenario`(
     rule: Rule
   ) throws {
-    var rules = RuleSet()
-    rules.insert(rule)
-    var campaign = Campaign(rulesOff: rules)
+    var disabledRules = RuleSet()
+    disabledRules.insert(rule)
+    var campaign = Campaign(rulesOff: disabledRules)
     campaign.run(seeds: 1...300) { $0.failure != nil }
     let failure = try #require(campaign.failure, "300 walks without \(rule.name) went well")
-    let shortest = Minimiser.minimised(failure, maxReplays: 600)
+    let minimisedFailure = Minimiser.minimised(failure, maxReplays: 600)
     let seed = failure.seed
-    #expect(shortest.commands.count * 2 < failure.commands.count, "PBFT_SEED=\(seed)")
+    #expect(minimisedFailure.commands.count * 2 < failure.commands.count, "PBFT_SEED=\(seed)")
     let invariant = try #require(failure.violations.first?.invariant)
-    #expect(shortest.violations.first?.invariant == invariant)
+    #expect(minimisedFailure.violations.first?.invariant == invariant)
 
-    let scenario = try Scenario(parsing: shortest.scenario.text)
-    #expect(scenario.statements == shortest.scenario.statements)
+    let scenario = try Scenario(parsing: minimisedFailure.scenario.text)
+    #expect(scenario.statements == minimisedFailure.scenario.statements)
     var player = ScenarioPlayer(scenario)
     try player.play()
-    #expect(player.history.world.violations == shortest.violations, "PBFT_SEED=\(seed)")
+    #expect(player.history.world.violations == minimisedFailure.violations, "PBFT_SEED=\(seed)")
     #expect(!player.passed)
   }
 
@@ -92,16 +93,18 @@ import Testing
     let failure = try #require(campaign.failure, "300 walks without resend went well")
     let problem = try #require(failure.livenessFailure)
     #expect(problem.contains("after the faults stopped") || problem.contains("still behind"))
-    let shortest = Minimiser.minimised(failure, maxReplays: 60)
-    #expect(shortest.livenessFailure != nil)
-    #expect(shortest.commands.count < failure.commands.count)
-    let scenario = try Scenario(parsing: shortest.scenario.text)
+    let minimisedFailure = Minimiser.minimised(failure, maxReplays: 60)
+    #expect(minimisedFailure.livenessFailure != nil)
+    #expect(minimisedFailure.commands.count < failure.commands.count)
+    let scenario = try Scenario(parsing: minimisedFailure.scenario.text)
     var player = ScenarioPlayer(scenario)
     try player.play()
     #expect(player.outcomes.count == 1 && !player.passed)
   }
 
-  @Test func `random runs find a lagging replica if catching up on reconnection is disabled`() throws {
+  @Test func `random runs find a lagging replica if catching up on reconnection is disabled`()
+    throws
+  {
     var campaign = Campaign(rulesOff: [.reconnect])
     campaign.run(seeds: 1...100) { $0.failure != nil }
     let failure = try #require(campaign.failure, "100 walks without reconnect went well")
@@ -114,22 +117,24 @@ import Testing
     campaign.run(seeds: 1...300) { $0.failure != nil }
     let failure = try #require(campaign.failure)
     var pollCount = 0
-    let minimised = Minimiser.minimised(failure) {
+    let minimisedOutcome = Minimiser.minimised(failure) {
       pollCount += 1
       return pollCount > 5
     }
     #expect(pollCount < 12)
-    #expect(minimised.violations.first?.invariant == failure.violations.first?.invariant)
+    #expect(minimisedOutcome.violations.first?.invariant == failure.violations.first?.invariant)
     #expect(Minimiser.minimised(failure) { true }.violations.isEmpty == false)
   }
 
   @Test func `the minimiser leaves a passing run unchanged`() {
     let outcome = RandomWalk.outcome(of: 1)
     #expect(outcome.isSuccess && outcome.problemDescriptions.isEmpty)
-    let minimised = Minimiser.minimised(outcome)
-    #expect(minimised.commands == outcome.commands && minimised.statistics == outcome.statistics)
-    #expect(minimised.scenario == outcome.scenario)
-    #expect(minimised.faultCommandCount == outcome.faultCommandCount)
+    let minimisedOutcome = Minimiser.minimised(outcome)
+    #expect(
+      minimisedOutcome.commands == outcome.commands
+        && minimisedOutcome.statistics == outcome.statistics)
+    #expect(minimisedOutcome.scenario == outcome.scenario)
+    #expect(minimisedOutcome.faultCommandCount == outcome.faultCommandCount)
     #expect(outcome.scenario.commands == outcome.commands)
   }
 }

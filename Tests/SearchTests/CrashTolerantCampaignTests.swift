@@ -14,8 +14,9 @@ import Testing
     campaign.run(seeds: 1...400) { $0.failure != nil }
     let problems = campaign.failure?.problemDescriptions ?? []
     #expect(problems.isEmpty, "seed \(campaign.failure?.seed ?? 0): \(problems)")
-    #expect(campaign.statistics.runCount == 400 && campaign.statistics.violations == 0)
-    #expect(campaign.statistics.livenessFailures == 0 && campaign.statistics.abandonedRuns < 4)
+    #expect(campaign.statistics.runCount == 400 && campaign.statistics.violationCount == 0)
+    #expect(
+      campaign.statistics.livenessFailureCount == 0 && campaign.statistics.abandonedRunCount < 4)
   }
 
   /// The limit is 4,000 runs because the design model of these protocols found a violation for each
@@ -31,7 +32,7 @@ import Testing
     rule: Rule, replicationProtocol: ReplicationProtocol
   ) throws {
     var campaign = Campaign(of: replicationProtocol, rulesOff: [rule])
-    campaign.run(seeds: 1...4_000) { $0.statistics.violations > 0 }
+    campaign.run(seeds: 1...4_000) { $0.statistics.violationCount > 0 }
     let failure = try #require(campaign.failure, "\(rule.name) is missed by nobody")
     #expect(!failure.violations.isEmpty, "\(rule.name): \(failure.problemDescriptions)")
   }

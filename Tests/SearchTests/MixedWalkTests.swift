@@ -14,7 +14,7 @@ import Testing
   func `random runs that combine optional protocol features stay safe and live`(
     part: Int
   ) {
-    var reconfigured: [(settings: Settings, size: Int)] = []
+    var reconfiguredClusters: [(settings: Settings, size: Int)] = []
     // These are regression seeds. With the first, a replica falls behind while it holds a
     // conflicting proposal. With the second, a replica falls behind with a conflicting vote.
     let conflictSeed: UInt64 = part == 0 ? 22_038 : 5_021_215
@@ -26,20 +26,20 @@ import Testing
       var walk = RandomWalk(seed: seed, mixed: true, optimised: seed != conflictSeed)
       walk.finish()
       for problem in walk.outcome.problemDescriptions { fail(problem, seed) }
-      if walk.outcome.statistics.abandonedRuns > 0 { fail("given up", seed) }
+      if walk.outcome.statistics.abandonedRunCount > 0 { fail("given up", seed) }
       if walk.world.members.epoch > 0 {
-        reconfigured.append((walk.world.settings, walk.world.cluster.replicaCount))
+        reconfiguredClusters.append((walk.world.settings, walk.world.cluster.replicaCount))
       }
     }
     guard Seeds.fromEnvironment == nil else { return }
-    #expect(reconfigured.count { $1 < $0.cluster.replicaCount } > 10)
-    #expect(reconfigured.count { $1 > $0.cluster.replicaCount } > 10)
+    #expect(reconfiguredClusters.count { $1 < $0.cluster.replicaCount } > 10)
+    #expect(reconfiguredClusters.count { $1 > $0.cluster.replicaCount } > 10)
     #expect(
-      reconfigured.map(\.settings).contains {
-        $0.clockBound != nil && $0.outstanding > 1 && $0.batchSize > 1
+      reconfiguredClusters.map(\.settings).contains {
+        $0.clockBound != nil && $0.maxOutstanding > 1 && $0.batchSize > 1
       })
     #expect(
-      reconfigured.map(\.settings).contains {
+      reconfiguredClusters.map(\.settings).contains {
         $0.usesMACs && $0.executesTentatively && $0.hasFastReads && $0.usesDigestReplies
       })
   }
@@ -55,7 +55,7 @@ import Testing
     // parsing.
     let lines =
       ["world " + legacyWalk.world.configuration.text] + legacyWalk.trial.commands.map(\.text)
-    let saved = try Scenario(parsing: lines.joined(separator: "\n"))
-    #expect(saved.lines.map(\.statement) == legacyWalk.trial.commands.map { .command($0) })
+    let savedScenario = try Scenario(parsing: lines.joined(separator: "\n"))
+    #expect(savedScenario.lines.map(\.statement) == legacyWalk.trial.commands.map { .command($0) })
   }
 }

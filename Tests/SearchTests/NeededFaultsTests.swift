@@ -7,15 +7,15 @@ import Testing
 @Suite struct `Finding the faults that caused a condition` {
   /// Returns the faults in `history` that are needed for the condition `text`, and checks that the
   /// minimised run still meets the condition.
-  private func neededFaults(_ text: String, in history: History, slice: Int = 1_000) throws
+  private func neededFaults(_ text: String, in history: History, workPerCall: Int = 1_000) throws
     -> [String]
   {
     let condition = try history.world.condition(text)
     var analysis = try NeededFaults(for: condition, in: history)
-    while !analysis.isOver { try analysis.proceed(for: slice) }
-    var minimised = History(history.world.configuration)
-    for command in analysis.commands { try minimised.perform(command) }
-    #expect(minimised.world.holds(condition))
+    while !analysis.isOver { try analysis.proceed(for: workPerCall) }
+    var minimisedHistory = History(history.world.configuration)
+    for command in analysis.commands { try minimisedHistory.perform(command) }
+    #expect(minimisedHistory.world.holds(condition))
     for fault in analysis.faults {
       #expect(history.recordedAction(after: fault.step - 1) == .command(fault.command))
     }
@@ -24,21 +24,21 @@ import Testing
 
   @Test(arguments: ["", "latency=60ms", "protocol=vr", "protocol=paxos", "auth=macs"], [1, 1_000])
   func `fault minimisation separates needed faults from irrelevant ones`(
-    settings: String, slice: Int
+    settings: String, workPerCall: Int
   ) throws {
     let history = try playScenario(
       settings, "delay R1>R2 20ms", "run 1s", "cut R1>bob", "run 10ms", "heal", "crash R0",
       "request alice put x 1", "run 8s")
-    #expect(try neededFaults("R1 view 1", in: history, slice: slice) == ["crash R0"])
+    #expect(try neededFaults("R1 view 1", in: history, workPerCall: workPerCall) == ["crash R0"])
   }
 
   @Test func `fault minimisation keeps a fault's position among simultaneous events`() throws {
     let history = try playScenario(
       "latency=60ms", "request alice put x 1", "duplicate #1", "step 4", "crash R2", "run 1s")
     let condition = "R1 pre-prepared 1 and not R2 pre-prepared 1 and R3 executed 1"
-    let earlierCrash = try playScenario(
+    let historyWithEarlierCrash = try playScenario(
       "latency=60ms", "request alice put x 1", "duplicate #1", "step 3", "crash R2", "run 1s")
-    #expect(try neededFaults(condition, in: earlierCrash) == ["crash R2"])
+    #expect(try neededFaults(condition, in: historyWithEarlierCrash) == ["crash R2"])
     #expect(throws: CommandError.self) { try neededFaults(condition, in: history) }
   }
 
@@ -54,7 +54,8 @@ import Testing
     #expect(try neededFaults("not alice/1 accepted", in: history) == ["crash R1", "crash R2"])
   }
 
-  @Test func `fault minimisation blames no fault for a later condition that holds without faults`() throws
+  @Test func `fault minimisation blames no fault for a later condition that holds without faults`()
+    throws
   {
     var history = try playScenario(
       "", "request alice put x 1", "run 10ms", "crash R3", "restart R3", "run 2s")

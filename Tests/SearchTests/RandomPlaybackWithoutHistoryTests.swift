@@ -25,7 +25,7 @@ import Testing
       do throws(LanguageError) { try player.play { traceEvents += $1 } } catch {
         self.error = error
       }
-      outcomes = player.outcomes + player.skipped
+      outcomes = player.outcomes + player.skippedCommands
       (step, time) = (player.history.step, player.history.world.now)
       violations = player.history.world.violations
     }
@@ -38,11 +38,11 @@ import Testing
       var walk = RandomWalk(seed: seed)
       walk.finish()
       let scenario = walk.outcome.scenario
-      var historyFree = scenario
-      historyFree.lines.removeAll {
+      var historyFreeScenario = scenario
+      historyFreeScenario.lines.removeAll {
         Scenario(configuration: Configuration(), lines: [$0]).needsPastRecords
       }
-      for scenario in [scenario, historyFree] {
+      for scenario in [scenario, historyFreeScenario] {
         if !scenario.needsPastRecords { historyFreeCount += 1 }
         if PlaybackResult(scenario, keepingPast: true)
           != PlaybackResult(scenario, keepingPast: false)

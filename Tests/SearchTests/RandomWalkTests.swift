@@ -16,9 +16,9 @@ import Testing
       var walk = RandomWalk(seed: seed)
       walk.injectFaults()
       if seed < 4 {
-        var repeated = RandomWalk(seed: seed)
-        repeated.injectFaults()
-        #expect(repeated.trial.commands == walk.trial.commands, "PBFT_SEED=\(seed)")
+        var repeatedWalk = RandomWalk(seed: seed)
+        repeatedWalk.injectFaults()
+        #expect(repeatedWalk.trial.commands == walk.trial.commands, "PBFT_SEED=\(seed)")
       }
       #expect(
         walk.byzantineReplicas.count <= walk.world.cluster.faultsTolerated, "PBFT_SEED=\(seed)")
@@ -34,7 +34,7 @@ import Testing
         case .jitter: otherFaults.insert("jitter")
         case .duplicateLink: otherFaults.insert("duplicate")
         case .timeout: otherFaults.insert("timeout")
-        case .lose(let pattern, _) where pattern.only != .everything:
+        case .lose(let pattern, _) where pattern.filter != .everything:
           otherFaults.insert("lose some")
         case .honestClient: otherFaults.insert("honest client")
         case .forge(let forgery):

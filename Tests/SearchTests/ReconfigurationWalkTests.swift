@@ -8,21 +8,23 @@ import Testing
 
 /// Tests random runs in which replicas join and leave while faults are injected.
 @Suite struct `Random runs with reconfiguration` {
-  static let parts = 4
+  static let partCount = 4
   static let seedCount = 400
 
-  @Test(arguments: 0..<parts)
+  @Test(arguments: 0..<partCount)
   func `random runs with reconfiguration stay safe and complete all requests`(part: Int) {
-    var epochs = 0
-    for seed in Seeds.part(part, of: Self.parts, outOf: Self.seedCount) {
+    var reconfigurationCount = 0
+    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.seedCount) {
       var walk = RandomWalk(seed: seed, changingMembers: true)
       walk.finish()
       for problem in walk.outcome.problemDescriptions { fail(problem, seed) }
-      if walk.outcome.statistics.abandonedRuns > 0 { fail("given up", seed) }
-      epochs += walk.world.members.epoch
+      if walk.outcome.statistics.abandonedRunCount > 0 { fail("given up", seed) }
+      reconfigurationCount += walk.world.members.epoch
     }
     // Require enough reconfigurations, or this test would only repeat the ordinary random runs.
     guard Seeds.fromEnvironment == nil else { return }
-    #expect(epochs > Self.seedCount / Self.parts / 2, "only \(epochs) changes")
+    #expect(
+      reconfigurationCount > Self.seedCount / Self.partCount / 2,
+      "only \(reconfigurationCount) changes")
   }
 }

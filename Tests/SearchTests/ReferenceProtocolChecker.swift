@@ -13,15 +13,15 @@ struct ReferenceProtocolChecker {
   }
 
   private var replicas: Set<ReplicaID> = []
-  private var prepared: Set<SlotRecord> = []
+  private var preparedSlots: Set<SlotRecord> = []
   /// The smallest number of correct replicas that had prepared a request when some replica
   /// committed it.
-  private var fewestPrepared = Int.max
-  private var executed: Set<SlotRecord> = []
-  private var selections: [View: [Selection]] = [:]
+  private var minPreparedCountAtCommit = Int.max
+  private var executedSlots: Set<SlotRecord> = []
+  private var newViewSelections: [View: [Selection]] = [:]
   private var serviceChecker: ReferenceServiceChecker
-  private(set) var viewsEntered = 0
-  private(set) var executions = 0
+  private(set) var enteredViewCount = 0
+  private(set) var executionCount = 0
 
   /// Records the events of the clients, and of the replicas that were correct throughout the random
   /// run `walk`.
@@ -45,20 +45,21 @@ struct ReferenceProtocolChecker {
       switch traceEvent.kind {
       case .observed(.replica(let replica), .phase(.prepared, let view, let n, let digest, _)):
         replicas.insert(replica)
-        prepared.insert(SlotRecord(replica: replica, view: view, sequence: n, digest: digest))
+        preparedSlots.insert(SlotRecord(replica: replica, view: view, sequence: n, digest: digest))
       case .observed(_, .phase(.committed, let view, let n, let digest, _)):
         // A request that is committed-local at one replica must already be prepared at f + 1
         // correct replicas.
         let preparedCount = replicas.count {
-          prepared.contains(SlotRecord(replica: $0, view: view, sequence: n, digest: digest))
+          preparedSlots.contains(SlotRecord(replica: $0, view: view, sequence: n, digest: digest))
         }
-        fewestPrepared = min(fewestPrepared, preparedCount)
+        minPreparedCountAtCommit = min(minPreparedCountAtCommit, preparedCount)
       case .observed(.replica(let replica), .executedBatch(let n, let digest)):
-        executions += 1
-        executed.insert(SlotRecord(replica: replica, view: View(0), sequence: n, digest: digest))
-      case .observed(_, .view(let view, true, let entrance?)):
-        viewsEntered += 1
-        selections[view, default: []].append(entrance.selection)
+        executionCount += 1
+        executedSlots.insert(
+          SlotRecord(replica: replica, view: View(0), sequence: n, digest: digest))
+      case .observed(_, .view(let view, true, let viewEntry?)):
+        enteredViewCount += 1
+        newViewSelections[view, default: []].append(viewEntry.selection)
       default: break
       }
     }
@@ -69,21 +70,21 @@ struct ReferenceProtocolChecker {
   /// Faulty replicas must have been faulty from the start, and their events must not have been
   /// recorded.
   func violatedInvariants(in cluster: Cluster) -> [Invariant] {
-    var violated = serviceChecker.violated
+    var violated = serviceChecker.violatedInvariants
     // No two correct replicas prepare different requests for the same view and sequence number.
     for (_, records) in Dictionary(
-      grouping: prepared, by: { [$0.view.number, $0.sequence.number] })
+      grouping: preparedSlots, by: { [$0.view.number, $0.sequence.number] })
     where Set(records.map(\.digest)).count > 1 { violated.insert(.preparedUnique) }
     let recordsByProposal = Dictionary(
-      grouping: prepared,
+      grouping: preparedSlots,
       by: {
         SlotRecord(replica: ReplicaID(0), view: $0.view, sequence: $0.sequence, digest: $0.digest)
       })
-    if fewestPrepared < cluster.weakQuorum { violated.insert(.committedMeansPrepared) }
+    if minPreparedCountAtCommit < cluster.weakQuorum { violated.insert(.committedMeansPrepared) }
     // A request prepared at f + 1 correct replicas keeps its sequence number in every later
     // NEW-VIEW, unless that number is at most min-s.
     for (proposal, records) in recordsByProposal where records.count >= cluster.weakQuorum {
-      for (view, viewSelections) in selections where view > proposal.view {
+      for (view, viewSelections) in newViewSelections where view > proposal.view {
         for selection in viewSelections where proposal.sequence > selection.minS {
           if selection.reproposals.first(where: { $0.sequence == proposal.sequence })?.digest
             != proposal.digest
@@ -93,7 +94,7 @@ struct ReferenceProtocolChecker {
         }
       }
     }
-    for (_, records) in Dictionary(grouping: executed, by: \.sequence)
+    for (_, records) in Dictionary(grouping: executedSlots, by: \.sequence)
     where Set(records.map(\.digest)).count > 1 { violated.insert(.agreement) }
     return violated.sorted { $0.rawValue < $1.rawValue }
   }

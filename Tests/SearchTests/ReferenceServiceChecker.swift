@@ -7,16 +7,16 @@ struct ReferenceServiceChecker {
   private struct Execution {
     let replica: ReplicaID
     let sequence: SequenceNumber
-    let index: Int
+    let indexInBatch: Int
     let request: Request
     let result: String
   }
 
   private var sentRequests: [Request] = []
   private var executions: [Execution] = []
-  private var checkpoints: [SequenceNumber: Set<Digest>] = [:]
-  private var windows: [ReplicaID: ClosedRange<Int>] = [:]
-  private(set) var violated: Set<Invariant> = []
+  private var checkpointDigests: [SequenceNumber: Set<Digest>] = [:]
+  private var watermarkRanges: [ReplicaID: ClosedRange<Int>] = [:]
+  private(set) var violatedInvariants: Set<Invariant> = []
   /// The faulty client, if any.
   ///
   /// The results that this client accepts are not checked, and it may sign requests that have no
@@ -30,42 +30,45 @@ struct ReferenceServiceChecker {
     case .observed(_, .requested(let request)): sentRequests.append(request)
     case .observed(
       .replica(let replica), .executed(let n, let index, let request, let result, false)):
-      execute(
-        Execution(replica: replica, sequence: n, index: index, request: request, result: result))
+      recordExecution(
+        Execution(
+          replica: replica, sequence: n, indexInBatch: index, request: request, result: result))
     case .send(_, .checkpoint(let checkpoint), let from, _, _)
     where from == .replica(checkpoint.replica):
-      checkpoints[checkpoint.sequence, default: []].insert(checkpoint.digest)
-      if checkpoints[checkpoint.sequence]?.count ?? 0 > 1 { violated.insert(.checkpointsEqual) }
+      checkpointDigests[checkpoint.sequence, default: []].insert(checkpoint.digest)
+      if checkpointDigests[checkpoint.sequence]?.count ?? 0 > 1 {
+        violatedInvariants.insert(.checkpointsEqual)
+      }
     case .observed(.replica(let replica), .stable(_, let low, let high)):
-      windows[replica] = low.number + 1...high.number
+      watermarkRanges[replica] = low.number + 1...high.number
     case .receive(_, let message, _, .replica(let replica), let ruleResult):
       checkWatermarks(message, ruleResult, at: replica)
     case .observed(.replica(let replica), .executedBatch(let n, _)):
-      if let window = windows[replica], n.number > window.upperBound {
-        violated.insert(.withinWindow)
+      if let window = watermarkRanges[replica], n.number > window.upperBound {
+        violatedInvariants.insert(.withinWindow)
       }
     case .observed(.client(let client), .accepted(let timestamp, let result, _))
     where client != faultyClient:
       let matchesExecution = executions.contains {
         $0.request.client == client && $0.request.timestamp == timestamp && $0.result == result
       }
-      if !matchesExecution { violated.insert(.clientAgrees) }
+      if !matchesExecution { violatedInvariants.insert(.clientAgrees) }
     default: break
     }
   }
 
-  private mutating func execute(_ execution: Execution) {
+  private mutating func recordExecution(_ execution: Execution) {
     let request = execution.request
     let wasRequested =
       sentRequests.contains { $0 == request }
       || (request.client == faultyClient && request.isFromClaimedSender)
-    if !wasRequested { violated.insert(.onlyRequested) }
+    if !wasRequested { violatedInvariants.insert(.onlyRequested) }
     for other in executions where other.request == execution.request {
-      if other.result != execution.result { violated.insert(.oneResult) }
+      if other.result != execution.result { violatedInvariants.insert(.oneResult) }
       if other.replica == execution.replica,
-        other.sequence != execution.sequence || other.index != execution.index
+        other.sequence != execution.sequence || other.indexInBatch != execution.indexInBatch
       {
-        violated.insert(.exactlyOnce)
+        violatedInvariants.insert(.exactlyOnce)
       }
     }
     executions.append(execution)
@@ -76,8 +79,9 @@ struct ReferenceServiceChecker {
   ) {
     guard [.prePrepare, .prepare, .commit].contains(message.kind),
       [.accepted, .kept].contains(ruleResult.verdict),
-      ruleResult.rule != .higherViewKept, let n = message.sequence, let window = windows[replica]
+      ruleResult.rule != .higherViewKept, let n = message.sequence,
+      let window = watermarkRanges[replica]
     else { return }
-    if !window.contains(n.number) { violated.insert(.withinWindow) }
+    if !window.contains(n.number) { violatedInvariants.insert(.withinWindow) }
   }
 }

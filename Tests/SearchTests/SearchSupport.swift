@@ -27,7 +27,7 @@ extension World {
   ) throws -> AttackSearch {
     var search = try AttackSearch(
       for: condition(goal), from: self,
-      limits: SearchLimits(byzantine: byzantine, moves: moves, plans: plans, seed: seed))
+      limits: SearchLimits(maxByzantine: byzantine, moveLimit: moves, planLimit: plans, seed: seed))
     search.finish(shard: shard, jobs: jobs)
     return search
   }

@@ -18,33 +18,34 @@ import Testing
     for command in commands { events += try history.perform(command) }
   }
 
-  private var counters: [Int] { history.world.replicas.map(\.keyCounter) }
+  private var keyCounters: [Int] { history.world.replicas.map(\.keyCounter) }
 
-  private var oldKeyRejections: Int {
+  private var oldKeyRejectionCount: Int {
     events.count {
       guard case .receive(_, _, _, _, let result) = $0.kind else { return false }
       return result.rule == .keyCurrent && result.verdict == .refused
     }
   }
 
-  private let write = Command.request(alice, .append(key: "x", value: "a"))
+  private let writeRequest = Command.request(alice, .append(key: "x", value: "a"))
 
-  @Test mutating func `replicas refresh their MAC keys once, ten seconds after the keys are first used`()
+  @Test
+  mutating func `replicas refresh their MAC keys once, ten seconds after the keys are first used`()
     throws
   {
-    try perform(.run(.seconds(30)), write, .run(.seconds(9)))
-    #expect(counters == [0, 0, 0, 0])
+    try perform(.run(.seconds(30)), writeRequest, .run(.seconds(9)))
+    #expect(keyCounters == [0, 0, 0, 0])
     try perform(.run(.seconds(60)))
-    #expect(counters == [1, 1, 1, 1])
+    #expect(keyCounters == [1, 1, 1, 1])
     #expect(history.world.holds(.idle))
   }
 
   @Test mutating func `a lost NEW-KEY is sent again, with no view change`() throws {
     try perform(
       .lose(LinkPattern(from: nil, to: nil, only: MessageFilter(.newKey)), percent: 100),
-      .fire(.replica(r1), .keyRefresh), .fire(.replica(r2), .keyRefresh), .heal(nil), write,
+      .fire(.replica(r1), .keyRefresh), .fire(.replica(r2), .keyRefresh), .heal(nil), writeRequest,
       .run(.seconds(5)))
-    #expect(oldKeyRejections > 0)
+    #expect(oldKeyRejectionCount > 0)
     #expect(history.world.holds(.and(.executed(1), .accepted(alice))))
     #expect(history.world.replicas.allSatisfy { $0.view == v0 })
   }
@@ -54,29 +55,33 @@ import Testing
     throws
   {
     try perform(
-      .fire(.replica(r3), .keyRefresh), .run(.seconds(1)), .crash(r3), write, .run(.seconds(15)),
+      .fire(.replica(r3), .keyRefresh), .run(.seconds(1)), .crash(r3), writeRequest,
+      .run(.seconds(15)),
       .restart(r3), .run(.seconds(5)))
-    #expect(counters == [1, 1, 1, 2])
+    #expect(keyCounters == [1, 1, 1, 2])
     #expect(history.world.holds(.executed(1, by: r3)))
   }
 
-  @Test mutating func `requests keep executing when the numbering of MAC keys wraps around`() throws {
+  @Test mutating func `requests keep executing when the numbering of MAC keys wraps around`() throws
+  {
     try perform(.load(every: .milliseconds(900)), .run(.seconds(200)), .load(every: nil))
     try perform(.run(.seconds(30)))
-    #expect(counters.allSatisfy { $0 > Authenticator.keyCount })
+    #expect(keyCounters.allSatisfy { $0 > Authenticator.keyCount })
     #expect(history.world.replicas.allSatisfy { $0.view == v0 && $0.lastExecuted.number > 200 })
   }
 
   @Test func `real and simulated MACs give the same run, even after rewinding`() throws {
     let commands: [Command] = [
-      write, .run(.milliseconds(170)), .fire(.replica(r2), .keyRefresh), .crash(r0),
+      writeRequest, .run(.milliseconds(170)), .fire(.replica(r2), .keyRefresh), .crash(r0),
       .request(bob, .get(key: "x")), .run(.seconds(8)), .restart(r0), .run(.seconds(8)),
     ]
-    var (real, ideal) = (History(Self.configuration(.ed25519)), history)
-    for command in commands { #expect(try real.perform(command) == ideal.perform(command)) }
-    #expect(real.world.holds(.accepted(bob)))
-    real.seek(real.end - 20)
-    ideal.seek(ideal.end - 20)
-    #expect(real.world.stateHash == ideal.world.stateHash)
+    var (realMACHistory, idealMACHistory) = (History(Self.configuration(.ed25519)), history)
+    for command in commands {
+      #expect(try realMACHistory.perform(command) == idealMACHistory.perform(command))
+    }
+    #expect(realMACHistory.world.holds(.accepted(bob)))
+    realMACHistory.seek(realMACHistory.end - 20)
+    idealMACHistory.seek(idealMACHistory.end - 20)
+    #expect(realMACHistory.world.stateHash == idealMACHistory.world.stateHash)
   }
 }

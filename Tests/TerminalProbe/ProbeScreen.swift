@@ -5,7 +5,7 @@ extension Role {
   static let colours = (1...6).map { Role(UInt8($0)) }
 }
 
-let rainbow = Theme(
+let rainbowTheme = Theme(
   name: "rainbow",
   indexed256: [TextAttributes(.index(255), on: .index(234))]
     + [75, 178, 49, 225, 167, 209].map { TextAttributes(.index($0), on: .index(234)) },
@@ -13,13 +13,13 @@ let rainbow = Theme(
   monochrome: [[], .bold, .reverse, .underline])
 
 /// Draws the screen that the tests expect: a title, a box of coloured dots, and the latest inputs.
-func draw(size: Size, glyphs: Glyphs, about: String, log: [String]) -> CellBuffer {
+func draw(size: Size, glyphs: Glyphs, colourDepthName: String, log: [String]) -> CellBuffer {
   var buffer = CellBuffer(size: size)
-  buffer.put("probe \(size.columns)x\(size.rows) \(about)", at: .zero)
+  buffer.put("probe \(size.columns)x\(size.rows) \(colourDepthName)", at: .zero)
   let frame = Region(x: 0, y: 1, columns: 20, rows: 3)
-  let inside = buffer.box(frame, title: ["title"], lines: glyphs.light)
+  let boxInterior = buffer.drawBox(frame, title: ["title"], lines: glyphs.lightLines)
   buffer.put(
-    Role.colours.map { Span(String(glyphs.received), Style($0)) }, at: inside.origin)
+    Role.colours.map { Span(String(glyphs.received), Style($0)) }, at: boxInterior.origin)
   for (index, line) in log.suffix(max(size.rows - 4, 0)).enumerated() {
     buffer.put(line, at: Position(x: 0, y: 4 + index), ellipsis: glyphs.ellipsis)
   }
@@ -47,9 +47,9 @@ func benchmark(_ console: inout Console) -> QuitReason? {
   func frame(_ step: Int) -> CellBuffer {
     var buffer = CellBuffer(size: size)
     for x in stride(from: 0, to: size.columns, by: 40) {
-      buffer.box(
+      buffer.drawBox(
         Region(x: x, y: 0, columns: 40, rows: size.rows), title: ["pane"],
-        lines: console.glyphs.light)
+        lines: console.glyphs.lightLines)
       for y in 1..<max(size.rows - 1, 1) {
         let spans = (0..<6).map { Span("R\($0)●\(y) ", Style(Role.colours[$0])) }
         buffer.put(spans, at: Position(x: x + 1, y: y), maxWidth: 38)
@@ -64,15 +64,16 @@ func benchmark(_ console: inout Console) -> QuitReason? {
   for step in 0..<200 {
     var buffer = CellBuffer(size: size)
     timings[0].1.append(clock.measure { buffer = frame(step) })
-    timings[1].1.append(clock.measure { console.present(buffer, theme: rainbow) })
+    timings[1].1.append(clock.measure { console.present(buffer, theme: rainbowTheme) })
   }
   for step in 0..<200 {
     let buffer = frame(step)
     timings[2].1.append(
-      clock.measure { console.present(buffer, theme: step % 2 == 0 ? plainTheme : rainbow) })
+      clock.measure { console.present(buffer, theme: step % 2 == 0 ? plainTheme : rainbowTheme) })
   }
   for (name, samples) in timings {
-    report("\(name): median \(samples.sorted()[100]), worst \(samples.max() ?? .zero)\n")
+    printToStandardError(
+      "\(name): median \(samples.sorted()[100]), worst \(samples.max() ?? .zero)\n")
   }
   return nil
 }

@@ -15,7 +15,7 @@ let options = Set(CommandLine.arguments.dropFirst())
 do {
   try start()
 } catch {
-  report("probe: \(error)\n")
+  printToStandardError("probe: \(error)\n")
   exit(1)
 }
 
@@ -23,9 +23,9 @@ func start() throws(ConsoleError) {
   var console = try Console(
     mouse: !options.contains("--no-mouse"), colour: !options.contains("--no-colour"))
   let reason = options.contains("--bench") ? benchmark(&console) : run(&console)
-  if let reason { report("saved on \(reason)\n") }
+  if let reason { printToStandardError("saved on \(reason)\n") }
   console.close()
-  reason?.die()
+  reason?.terminateProcess()
 }
 
 /// Runs the input loop.
@@ -36,14 +36,14 @@ func run(_ console: inout Console) -> QuitReason? {
   var isHung = false
   while true {
     let frame = draw(
-      size: console.size, glyphs: console.glyphs, about: "\(console.depth)", log: log)
-    console.present(frame, theme: rainbow)
+      size: console.size, glyphs: console.glyphs, colourDepthName: "\(console.depth)", log: log)
+    console.present(frame, theme: rainbowTheme)
     // Simulate a hung program that ignores all input.
     while isHung { _ = usleep(1000) }
     for input in console.wait() {
       switch input {
       case .quit(let reason):
-        record("quit \(reason)")
+        appendToInputLog("quit \(reason)")
         return reason
       case .key(.character("q")): return nil
       case .key(.character("H")): isHung = true
@@ -55,7 +55,7 @@ func run(_ console: inout Console) -> QuitReason? {
       default: break
       }
       log.append(describe(input))
-      record(describe(input))
+      appendToInputLog(describe(input))
     }
   }
 }
@@ -64,12 +64,12 @@ func run(_ console: inout Console) -> QuitReason? {
 func simulateFailure(_ letter: Character) {
   switch letter {
   case "F": fatalError("the probe fell over")
-  case "T": report("\(Int.max - options.count + Int(getpid()))")
+  case "T": printToStandardError("\(Int.max - options.count + Int(getpid()))")
   case "S": UnsafeMutablePointer<Int>(bitPattern: 8)?.pointee = 1
   case "O": _ = overflowStack(0)
   case "A": abort()
   case "E": exit(3)
-  case "W": report("a warning\n")
+  case "W": printToStandardError("a warning\n")
   default: break
   }
 }
@@ -77,11 +77,13 @@ func simulateFailure(_ letter: Character) {
 func overflowStack(_ depth: Int) -> Int { depth < 0 ? 0 : overflowStack(depth + 1) + depth }
 
 /// Appends a line to the file named by `--record`, for tests that cannot read the screen.
-func record(_ line: String) {
+func appendToInputLog(_ line: String) {
   guard let index = CommandLine.arguments.firstIndex(of: "--record") else { return }
   let file = open(CommandLine.arguments[index + 1], O_WRONLY | O_CREAT | O_APPEND, 0o600)
   (line + "\n").withCString { _ = write(file, $0, strlen($0)) }
   close(file)
 }
 
-func report(_ text: String) { text.withCString { _ = write(STDERR_FILENO, $0, strlen($0)) } }
+func printToStandardError(_ text: String) {
+  text.withCString { _ = write(STDERR_FILENO, $0, strlen($0)) }
+}

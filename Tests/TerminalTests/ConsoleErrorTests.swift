@@ -12,12 +12,12 @@ extension RealTerminal {
       environment: String, error: ConsoleError
     ) async throws {
       let terminal = try Tmux()
-      try await terminal.shows("$")
+      try await terminal.waitForText("$")
       let modes = try terminal.modes()
 
       try terminal.runProbe(prefix: "env \(environment)")
 
-      try await terminal.shows("probe: \(error)\n$")
+      try await terminal.waitForText("probe: \(error)\n$")
       try await terminal.expectExit(status: 1)
       #expect(try terminal.modes() == modes)
     }
@@ -28,7 +28,7 @@ extension RealTerminal {
 
       try terminal.runProbe(prefix: "setsid -w")
 
-      try await terminal.shows("probe: \(ConsoleError.noTerminal)\n$")
+      try await terminal.waitForText("probe: \(ConsoleError.noTerminal)\n$")
     }
 
     @Test func `an unknown xterm variant is treated as a 256-colour xterm`() async throws {

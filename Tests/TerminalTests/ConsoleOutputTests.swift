@@ -24,11 +24,11 @@ extension RealTerminal {
       ("LANG=C", "*"), ("LC_ALL=POSIX", "*"), ("TERM=linux", "*"),
     ])
     func `glyphs fall back to ASCII if the locale or terminal lacks Unicode`(
-      environment: String, dot: String
+      environment: String, expectedGlyph: String
     ) async throws {
       let terminal = try await Probe.started(environment: environment)
 
-      #expect(try terminal.screen().contains(dot + dot + dot))
+      #expect(try terminal.screen().contains(expectedGlyph + expectedGlyph + expectedGlyph))
     }
 
     @Test(arguments: [
@@ -51,13 +51,13 @@ extension RealTerminal {
       let folder = FileManager.default.temporaryDirectory.appendingPathComponent(UUID().uuidString)
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
       defer { try? FileManager.default.removeItem(at: folder) }
-      let description = #"""
+      let terminfoEntry = #"""
         probe-direct|colours as 24 bits, use=xterm-256color, RGB, colors#0x1000000, pairs#0x7FFF,
           setaf=\E[38;2;%p1%{65536}%/%d;%p1%{256}%/%{255}%&%d;%p1%{255}%&%dm,
           setab=\E[48;2;%p1%{65536}%/%d;%p1%{256}%/%{255}%&%d;%p1%{255}%&%dm,
         """#
       let source = folder.appendingPathComponent("source")
-      try Data((description + "\n").utf8).write(to: source)
+      try Data((terminfoEntry + "\n").utf8).write(to: source)
       try Tmux.shell("tic -x -o '\(folder.path)' '\(source.path)'")
 
       let terminal = try await Probe.started(
@@ -71,19 +71,19 @@ extension RealTerminal {
       async throws
     {
       let terminal = try Tmux()
-      let recording = FileManager.default.temporaryDirectory
+      let recordingURL = FileManager.default.temporaryDirectory
         .appendingPathComponent(UUID().uuidString)
-      defer { try? FileManager.default.removeItem(at: recording) }
-      try terminal.record(to: recording.path)
+      defer { try? FileManager.default.removeItem(at: recordingURL) }
+      try terminal.record(to: recordingURL.path)
 
       try terminal.runProbe("--no-colour")
-      try await terminal.shows("probe 80x24")
+      try await terminal.waitForText("probe 80x24")
       try terminal.press("q")
       try await terminal.expectExit(status: 0)
 
-      let bytes = try String(decoding: Data(contentsOf: recording), as: UTF8.self)
-      #expect(bytes.contains("\u{1B}[1m") || bytes.contains(";1m"))
-      #expect(!bytes.contains(#/\x1B\[([0-9;]*;)?[34][0-9](;[0-9;]*)?m/#))
+      let rawOutput = try String(decoding: Data(contentsOf: recordingURL), as: UTF8.self)
+      #expect(rawOutput.contains("\u{1B}[1m") || rawOutput.contains(";1m"))
+      #expect(!rawOutput.contains(#/\x1B\[([0-9;]*;)?[34][0-9](;[0-9;]*)?m/#))
     }
 
     @Test func `the screen size comes from the terminal, not from LINES and COLUMNS`() async throws
@@ -100,34 +100,34 @@ extension RealTerminal {
       }
       try terminal.resize(columns: 64, rows: 20)
 
-      try await terminal.shows("probe 64x20")
-      try await terminal.shows("└──────────────────┘\n")
-      try await terminal.shows("resize 64x20")
+      try await terminal.waitForText("probe 64x20")
+      try await terminal.waitForText("└──────────────────┘\n")
+      try await terminal.waitForText("resize 64x20")
     }
 
     @Test func `pressing Ctrl-L redraws over output from another process`() async throws {
       let terminal = try await Probe.started()
-      try Tmux.shell("printf 'broadcast message' > \(terminal.value("#{pane_tty}"))")
-      try await terminal.shows("broadcast")
+      try Tmux.shell("printf 'broadcast message' > \(terminal.expandFormat("#{pane_tty}"))")
+      try await terminal.waitForText("broadcast")
 
       try terminal.press("C-l")
 
       try await terminal.eventually("it is gone", terminal.screen) { !$0.contains("broadcast") }
-      try await terminal.shows("probe 80x24")
+      try await terminal.waitForText("probe 80x24")
     }
 
     #if os(Linux)
       @Test func `an idle program never wakes up`() async throws {
         let terminal = try await Probe.started()
-        let process = try #require(try terminal.probeID())
+        let processID = try #require(try terminal.probeID())
         func contextSwitches() throws -> String {
-          try Tmux.shell("grep ctxt_switches /proc/\(process)/status")
+          try Tmux.shell("grep ctxt_switches /proc/\(processID)/status")
         }
 
-        let before = try contextSwitches()
+        let contextSwitchesBefore = try contextSwitches()
         try await Task.sleep(for: .milliseconds(500))
 
-        #expect(try contextSwitches() == before)
+        #expect(try contextSwitches() == contextSwitchesBefore)
       }
     #endif
   }

@@ -29,12 +29,13 @@ import Testing
   func `the right arrow key is decoded after any two preceding bytes`(isLatin1: Bool) {
     for first in UInt8.min...UInt8.max {
       for second in UInt8.min...UInt8.max {
-        let together = inputs([first, second] + Self.rightArrow, isLatin1: isLatin1)
-        let apart = inputs([first], [second], Self.rightArrow, isLatin1: isLatin1)
+        let inputsFromOneChunk = inputs([first, second] + Self.rightArrow, isLatin1: isLatin1)
+        let inputsFromSeparateChunks = inputs(
+          [first], [second], Self.rightArrow, isLatin1: isLatin1)
         // Some terminals send Alt-Right as Esc followed by Right, which decodes as those two keys.
-        #expect(together.last == .key(.right), "\(first) \(second)")
-        #expect(apart.last == .key(.right), "\(first), \(second)")
-        #expect(together.count <= 3 && apart.count <= 3)
+        #expect(inputsFromOneChunk.last == .key(.right), "\(first) \(second)")
+        #expect(inputsFromSeparateChunks.last == .key(.right), "\(first), \(second)")
+        #expect(inputsFromOneChunk.count <= 3 && inputsFromSeparateChunks.count <= 3)
       }
     }
   }
@@ -65,7 +66,9 @@ import Testing
     "\u{1B}Xstring\u{1B}\\", "\u{1B}[?62;1;4c", "\u{1B}[24;80R", "\u{1B}[?2026;2$y",
     "\u{1B}[I", "\u{1B}[O", "\u{1B}[8;24;80t", "\u{1B}[27;5;113~", "\u{1B}[113;5u",
   ])
-  func `a terminal's reply to a query is not read as key presses, even if split in two`(reply: String) {
+  func `a terminal's reply to a query is not read as key presses, even if split in two`(
+    reply: String
+  ) {
     let bytes = Array(reply.utf8)
     for splitIndex in 2...bytes.count {
       var decoder = InputDecoder()
@@ -84,8 +87,8 @@ import Testing
   func `a background-colour reply decodes as light or dark, even if split in two`(
     colour: String, isLight: Bool
   ) {
-    for end in ["\u{7}", "\u{1B}\\"] {
-      let bytes = Array("a\u{1B}]11;\(colour)\(end)q".utf8)
+    for terminator in ["\u{7}", "\u{1B}\\"] {
+      let bytes = Array("a\u{1B}]11;\(colour)\(terminator)q".utf8)
       for splitIndex in 0...bytes.count {
         var decoder = InputDecoder()
         decoder.awaitsReply = true
@@ -123,17 +126,17 @@ import Testing
   @Test func `a background-colour reply can be taken from the queue before earlier key presses`() {
     var decoder = InputDecoder()
     decoder.feed("ab\u{1B}]11;rgb:f/f/f\u{7}c".utf8)
-    #expect(decoder.takeBackground() == .background(isLight: true))
-    #expect(decoder.takeBackground() == nil)
+    #expect(decoder.takeBackgroundReply() == .background(isLight: true))
+    #expect(decoder.takeBackgroundReply() == nil)
     #expect(decoder.takeInputs() == ["a", "b", "c"].map { .key(.character($0)) })
   }
 
   @Test func `an unterminated terminal reply does not swallow later input`() {
     #expect(inputs(Array("\u{1B}]11;rgb:".utf8), Array("q".utf8)) == [.key(.character("q"))])
-    let endless = [UInt8](repeating: UInt8(ascii: "1"), count: 100_000)
-    for start in ["\u{1B}]", "\u{1B}["] {
+    let overlongPayload = [UInt8](repeating: UInt8(ascii: "1"), count: 100_000)
+    for introducer in ["\u{1B}]", "\u{1B}["] {
       var decoder = InputDecoder()
-      decoder.feed(Array(start.utf8) + endless)
+      decoder.feed(Array(introducer.utf8) + overlongPayload)
       #expect(decoder.takeInputs().allSatisfy { $0 == .key(.character("1")) })
       #expect(decoder.sequenceTimeout == nil)
     }

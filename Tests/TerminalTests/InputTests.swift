@@ -19,7 +19,7 @@ extension RealTerminal {
 
       try terminal.press(key)
 
-      try await terminal.shows("┘\n\(input)\n")
+      try await terminal.waitForText("┘\n\(input)\n")
     }
 
     @Test func `a burst of keys arrives whole and in order`() async throws {
@@ -27,7 +27,7 @@ extension RealTerminal {
 
       try terminal.type("abcdefghijklmnoprs1234567890")
 
-      let screen = try await terminal.shows("key 0")
+      let screen = try await terminal.waitForText("key 0")
       let keys = screen.split(separator: "\n").filter { $0.hasPrefix("key") }.compactMap(\.last)
       #expect(String(keys) == "abcdefghijklmnoprs1234567890")
     }
@@ -41,7 +41,7 @@ extension RealTerminal {
       try terminal.send(bytes)
       try terminal.press("z")
 
-      let screen = try await terminal.shows("key z")
+      let screen = try await terminal.waitForText("key z")
       #expect(screen.hasSuffix("┘\nkey z\n"))
     }
 
@@ -50,7 +50,7 @@ extension RealTerminal {
 
       try terminal.send("\u{1B}\u{1B}")
 
-      try await terminal.shows("key escape\nkey escape")
+      try await terminal.waitForText("key escape\nkey escape")
     }
 
     @Test func `a paste is text, not keys, so a pasted q does not quit`() async throws {
@@ -59,7 +59,7 @@ extension RealTerminal {
       try terminal.paste("crash R0\nquit\n")
       try terminal.press("z")
 
-      try await terminal.shows("paste crash R0/quit\nkey z")
+      try await terminal.waitForText("paste crash R0/quit\nkey z")
     }
 
     @Test(arguments: [
@@ -79,7 +79,7 @@ extension RealTerminal {
 
       try terminal.send("\u{1B}[<\(report)")
 
-      try await terminal.shows("mouse \(input)")
+      try await terminal.waitForText("mouse \(input)")
     }
 
     @Test func `the legacy mouse encoding is decoded under TERM=screen-256color`()
@@ -89,15 +89,15 @@ extension RealTerminal {
 
       try terminal.send("\u{1B}[M %&")
 
-      try await terminal.shows("mouse left press at 4,5")
+      try await terminal.waitForText("mouse left press at 4,5")
     }
 
     @Test func `mouse reporting can be turned off and on again`() async throws {
       let terminal = try await Probe.started()
-      func mouseFlag() throws -> String { try terminal.value("#{mouse_any_flag}") }
+      func mouseFlag() throws -> String { try terminal.expandFormat("#{mouse_any_flag}") }
       #expect(try mouseFlag() == "1")
       // The terminal reports motions only while a button is held.
-      #expect(try terminal.value("#{mouse_button_flag}#{mouse_all_flag}") == "10")
+      #expect(try terminal.expandFormat("#{mouse_button_flag}#{mouse_all_flag}") == "10")
 
       try terminal.press("m")
       try await terminal.eventually("the mouse is free", mouseFlag) { $0 == "0" }
@@ -111,17 +111,17 @@ extension RealTerminal {
 
       try terminal.press("t")
 
-      try await terminal.shows("waited [Cells.Input.tick]")
+      try await terminal.waitForText("waited [Cells.Input.tick]")
     }
 
     @Test func `the console works when standard input and output are pipes`() async throws {
       let terminal = try Tmux()
       try terminal.run("clear; echo scenario | '\(Probe.path)' | cat")
-      try await terminal.shows("probe 80x24")
+      try await terminal.waitForText("probe 80x24")
 
       try terminal.press("a")
 
-      try await terminal.shows("key a")
+      try await terminal.waitForText("key a")
     }
   }
 }

@@ -24,23 +24,27 @@ import TmuxSupport
   }
 
   @Test func `each C file uses only definitions from its own or lower layers`() throws {
-    let mark = "// MARK: "
-    let layers = try lines(of: "internal.h").filter { $0.hasPrefix(mark) }
-      .map { String($0.dropFirst(mark.count)) }
+    let markPrefix = "// MARK: "
+    let layers = try lines(of: "internal.h").filter { $0.hasPrefix(markPrefix) }
+      .map { String($0.dropFirst(markPrefix.count)) }
     let files = try FileManager.default.contentsOfDirectory(atPath: folder)
     #expect(layers.sorted() == files.filter { $0.hasSuffix(".c") }.sorted())
 
-    var firstUser: [Substring: String] = [:]
+    var firstFileByIdentifier: [Substring: String] = [:]
     for file in layers {
-      let code = try lines(of: file).map {
+      let codeLines = try lines(of: file).map {
         $0[..<($0.firstRange(of: "//")?.lowerBound ?? $0.endIndex)]
       }
-      let defined = code.compactMap(definition)
-      #expect(!defined.isEmpty, "found no definitions in \(file)")
-      for name in defined {
-        if let user = firstUser[name] { Issue.record("\(user) uses \(name) of \(file)") }
+      let definedNames = codeLines.compactMap(definition)
+      #expect(!definedNames.isEmpty, "found no definitions in \(file)")
+      for name in definedNames {
+        if let lowerLayerFile = firstFileByIdentifier[name] {
+          Issue.record("\(lowerLayerFile) uses \(name) of \(file)")
+        }
       }
-      firstUser.merge(code.flatMap(identifiers).map { ($0, file) }) { first, _ in first }
+      firstFileByIdentifier.merge(codeLines.flatMap(identifiers).map { ($0, file) }) { first, _ in
+        first
+      }
     }
   }
 }

@@ -10,7 +10,7 @@ enum Probe {
   ) async throws -> Tmux {
     let terminal = try Tmux(columns: columns, rows: rows, environment: environment)
     try terminal.runProbe(options)
-    try await terminal.shows("probe \(columns)x\(rows)")
+    try await terminal.waitForText("probe \(columns)x\(rows)")
     return terminal
   }
 }

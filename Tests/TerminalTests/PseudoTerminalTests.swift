@@ -25,7 +25,7 @@
             probe.terminal.send([byte])
             probe.terminal.read(for: .milliseconds(1))
             probe.terminal.type("\u{1B}[C")
-            try probe.waitForRecord("key right", after: "\(prefix) \(byte)")
+            try probe.waitForLoggedInput("key right", after: "\(prefix) \(byte)")
           }
         }
       }
@@ -39,31 +39,31 @@
         try Tmux.shell("localedef -i POSIX -f ISO-8859-1 '\(folder)/latin1' 2> /dev/null || true")
         let probe = try HeadlessProbe(locale: "latin1", ["LOCPATH": folder])
         probe.terminal.send([0xE9])
-        try probe.waitForRecord("key é", after: "the byte E9")
+        try probe.waitForLoggedInput("key é", after: "the byte E9")
       }
 
       @Test func `the program survives window sizes from 0 to 65,535`() throws {
         let probe = try HeadlessProbe()
-        let sides: [UInt16] = [
+        let dimensions: [UInt16] = [
           0, 1, 2, 7, 24, 63, 80, 120, 200, 255, 256, 300, 500, 999, 1_000, 1_001, 5_000, 32_767,
           32_768,
           65_535,
         ]
-        for (columns, rows) in sides.flatMap({ side in sides.map { (side, $0) } }) {
+        for (columns, rows) in dimensions.flatMap({ side in dimensions.map { (side, $0) } }) {
           probe.resize(columns, rows)
           probe.terminal.read(for: .milliseconds(1))
         }
         probe.resize(80, 24)
-        try probe.waitForRecord("resize 80x24", after: "the last size")
+        try probe.waitForLoggedInput("resize 80x24", after: "the last size")
       }
 
       @Test(arguments: [SIGTERM, SIGINT, SIGUSR1])
       func `a signal ends the program even if the terminal reads no output`(signal: Int32) throws {
         let probe = try HeadlessProbe()
         // Each key redraws the screen, and the test never reads that output.
-        for turn in 0..<2_000 { probe.terminal.type(turn % 2 == 0 ? "\u{C}" : "a") }
+        for keyIndex in 0..<2_000 { probe.terminal.type(keyIndex % 2 == 0 ? "\u{C}" : "a") }
 
-        kill(probe.terminal.process, signal)
+        kill(probe.terminal.processID, signal)
 
         #expect(probe.terminal.terminatingSignal(within: Tmux.timeout) == signal)
       }
@@ -76,7 +76,7 @@
   private final class HeadlessProbe {
     let terminal: PseudoTerminal
     private let folder: URL
-    private var bytesSeen = 0
+    private var consumedLogByteCount = 0
 
     init(locale: String = "C.UTF-8", _ environment: [String: String] = [:]) throws {
       folder = FileManager.default.temporaryDirectory.appendingPathComponent(UUID().uuidString)
@@ -92,16 +92,16 @@
 
     func resize(_ columns: UInt16, _ rows: UInt16) {
       var size = winsize(ws_row: rows, ws_col: columns, ws_xpixel: 0, ws_ypixel: 0)
-      _ = ioctl(terminal.master, UInt(TIOCSWINSZ), &size)
+      _ = ioctl(terminal.masterDescriptor, UInt(TIOCSWINSZ), &size)
     }
 
     /// Waits until the probe's input log has grown and ends with `line`.
-    func waitForRecord(_ line: String, after context: String) throws {
+    func waitForLoggedInput(_ line: String, after context: String) throws {
       let deadline = ContinuousClock.now + Tmux.timeout
       while ContinuousClock.now < deadline {
-        let record = (try? String(contentsOfFile: folder.path + "/record", encoding: .utf8)) ?? ""
-        if record.utf8.count > bytesSeen, record.hasSuffix(line + "\n") {
-          bytesSeen = record.utf8.count
+        let logText = (try? String(contentsOfFile: folder.path + "/record", encoding: .utf8)) ?? ""
+        if logText.utf8.count > consumedLogByteCount, logText.hasSuffix(line + "\n") {
+          consumedLogByteCount = logText.utf8.count
           return
         }
         terminal.read(for: .milliseconds(1))
@@ -116,7 +116,7 @@
       let deadline = ContinuousClock.now + time
       while ContinuousClock.now < deadline {
         var status: Int32 = 0
-        if waitpid(process, &status, WNOHANG) == process {
+        if waitpid(processID, &status, WNOHANG) == processID {
           hasEnded = true
           return status & 0x7F
         }

@@ -45,8 +45,8 @@ extension RealTerminal {
       signal: String, status: Int, message: String
     ) async throws {
       try await expectRestored(status: status, message: message) { terminal in
-        let process = try #require(try terminal.probeID())
-        try Tmux.shell("kill -\(signal) \(process)")
+        let processID = try #require(try terminal.probeID())
+        try Tmux.shell("kill -\(signal) \(processID)")
       }
     }
 
@@ -56,8 +56,8 @@ extension RealTerminal {
     ) async throws {
       let prefix = "SWIFT_BACKTRACE=enable=yes,interactive=no"
       try await expectRestored(status: status, message: "", prefix: prefix) { terminal in
-        let process = try #require(try terminal.probeID())
-        try Tmux.shell("kill -\(signal) \(process)")
+        let processID = try #require(try terminal.probeID())
+        try Tmux.shell("kill -\(signal) \(processID)")
       }
     }
 
@@ -72,12 +72,12 @@ extension RealTerminal {
       status: Int, message: String, prefix: String = "", after endProgram: (Tmux) throws -> Void
     ) async throws {
       let terminal = try Tmux()
-      try await terminal.shows("$")
+      try await terminal.waitForText("$")
       let modes = try terminal.modes()
-      let lineModes = try terminal.lineModes()
+      let lineModes = try terminal.sttySettings()
       // Disable core dumps, which some systems would write for each crash.
       try terminal.runProbe(prefix: "ulimit -c 0; \(prefix)")
-      try await terminal.shows("probe 80x24")
+      try await terminal.waitForText("probe 80x24")
       #expect(try terminal.modes().hasPrefix("alternate 1 cursor 0 mouse 1"))
 
       try endProgram(terminal)
@@ -85,29 +85,29 @@ extension RealTerminal {
       try await terminal.expectExit(status: status)
       #expect(try message.isEmpty || terminal.screen().contains(message))
       try await terminal.eventually("its modes are as before", terminal.modes) { $0 == modes }
-      try await terminal.eventually("its line is as before", terminal.lineModes) {
+      try await terminal.eventually("its line is as before", terminal.sttySettings) {
         $0 == lineModes
       }
     }
 
     @Test func `pressing Ctrl-Z restores the terminal, and fg resumes the program`() async throws {
       let terminal = try Tmux()
-      try await terminal.shows("$")
+      try await terminal.waitForText("$")
       let modes = try terminal.modes()
       try terminal.runProbe()
-      try await terminal.shows("probe 80x24")
+      try await terminal.waitForText("probe 80x24")
 
       try terminal.press("C-z")
       try await terminal.eventually("the shell has it", terminal.modes) { $0 == modes }
       try terminal.resize(columns: 70, rows: 20)
       try terminal.run("fg")
 
-      try await terminal.shows("probe 70x20")
+      try await terminal.waitForText("probe 70x20")
       try await terminal.eventually("the program has it", terminal.modes) {
         $0.hasPrefix("alternate 1 cursor 0 mouse 1")
       }
       try terminal.press("a")
-      try await terminal.shows("key a")
+      try await terminal.waitForText("key a")
       try terminal.press("q")
       try await terminal.eventually("the shell has it", terminal.modes) { $0 == modes }
     }
@@ -126,14 +126,14 @@ extension RealTerminal {
       signal: String, suspendMethod: String
     ) async throws {
       let terminal = try Tmux()
-      try await terminal.shows("$")
-      let (modes, lineModes) = (try terminal.modes(), try terminal.lineModes())
+      try await terminal.waitForText("$")
+      let (modes, lineModes) = (try terminal.modes(), try terminal.sttySettings())
       try terminal.runProbe(prefix: "ulimit -c 0;")
-      try await terminal.shows("probe 80x24")
-      let process = try #require(try terminal.probeID())
+      try await terminal.waitForText("probe 80x24")
+      let processID = try #require(try terminal.probeID())
 
       if suspendMethod == "STOP" {
-        try Tmux.shell("kill -STOP \(process)")
+        try Tmux.shell("kill -STOP \(processID)")
       } else {
         try terminal.press(suspendMethod)
       }
@@ -141,7 +141,7 @@ extension RealTerminal {
         !$0.hasSuffix("TerminalProbe")
       }
       try terminal.run("bg")
-      try Tmux.shell("kill -\(signal) \(process); kill -CONT \(process)")
+      try Tmux.shell("kill -\(signal) \(processID); kill -CONT \(processID)")
 
       // The shell reaps the process at its next prompt.
       try await terminal.eventually(
@@ -152,7 +152,7 @@ extension RealTerminal {
         }
       ) { $0 == nil }
       try await terminal.eventually("its modes are as before", terminal.modes) { $0 == modes }
-      try await terminal.eventually("its line is as before", terminal.lineModes) {
+      try await terminal.eventually("its line is as before", terminal.sttySettings) {
         $0 == lineModes
       }
     }
@@ -161,10 +161,10 @@ extension RealTerminal {
       async throws
     {
       let terminal = try Tmux()
-      try await terminal.shows("$")
+      try await terminal.waitForText("$")
       let modes = try terminal.modes()
       try terminal.runProbe()
-      try await terminal.shows("probe 80x24")
+      try await terminal.waitForText("probe 80x24")
 
       try terminal.press("C-z")
       try await terminal.eventually("the shell has it", terminal.modes) { $0 == modes }
@@ -174,7 +174,7 @@ extension RealTerminal {
         $0.hasPrefix("alternate 1 cursor 0 mouse 1")
       }
       try terminal.press("a")
-      try await terminal.shows("key a")
+      try await terminal.waitForText("key a")
     }
 
     @Test(arguments: ["2>&-", "<&- 2>&-", "2>/dev/full"])
@@ -183,10 +183,10 @@ extension RealTerminal {
     {
       let terminal = try Tmux()
       try terminal.runProbe(redirections)
-      try await terminal.shows("probe 80x24")
+      try await terminal.waitForText("probe 80x24")
 
       try terminal.press("W", "a")
-      try await terminal.shows("key a")
+      try await terminal.waitForText("key a")
       try terminal.press("q")
 
       try await terminal.expectExit(status: 0)
@@ -198,21 +198,21 @@ extension RealTerminal {
       try terminal.run(
         "clear; bash -c 'ulimit -n 2048; for i in {10..1100}; do eval \"exec $i< /dev/null\"; done; "
           + "exec \(Probe.path)'")
-      try await terminal.shows("probe 80x24")
+      try await terminal.waitForText("probe 80x24")
       try terminal.press("a")
-      try await terminal.shows("key a")
+      try await terminal.waitForText("key a")
     }
 
     @Test func `output to standard error is held back until the program exits`() async throws {
       let terminal = try await Probe.started()
 
       try terminal.press("W")
-      try await terminal.shows("key W")
+      try await terminal.waitForText("key W")
       #expect(!(try terminal.screen().contains("a warning")))
 
       try terminal.press("q")
       try await terminal.expectExit(status: 0)
-      try await terminal.shows("a warning\n$")
+      try await terminal.waitForText("a warning\n$")
     }
 
     @Test func `repeated Ctrl-C ends a hung program and restores the terminal`() async throws {
@@ -220,10 +220,10 @@ extension RealTerminal {
       // The shell's `trap` command lets the command line continue after Ctrl-C. Any extra Ctrl-C
       // only prints another prompt.
       try terminal.run(#"trap : INT; clear; '\#(Probe.path)'; echo "left with $?""#)
-      try await terminal.shows("probe 80x24")
+      try await terminal.waitForText("probe 80x24")
       try terminal.press("H")
       // The helper program displays the key press and then hangs on purpose.
-      try await terminal.shows("key H")
+      try await terminal.waitForText("key H")
 
       try await terminal.eventually(
         "it is interrupted",
@@ -241,13 +241,13 @@ extension RealTerminal {
     func `the program exits when its terminal is closed`(prefix: String) async throws {
       let terminal = try Tmux()
       try terminal.runProbe(prefix: prefix)
-      try await terminal.shows("probe 80x24")
-      let process = try #require(try terminal.probeID())
+      try await terminal.waitForText("probe 80x24")
+      let processID = try #require(try terminal.probeID())
 
       try terminal.close()
 
       try await terminal.eventually(
-        "it has ended", { (try? Tmux.shell("kill -0 \(process)")) == nil }
+        "it has ended", { (try? Tmux.shell("kill -0 \(processID)")) == nil }
       ) { $0 }
     }
   }

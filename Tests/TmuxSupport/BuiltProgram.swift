@@ -31,18 +31,18 @@ private func isProgram(_ url: URL) -> Bool {
 extension Tmux {
   /// Waits until `program` has exited, and checks its exit status.
   public func expectExit(of program: String, status: Int) async throws {
-    try await eventually("the shell is back", { try value("#{pane_current_command}") }) {
+    try await eventually("the shell is back", { try expandFormat("#{pane_current_command}") }) {
       $0 != program
     }
     // Wait for the prompt, because text typed earlier would be echoed in front of it.
     try await eventually("the shell has a prompt", screen) { $0.hasSuffix("$\n") }
     try run(#"echo "left with $?""#)
-    try await shows("left with \(status)\n")
+    try await waitForText("left with \(status)\n")
   }
 
   /// Returns the process ID of a program started by the shell, or nil if it is not running.
   public func processID(of program: String) throws -> Int32? {
-    let shell = try value("#{pane_pid}")
-    return try Int32(Self.shell("pgrep -P \(shell) -x \(program) || true"))
+    let shellProcessID = try expandFormat("#{pane_pid}")
+    return try Int32(Self.shell("pgrep -P \(shellProcessID) -x \(program) || true"))
   }
 }

@@ -36,16 +36,16 @@ private func openPipe(_ line: String) -> UnsafeMutablePointer<FILE>? {
 /// Child processes inherit ignored signals but not handlers. A test that sent an ignored signal to
 /// a child would wait forever.
 private func catchIgnoredSignals() {
-  for number in 1..<(32 as Int32) {
+  for signalNumber in 1..<(32 as Int32) {
     var action = sigaction()
-    guard sigaction(number, nil, &action) == 0 else { continue }
+    guard sigaction(signalNumber, nil, &action) == 0 else { continue }
     #if os(Linux)
       let handler = action.__sigaction_handler.sa_handler
     #else
       let handler = action.__sigaction_u.__sa_handler
     #endif
     if unsafeBitCast(handler, to: Int.self) == unsafeBitCast(SIG_IGN, to: Int.self) {
-      signal(number) { _ in }
+      signal(signalNumber) { _ in }
     }
   }
 }

@@ -12,32 +12,32 @@ public final class Tmux: Sendable {
 
   public static let isInstalled = (try? shell("command -v tmux")) != nil
 
-  private let socket = FileManager.default.temporaryDirectory
+  private let socketPath = FileManager.default.temporaryDirectory
     .appendingPathComponent("pbftscope-\(UUID().uuidString.prefix(8))").path
 
   /// This terminal's `XDG_STATE_HOME`, a private folder that is deleted with the terminal.
-  public var stateHome: String { socket + "-state" }
+  public var stateHome: String { socketPath + "-state" }
 
   /// This terminal's `XDG_CONFIG_HOME`, which holds no settings unless a test writes them.
-  public var configHome: String { socket + "-config" }
+  public var configHome: String { socketPath + "-config" }
 
   /// Starts a shell.
   ///
   /// `environment` holds extra arguments for `env`, such as `TERM=vt100`.
   public init(columns: Int = 80, rows: Int = 24, environment: String = "") throws {
-    let shell =
-      "env -u LC_ALL -u LC_CTYPE -u NO_COLOR -u COLORFGBG -u SWIFT_BACKTRACE LANG=C.UTF-8 TERM=xterm-256color PS1='$ ' XDG_STATE_HOME=\(stateHome.quoted) XDG_CONFIG_HOME=\(configHome.quoted) env \(environment) sh"
+    let shellCommand =
+      "env -u LC_ALL -u LC_CTYPE -u NO_COLOR -u COLORFGBG -u SWIFT_BACKTRACE LANG=C.UTF-8 TERM=xterm-256color PS1='$ ' XDG_STATE_HOME=\(stateHome.shellQuoted) XDG_CONFIG_HOME=\(configHome.shellQuoted) env \(environment) sh"
     // Without `escape-time 0`, tmux delays each Esc to see whether it starts an escape sequence.
     try Self.shell(
       """
-      tmux -u -S \(socket.quoted) -f /dev/null set -g escape-time 0 \\; \
-      new-session -d -x \(columns) -y \(rows) \(shell.quoted) > /dev/null 2>&1
+      tmux -u -S \(socketPath.shellQuoted) -f /dev/null set -g escape-time 0 \\; \
+      new-session -d -x \(columns) -y \(rows) \(shellCommand.shellQuoted) > /dev/null 2>&1
       """)
   }
 
   deinit {
     _ = try? tmux("kill-server")
-    for path in [socket, stateHome, configHome] {
+    for path in [socketPath, stateHome, configHome] {
       try? FileManager.default.removeItem(atPath: path)
     }
   }
@@ -87,15 +87,17 @@ public final class Tmux: Sendable {
   public func colouredScreen() throws -> String { try tmux("capture-pane", "-p", "-e") }
 
   /// Starts copying all terminal output to the file at `path`.
-  public func record(to path: String) throws { try tmux("pipe-pane", "cat > \(path.quoted)") }
+  public func record(to path: String) throws { try tmux("pipe-pane", "cat > \(path.shellQuoted)") }
 
   /// Returns the expansion of a tmux format string, such as `#{pane_pid}`.
-  public func value(_ format: String) throws -> String { try tmux("display-message", "-p", format) }
+  public func expandFormat(_ format: String) throws -> String {
+    try tmux("display-message", "-p", format)
+  }
 
   /// Returns the modes that a program must restore (alternate screen, cursor, mouse and keypad) and
   /// the name of the running command.
   public func modes() throws -> String {
-    try value(
+    try expandFormat(
       """
       alternate #{alternate_on} cursor #{cursor_flag} mouse #{mouse_any_flag} \
       keypad #{keypad_flag}#{keypad_cursor_flag} running #{pane_current_command}
@@ -103,14 +105,14 @@ public final class Tmux: Sendable {
   }
 
   /// Returns the terminal's `stty` settings, without the window size.
-  public func lineModes() throws -> String {
-    try Self.shell("stty -a < \(value("#{pane_tty}"))").replacing(
+  public func sttySettings() throws -> String {
+    try Self.shell("stty -a < \(expandFormat("#{pane_tty}"))").replacing(
       #/[0-9]+ (rows|columns);/#, with: "")
   }
 
   /// Waits until `text` appears, and returns the whole screen.
   @discardableResult
-  public func shows(_ text: String) async throws -> String {
+  public func waitForText(_ text: String) async throws -> String {
     try await eventually("the screen shows “\(text)”", { try self.screen() }) { $0.contains(text) }
   }
 
@@ -121,10 +123,10 @@ public final class Tmux: Sendable {
   ) async throws -> Value {
     let deadline = ContinuousClock.now + Self.timeout
     while true {
-      let found = try value()
-      if isExpected(found) { return found }
+      let currentValue = try value()
+      if isExpected(currentValue) { return currentValue }
       if ContinuousClock.now > deadline {
-        throw TimeoutError(expected: expectation, found: "\(found)")
+        throw TimeoutError(expected: expectation, found: "\(currentValue)")
       }
       try await Task.sleep(for: .milliseconds(20))
     }
@@ -150,7 +152,8 @@ public final class Tmux: Sendable {
   @discardableResult
   private func tmux(_ arguments: [String]) throws -> String {
     try Self.shell(
-      "exec tmux -u -S \(socket.quoted) \(arguments.map(\.quoted).joined(separator: " "))")
+      "exec tmux -u -S \(socketPath.shellQuoted) \(arguments.map(\.shellQuoted).joined(separator: " "))"
+    )
   }
 
   /// Runs a shell command and returns its output, or throws if the command fails.
@@ -167,7 +170,7 @@ public final class Tmux: Sendable {
 
 extension String {
   /// The string quoted as a single shell word.
-  fileprivate var quoted: String { "'" + replacing("'", with: #"'\''"#) + "'" }
+  fileprivate var shellQuoted: String { "'" + replacing("'", with: #"'\''"#) + "'" }
 
   fileprivate func trimmingSuffix(while isUnwanted: (Character) -> Bool) -> String {
     var text = self[...]

@@ -8,7 +8,7 @@ extension CrashTolerantReplica {
   private static var commitDelay: Duration { .milliseconds(100) }
 
   /// The maximum number of times that a leader repeats a COMMIT to lagging replicas.
-  private static var reminderLimit: Int { 6 }
+  private static var maxCommitResendCount: Int { 6 }
 
   /// Starts the timers that are needed and stops the others; called after every event.
   mutating func updateTimers(_ effects: inout [Effect]) {
@@ -24,7 +24,7 @@ extension CrashTolerantReplica {
   private var resendPeriod: Duration? {
     if isOff(.resend) { return nil }
     if awaitsAnswer { return settings.resendPeriod }
-    guard isLeader, commitResendCount < Self.reminderLimit,
+    guard isLeader, commitResendCount < Self.maxCommitResendCount,
       (0..<settings.cluster.replicaCount).contains(where: { isLagging(ReplicaID($0)) })
     else { return nil }
     return settings.resendPeriod.doubled(commitResendCount)
@@ -54,7 +54,7 @@ extension CrashTolerantReplica {
   }
 
   /// The leader repeats its COMMIT to the replicas that lag.
-  mutating func remindLagging(_ effects: inout [Effect]) {
+  mutating func resendCommitToLagging(_ effects: inout [Effect]) {
     commitResendCount += 1
     for replica in settings.cluster.replicas where isLagging(replica) {
       send(.commit(executed), to: replica, &effects)
@@ -65,8 +65,8 @@ extension CrashTolerantReplica {
 extension Settings {
   /// Returns the next replica in round-robin order, skipping `excluded`.
   func replica(after replica: ReplicaID, skipping excluded: ReplicaID) -> ReplicaID {
-    let count = cluster.replicaCount
-    let next = ReplicaID((replica.index + 1) % count)
-    return next == excluded ? ReplicaID((next.index + 1) % count) : next
+    let replicaCount = cluster.replicaCount
+    let nextReplica = ReplicaID((replica.index + 1) % replicaCount)
+    return nextReplica == excluded ? ReplicaID((nextReplica.index + 1) % replicaCount) : nextReplica
   }
 }

@@ -67,9 +67,10 @@ extension CrashTolerantReplica {
     executor.message(content, in: currentView)
   }
 
-  func send(_ content: CrashTolerantMessage.Content, to other: ReplicaID, _ effects: inout [Effect])
-  {
-    effects.append(.send(makeMessage(content), to: .replica(other)))
+  func send(
+    _ content: CrashTolerantMessage.Content, to receiver: ReplicaID, _ effects: inout [Effect]
+  ) {
+    effects.append(.send(makeMessage(content), to: .replica(receiver)))
   }
 
   /// Returns the message's view and this replica's view, as labelled numbers for a `RuleResult`.
@@ -118,8 +119,10 @@ extension CrashTolerantReplica {
   }
 
   /// Proposes, at a new leader, the waiting requests that are not yet in its log.
-  mutating func proposeWaiting(_ effects: inout [Effect]) {
-    for request in executor.waiting where !isOrdered(request) { _ = propose(request, &effects) }
+  mutating func proposeWaitingRequests(_ effects: inout [Effect]) {
+    for request in executor.waitingRequests where !isOrdered(request) {
+      _ = propose(request, &effects)
+    }
   }
 }
 

@@ -8,10 +8,10 @@ struct RequestExecutor: Hashable, Sendable {
   var signer: Signer
   let reporting: ReportingOptions
   /// *k*, the last executed sequence number.
-  private(set) var executed = SequenceNumber.zero
+  private(set) var lastExecuted = SequenceNumber.zero
   private(set) var state = Snapshot()
   /// The newest unexecuted request of each client, in order of receipt.
-  private(set) var waiting: [Request] = []
+  private(set) var waitingRequests: [Request] = []
 
   func isOff(_ rule: Rule) -> Bool { settings.rulesOff.contains(rule) }
 
@@ -39,16 +39,17 @@ struct RequestExecutor: Hashable, Sendable {
   /// answers a repeated request, because the leader may have crashed unnoticed.
   func checkFreshness(_ request: Request, in view: View, _ effects: inout [Effect]) -> RuleResult? {
     guard request.isAuthentic(for: id) || isOff(.authentic) else { return .refused(.authentic) }
-    guard let last = state.replies[request.client], request.timestamp <= last.timestamp else {
+    guard let lastReply = state.replies[request.client], request.timestamp <= lastReply.timestamp
+    else {
       return nil
     }
     let values = Values(
-      .timestamp, request.timestamp.number, .lastTimestamp, last.timestamp.number)
-    guard request.timestamp == last.timestamp else {
+      .timestamp, request.timestamp.number, .lastTimestamp, lastReply.timestamp.number)
+    guard request.timestamp == lastReply.timestamp else {
       return .nothingNew(.requestFresh, values)
     }
     // Resend the reply, which may have been lost.
-    reply(to: request, last.result, in: view, &effects)
+    reply(to: request, lastReply.result, in: view, &effects)
     return .accepted(.requestFresh, values)
   }
 
@@ -77,11 +78,11 @@ struct RequestExecutor: Hashable, Sendable {
   /// Queues a request if it is newer than its client's queued request, and returns whether it was
   /// queued.
   private mutating func enqueue(_ request: Request) -> Bool {
-    if let index = waiting.firstIndex(where: { $0.client == request.client }) {
-      guard waiting[index].timestamp < request.timestamp else { return false }
-      waiting.remove(at: index)
+    if let index = waitingRequests.firstIndex(where: { $0.client == request.client }) {
+      guard waitingRequests[index].timestamp < request.timestamp else { return false }
+      waitingRequests.remove(at: index)
     }
-    waiting.append(request)
+    waitingRequests.append(request)
     return true
   }
 
@@ -94,12 +95,12 @@ struct RequestExecutor: Hashable, Sendable {
   mutating func execute(
     _ batch: Batch, in view: View, isLeader: Bool, _ effects: inout [Effect]
   ) {
-    executed = executed.next
-    effects.append(.write(.benign(.executed(executed))))
+    lastExecuted = lastExecuted.next
+    effects.append(.write(.benign(.executed(lastExecuted))))
     for (index, request) in batch.requests.enumerated() {
-      let last = state.replies[request.client]
-      let wasExecuted = last.map { request.timestamp <= $0.timestamp } ?? false
-      let result = wasExecuted ? last?.result ?? "" : state.store.execute(request.operation)
+      let lastReply = state.replies[request.client]
+      let wasExecuted = lastReply.map { request.timestamp <= $0.timestamp } ?? false
+      let result = wasExecuted ? lastReply?.result ?? "" : state.store.execute(request.operation)
       if !wasExecuted {
         state.replies[request.client] = ReplyTable.Entry(
           timestamp: request.timestamp, result: result)
@@ -107,15 +108,15 @@ struct RequestExecutor: Hashable, Sendable {
       if reporting.contains(.executions) {
         effects.append(
           .observed(
-            .executed(executed, index: index, request, result: result, skipped: wasExecuted)))
+            .executed(lastExecuted, index: index, request, result: result, skipped: wasExecuted)))
       }
       if isLeader, request.timestamp == state.replies[request.client]?.timestamp {
         reply(to: request, result, in: view, &effects)
       }
-      waiting.removeAll { $0.client == request.client && $0.timestamp <= request.timestamp }
+      waitingRequests.removeAll { $0.client == request.client && $0.timestamp <= request.timestamp }
     }
     if reporting.contains(.executions) {
-      effects.append(.observed(.executedBatch(executed, batch.digest)))
+      effects.append(.observed(.executedBatch(lastExecuted, batch.digest)))
     }
   }
 
@@ -146,7 +147,7 @@ struct RequestExecutor: Hashable, Sendable {
 
 extension RequestExecutor: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(id, settings, executed, state, waiting)
+    fingerprint.combine(id, settings, lastExecuted, state, waitingRequests)
   }
 }
 

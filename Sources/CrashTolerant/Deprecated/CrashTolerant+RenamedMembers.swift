@@ -3,6 +3,12 @@
 public import PBFT
 
 extension PaxosReplica {
+  @available(*, deprecated, renamed: "promisedBallot")
+  public var promised: View { promisedBallot }
+
+  @available(*, deprecated, renamed: "acceptedEntries")
+  public var accepted: [AcceptedEntry] { acceptedEntries }
+
   @available(*, deprecated, renamed: "nextSequence")
   public var next: SequenceNumber { nextSequence }
 
@@ -53,6 +59,16 @@ extension ViewstampedReplica.DoViewChange {
 }
 
 extension ViewstampedReplica.Status {
+  @available(*, deprecated, renamed: "name")
+  public var word: String { name }
+}
+
+extension PaxosReplica.Promise {
+  @available(*, deprecated, renamed: "acceptedEntries")
+  public var accepted: [AcceptedEntry] { acceptedEntries }
+}
+
+extension PaxosReplica.Role {
   @available(*, deprecated, renamed: "name")
   public var word: String { name }
 }

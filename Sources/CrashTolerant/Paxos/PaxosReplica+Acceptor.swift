@@ -11,8 +11,8 @@ extension PaxosReplica {
     guard settings.primary(of: ballot) == message.replica else {
       return .refused(.ballotOwner, ballotOwnerValues(message))
     }
-    guard ballot >= promised else { return reject(.promiseHigher, message, &effects) }
-    let isNew = ballot > promised
+    guard ballot >= promisedBallot else { return reject(.promiseHigher, message, &effects) }
+    let isNew = ballot > promisedBallot
     if isNew { recordPromise(ballot, &effects) }
     // A PROMISE lists every value accepted from `start` on, each with its ballot (Paxos Made Simple
     // §2.2, §3).
@@ -37,9 +37,9 @@ extension PaxosReplica {
   /// Promises a ballot, after which the replica accepts nothing in a lower ballot.
   private mutating func recordPromise(_ ballot: View, _ effects: inout [Effect]) {
     stepDown(supersededBy: ballot, &effects)
-    promised = ballot
-    round = max(round, ballot.epoch)
-    write(.view(promised, isNormal: true, lastNormal: promised), &effects)
+    promisedBallot = ballot
+    highestRound = max(highestRound, ballot.epoch)
+    write(.view(promisedBallot, isNormal: true, lastNormal: promisedBallot), &effects)
     effects.append(.observed(.view(ballot, active: true, nil)))
     // A new proposer has taken over, so stop the timer that was waiting for the previous leader.
     replicaTimers.viewChange.stop(&effects)
@@ -64,13 +64,13 @@ extension PaxosReplica {
       return .refused(.ballotOwner, ballotOwnerValues(message))
     }
     // An acceptor rejects ballots below the ballot that it has promised (Paxos Made Simple §2.2).
-    guard message.view >= promised || isOff(.promiseKept) else {
+    guard message.view >= promisedBallot || isOff(.promiseKept) else {
       return reject(.promiseKept, message, &effects)
     }
     guard isWithinGapLimit(n) else {
       return .refused(.noOpFills, Values(.n, n.number, .executed, executed.number))
     }
-    if message.view > promised { recordPromise(message.view, &effects) }
+    if message.view > promisedBallot { recordPromise(message.view, &effects) }
     let values = Values(.n, n.number, .view, message.view.number)
     let isRedundant = self[n].map { $0.isChosen || $0.ballot == message.view && $0.batch == batch }
     if isRedundant != true { storeEntry(batch, at: n, in: message.view, &effects) }

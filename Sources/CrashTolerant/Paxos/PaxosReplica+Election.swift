@@ -6,17 +6,18 @@ extension PaxosReplica {
   mutating func startElection(_ effects: inout [Effect]) {
     // A replica never reuses a ballot, even after a restart, because it records each of its own
     // ballots on disk (Paxos Made Simple §2.5).
-    round += 1
-    promised = View(id.index, in: round)
+    highestRound += 1
+    promisedBallot = View(id.index, in: highestRound)
     electionsWithoutProgress += 1
     role = .candidate
     (votes, pendingCatchUp) = ([], nil)
-    write(.view(promised, isNormal: true, lastNormal: promised), &effects)
+    write(.view(promisedBallot, isNormal: true, lastNormal: promisedBallot), &effects)
     reportRule(
-      .accepted(.ballotOwner, Values(.replica, id.index, .need, id.index, .view, promised.number)),
+      .accepted(
+        .ballotOwner, Values(.replica, id.index, .need, id.index, .view, promisedBallot.number)),
       &effects)
-    effects.append(.observed(.view(promised, active: false, nil)))
-    promises = [Promise(replica: id, accepted: Array(unexecutedEntries))]
+    effects.append(.observed(.view(promisedBallot, active: false, nil)))
+    promises = [Promise(replica: id, acceptedEntries: Array(unexecutedEntries))]
     broadcastPrepare(&effects)
     becomeLeaderIfElected(&effects)
   }
@@ -29,14 +30,15 @@ extension PaxosReplica {
   mutating func countPromise(
     _ acceptedEntries: [AcceptedEntry], _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    guard message.view == promised, settings.primary(of: promised) == id else {
+    guard message.view == promisedBallot, settings.primary(of: promisedBallot) == id else {
       return .refused(.majorityPromises, viewValues(message))
     }
     guard role == .candidate else { return .nothingNew(.majorityPromises, viewValues(message)) }
     promises.removeAll { $0.replica == message.replica }
     promises.append(
       Promise(
-        replica: message.replica, accepted: acceptedEntries.filter { isWithinGapLimit($0.sequence) }
+        replica: message.replica,
+        acceptedEntries: acceptedEntries.filter { isWithinGapLimit($0.sequence) }
       ))
     let tally = promiseTally
     becomeLeaderIfElected(&effects)
@@ -44,7 +46,9 @@ extension PaxosReplica {
   }
 
   private var promiseTally: RuleResult {
-    .tally(.majorityPromises, have: promises.count, need: settings.needs.newView, in: promised)
+    .tally(
+      .majorityPromises, have: promises.count, need: settings.voteThresholds.newView,
+      in: promisedBallot)
   }
 
   /// Becomes leader once a majority, including this replica, has promised.
@@ -55,13 +59,14 @@ extension PaxosReplica {
     guard promiseTally.verdict == .accepted else { return }
     role = .leader
     reportRule(promiseTally, &effects)
-    effects.append(.observed(.view(promised, active: true, nil)))
+    effects.append(.observed(.view(promisedBallot, active: true, nil)))
     // Store the entries that a PROMISE reports as already chosen, without waiting for new votes.
-    for entry in promises.flatMap(\.accepted) where entry.isChosen && entry.sequence > executed {
+    for entry in promises.flatMap(\.acceptedEntries)
+    where entry.isChosen && entry.sequence > executed {
       adopt(entry, &effects)
     }
-    let highest = promises.flatMap(\.accepted).map(\.sequence).max() ?? executed
-    nextSequence = max(highest, logEnd, executed).next
+    let highestAccepted = promises.flatMap(\.acceptedEntries).map(\.sequence).max() ?? executed
+    nextSequence = max(highestAccepted, logEnd, executed).next
     execute(&effects)
     // Executed entries are not re-proposed, so announce the commit number again for replicas that
     // lack them.
@@ -71,17 +76,18 @@ extension PaxosReplica {
       n = n.next
       repropose(n, &effects)
     }
-    proposeWaiting(&effects)
+    proposeWaitingRequests(&effects)
   }
 
   /// Re-proposes the value with the highest ballot in the PROMISEs, or a no-op if they report none
   /// (Paxos Made Simple §2.2, §3).
   private mutating func repropose(_ n: SequenceNumber, _ effects: inout [Effect]) {
-    if let choice = entryToRepropose(at: n) {
+    if let selectedEntry = entryToRepropose(at: n) {
       reportRule(
-        .accepted(.highestBallotValue, Values(.n, n.number, .view, choice.ballot.number)), &effects)
+        .accepted(.highestBallotValue, Values(.n, n.number, .view, selectedEntry.ballot.number)),
+        &effects)
       reportRule(.notYet(.noOpFills, Values(.n, n.number)), &effects)
-      propose(choice.batch, at: n, &effects)
+      propose(selectedEntry.batch, at: n, &effects)
     } else if !isOff(.noOpFills) {
       reportRule(.notYet(.highestBallotValue, Values(.n, n.number)), &effects)
       reportRule(.accepted(.noOpFills, Values(.n, n.number)), &effects)
@@ -98,8 +104,8 @@ extension PaxosReplica {
   /// Returns the entry for n selected from the PROMISEs: a chosen entry, or else the entry with the
   /// highest ballot.
   public func entryFromPromises(at n: SequenceNumber) -> AcceptedEntry? {
-    let candidates = promises.flatMap(\.accepted).filter { $0.sequence == n }
-    if let chosen = candidates.first(where: \.isChosen) { return chosen }
+    let candidates = promises.flatMap(\.acceptedEntries).filter { $0.sequence == n }
+    if let chosenEntry = candidates.first(where: \.isChosen) { return chosenEntry }
     // With the rule `highest-ballot-value` disabled, the leader picks the lowest ballot instead.
     return isOff(.highestBallotValue)
       ? candidates.min { $0.ballot < $1.ballot } : candidates.max { $0.ballot < $1.ballot }
@@ -109,7 +115,7 @@ extension PaxosReplica {
   mutating func stepDown(
     for message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    guard message.view > promised else { return .nothingNew(.nackTells, viewValues(message)) }
+    guard message.view > promisedBallot else { return .nothingNew(.nackTells, viewValues(message)) }
     observeHigherBallot(message.view, &effects)
     return .accepted(.nackTells, viewValues(message))
   }
@@ -117,12 +123,12 @@ extension PaxosReplica {
   /// Records the round of a higher ballot and steps down, without promising that ballot (Paxos Made
   /// Simple §2.2).
   mutating func observeHigherBallot(_ ballot: View, _ effects: inout [Effect]) {
-    round = max(round, ballot.epoch)
+    highestRound = max(highestRound, ballot.epoch)
     stepDown(supersededBy: ballot, &effects)
   }
 
   mutating func stepDown(supersededBy ballot: View, _ effects: inout [Effect]) {
-    let values = Values(.view, ballot.number, .ownView, promised.number)
+    let values = Values(.view, ballot.number, .ownView, promisedBallot.number)
     guard role != .follower else { return reportRule(.nothingNew(.stepDown, values), &effects) }
     reportRule(.accepted(.stepDown, values), &effects)
     resign()

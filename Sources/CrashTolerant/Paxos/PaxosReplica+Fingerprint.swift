@@ -2,7 +2,7 @@ public import PBFT
 
 extension PaxosReplica: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(executor, promised, entries, role.rawValue, round)
+    fingerprint.combine(executor, promisedBallot, entries, role.rawValue, highestRound)
     fingerprint.combine(
       promises, votes, nextSequence, lastAnnouncedCommit, commitResendCount,
       electionsWithoutProgress)
@@ -12,7 +12,7 @@ extension PaxosReplica: Fingerprintable {
 
 extension PaxosReplica.Promise: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(replica, accepted)
+    fingerprint.combine(replica, acceptedEntries)
   }
 }
 
@@ -21,5 +21,5 @@ extension PaxosReplica.Votes: Fingerprintable {
 }
 
 extension PaxosReplica.CatchUpRequest: Fingerprintable {
-  func combine(into fingerprint: inout Fingerprint) { fingerprint.combine(end, replica) }
+  func combine(into fingerprint: inout Fingerprint) { fingerprint.combine(lastNeeded, replica) }
 }

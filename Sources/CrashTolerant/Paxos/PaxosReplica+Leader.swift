@@ -22,7 +22,7 @@ extension PaxosReplica {
 
   /// Accepts a batch at n locally, and asks all other replicas to accept it.
   mutating func propose(_ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) {
-    if self[n]?.isChosen != true { storeEntry(batch, at: n, in: promised, &effects) }
+    if self[n]?.isChosen != true { storeEntry(batch, at: n, in: promisedBallot, &effects) }
     var initialVotes = Votes(sequence: n)
     initialVotes.senders.insert(id)
     let lastExecuted = executed
@@ -41,7 +41,7 @@ extension PaxosReplica {
   mutating func countAccepted(
     _ n: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    guard isLeader, message.view == promised || isOff(.acceptedByMajority) else {
+    guard isLeader, message.view == promisedBallot || isOff(.acceptedByMajority) else {
       // Votes from different ballots are not counted together (Paxos Made Simple §2.2).
       return .refused(.acceptedByMajority, viewValues(message))
     }
@@ -54,15 +54,16 @@ extension PaxosReplica {
     }
     let isRepeated = votes[index].senders.contains(message.replica)
     votes[index].senders.insert(message.replica)
-    let have = votes[index].senders.count
-    let values = Values(.have, have, .need, settings.needs.quorum, .n, n.number)
+    let voteCount = votes[index].senders.count
+    let values = Values(.have, voteCount, .need, settings.voteThresholds.quorum, .n, n.number)
     guard n > executed else {
       if isRepeated { send(.commit(executed), to: message.replica, &effects) }
       return .nothingNew(.acceptedByMajority, values)
     }
     chooseAcceptedValues(&effects)
     return RuleResult(
-      .acceptedByMajority, have >= settings.needs.quorum ? .accepted : .notYet, values)
+      .acceptedByMajority, voteCount >= settings.voteThresholds.quorum ? .accepted : .notYet, values
+    )
   }
 
   /// Returns the replicas that have accepted the proposal at n, or nil if this replica is not the
@@ -74,14 +75,14 @@ extension PaxosReplica {
   /// Marks as chosen each value that a majority has accepted in one ballot, then executes in order
   /// (Paxos Made Simple §2.2).
   mutating func chooseAcceptedValues(_ effects: inout [Effect]) {
-    let need = settings.needs.quorum
-    for vote in votes where vote.sequence > executed && vote.senders.count >= need {
+    let quorumSize = settings.voteThresholds.quorum
+    for vote in votes where vote.sequence > executed && vote.senders.count >= quorumSize {
       guard let index = entryIndex(of: vote.sequence), !entries[index].isChosen else { continue }
       markChosen(
         at: index,
         .accepted(
           .acceptedByMajority,
-          Values(.have, vote.senders.count, .need, need, .n, vote.sequence.number)), &effects)
+          Values(.have, vote.senders.count, .need, quorumSize, .n, vote.sequence.number)), &effects)
     }
     execute(&effects)
   }

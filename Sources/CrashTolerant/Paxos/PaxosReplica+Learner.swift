@@ -13,7 +13,7 @@ extension PaxosReplica {
   ) -> RuleResult {
     let values = Values(
       .n, committed.number, .executed, executed.number, .view, message.view.number)
-    if message.view > promised { observeHigherBallot(message.view, &effects) }
+    if message.view > promisedBallot { observeHigherBallot(message.view, &effects) }
     guard committed > executed else { return .nothingNew(.commitOwnBallot, values) }
     for index in firstEntryIndex(from: executed.next)..<entries.count
     where entries[index].sequence <= committed && !entries[index].isChosen
@@ -24,10 +24,10 @@ extension PaxosReplica {
     execute(&effects)
     guard executed < committed else { return .accepted(.commitOwnBallot, values) }
     if let pendingCatchUp {
-      self.pendingCatchUp?.end = max(pendingCatchUp.end, committed)
+      self.pendingCatchUp?.lastNeeded = max(pendingCatchUp.lastNeeded, committed)
     } else {
       let pendingCatchUp = CatchUpRequest(
-        end: committed, replica: settings.primary(of: message.view))
+        lastNeeded: committed, replica: settings.primary(of: message.view))
       self.pendingCatchUp = pendingCatchUp
       send(pendingCatchUp, &effects)
     }
@@ -60,7 +60,7 @@ extension PaxosReplica {
       adopt(entry, &effects)
     }
     execute(&effects)
-    if let pendingCatchUp, executed >= pendingCatchUp.end { self.pendingCatchUp = nil }
+    if let pendingCatchUp, executed >= pendingCatchUp.lastNeeded { self.pendingCatchUp = nil }
     let values = Values(.n, executed.number, .executed, previouslyExecuted.number)
     return executed > previouslyExecuted
       ? .accepted(.commitTold, values) : .nothingNew(.commitTold, values)
@@ -90,7 +90,7 @@ extension PaxosReplica {
   /// Executes the chosen entries in order, up to the first gap.
   mutating func execute(_ effects: inout [Effect]) {
     while let entry = self[executed.next], entry.isChosen {
-      executor.execute(entry.batch, in: promised, isLeader: isLeader, &effects)
+      executor.execute(entry.batch, in: promisedBallot, isLeader: isLeader, &effects)
       electionsWithoutProgress = 0
       commitResendCount = 0
     }

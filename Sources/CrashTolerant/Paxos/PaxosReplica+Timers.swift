@@ -2,7 +2,7 @@ public import PBFT
 
 /// The timeouts of a Multi-Paxos replica and the handling of expired timers.
 extension PaxosReplica {
-  private var hasUnexecuted: Bool { entries.last.map { $0.sequence > executed } ?? false }
+  private var hasUnexecutedEntries: Bool { entries.last.map { $0.sequence > executed } ?? false }
 
   /// The election timeout: the view-change timeout, doubled for each election without progress.
   public var electionTimeout: Duration {
@@ -16,19 +16,20 @@ extension PaxosReplica {
   /// failed election, and is shortest for the replica whose ID follows the leader's. Paxos Made
   /// Simple §2.4 leaves the method open.
   var leaderTimeout: Duration? {
-    guard role == .follower, hasUnexecuted || !waiting.isEmpty || settings.heartbeat != nil else {
+    guard role == .follower, hasUnexecutedEntries || !waiting.isEmpty || settings.heartbeat != nil
+    else {
       return nil
     }
     let baseTimeout = settings.viewChangeTimeout
     guard !isOff(.duelBackOff) else { return baseTimeout }
-    let count = settings.cluster.replicaCount
-    let positionAfterLeader = (id.index - leader.index - 1 + 2 * count) % count
+    let replicaCount = settings.cluster.replicaCount
+    let positionAfterLeader = (id.index - leader.index - 1 + 2 * replicaCount) % replicaCount
     return Duration(
       microseconds: electionTimeout.microseconds + positionAfterLeader
         * (baseTimeout.microseconds / 4))
   }
 
-  var awaitsAnswer: Bool { role == .candidate || pendingCatchUp != nil || hasUnexecuted }
+  var awaitsAnswer: Bool { role == .candidate || pendingCatchUp != nil || hasUnexecutedEntries }
 
   func isLagging(_ replica: ReplicaID) -> Bool {
     votes.first { $0.sequence == executed }.map { !$0.senders.contains(replica) } ?? false
@@ -36,9 +37,10 @@ extension PaxosReplica {
 
   mutating func timeOut(_ effects: inout [Effect]) {
     guard role == .follower else { return }
-    let nextBallot: View = View(id.index, in: round + 1)
+    let nextBallot: View = View(id.index, in: highestRound + 1)
     reportRule(
-      .accepted(.timeout, Values(.ownView, promised.number, .view, nextBallot.number)), &effects)
+      .accepted(.timeout, Values(.ownView, promisedBallot.number, .view, nextBallot.number)),
+      &effects)
     reportRule(
       RuleResult(
         .duelBackOff, electionsWithoutProgress > 0 ? .accepted : .notYet,
@@ -54,7 +56,7 @@ extension PaxosReplica {
     case .leader: resendAsLeader(&effects)
     case .follower:
       for entry in unexecutedEntries
-      where entry.ballot == promised && leader != id {
+      where entry.ballot == promisedBallot && leader != id {
         send(.accepted(entry.sequence), to: leader, &effects)
       }
     }
@@ -69,7 +71,7 @@ extension PaxosReplica {
   /// replicas (up to six times).
   private mutating func resendAsLeader(_ effects: inout [Effect]) {
     let pendingEntries = unexecutedEntries
-    guard !pendingEntries.isEmpty else { return remindLagging(&effects) }
+    guard !pendingEntries.isEmpty else { return resendCommitToLagging(&effects) }
     for entry in pendingEntries { broadcast(entry.batch, at: entry.sequence, &effects) }
   }
 }

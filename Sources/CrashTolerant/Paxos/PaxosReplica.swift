@@ -11,7 +11,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     case follower, candidate, leader
 
     /// The role's name as text.
-    public var word: String {
+    public var name: String {
       switch self {
       case .follower: "follower"
       case .candidate: "candidate"
@@ -25,16 +25,16 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   // Durable state
   /// The highest ballot that the replica has promised, below which it accepts nothing (Paxos Made
   /// Simple §2.2).
-  public internal(set) var promised = View(0)
+  public internal(set) var promisedBallot = View(0)
   /// The accepted entries, sorted by sequence number; there may be gaps.
   package internal(set) var entries: SharedList<AcceptedEntry> = SharedList()
   /// A copy of all accepted entries.
-  public var accepted: [AcceptedEntry] { Array(entries) }
+  public var acceptedEntries: [AcceptedEntry] { Array(entries) }
 
   // Proposer state
   public internal(set) var role = Role.follower
   /// The highest ballot round that the replica has seen.
-  var round = 0
+  var highestRound = 0
   /// The PROMISEs for this replica's ballot, one per sender, including its own.
   public internal(set) var promises: [Promise] = []
   /// For each sequence number proposed in this replica's ballot, the replicas that have accepted
@@ -56,7 +56,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
 
   public struct Promise: Hashable, Sendable {
     public let replica: ReplicaID
-    public let accepted: [AcceptedEntry]
+    public let acceptedEntries: [AcceptedEntry]
   }
 
   struct Votes: Hashable, Sendable {
@@ -67,7 +67,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   /// An unanswered request for missing chosen entries, with the last sequence number needed and the
   /// replica that was asked most recently.
   struct CatchUpRequest: Hashable, Sendable {
-    var end: SequenceNumber
+    var lastNeeded: SequenceNumber
     var replica: ReplicaID
   }
 
@@ -77,30 +77,30 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     telling reporting: ReportingOptions
   ) {
     executor = RequestExecutor(id: id, settings: settings, signer: signer, reporting: reporting)
-    promised = disk.view
-    round = disk.view.epoch
+    promisedBallot = disk.view
+    highestRound = disk.view.epoch
     entries = disk.log
     var discardedEffects: [Effect] = []
-    while let entry = self[executed.next], executed < disk.executed {
-      executor.execute(entry.batch, in: promised, isLeader: false, &discardedEffects)
+    while let entry = self[executed.next], executed < disk.lastExecuted {
+      executor.execute(entry.batch, in: promisedBallot, isLeader: false, &discardedEffects)
     }
     // R0 leads ballot 0 without an election, since nothing can have been accepted earlier. A
     // restarted replica needs a new ballot, because others may have promised a higher ballot
     // meanwhile (Paxos Made Simple §2.5).
-    if disk == CrashTolerantDisk(), settings.primary(of: promised) == id { role = .leader }
+    if disk == CrashTolerantDisk(), settings.primary(of: promisedBallot) == id { role = .leader }
   }
 
   public var id: ReplicaID { executor.id }
   public var settings: Settings { executor.settings }
   /// *k*, the last executed sequence number.
-  public var executed: SequenceNumber { executor.executed }
+  public var executed: SequenceNumber { executor.lastExecuted }
   public var state: Snapshot { executor.state }
-  public var waiting: [Request] { executor.waiting }
+  public var waiting: [Request] { executor.waitingRequests }
   /// The presumed leader: the owner of the highest promised ballot.
-  public var leader: ReplicaID { settings.primary(of: promised) }
+  public var leader: ReplicaID { settings.primary(of: promisedBallot) }
   public var isLeader: Bool { role == .leader }
 
-  var currentView: View { promised }
+  var currentView: View { promisedBallot }
   var logEnd: SequenceNumber { entries.last?.sequence ?? .zero }
   static var heartbeatKinds: [Message.Kind] { [.accept, .commit] }
 
@@ -150,7 +150,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   mutating func process(_ message: CrashTolerantMessage, _ effects: inout [Effect]) -> RuleResult {
     switch message.content {
     case .ask(let start): return handlePrepare(from: start, message, &effects)
-    case .promise(let accepted): return countPromise(accepted, message, &effects)
+    case .promise(let reportedEntries): return countPromise(reportedEntries, message, &effects)
     case .accept(let batch, let n, let committed):
       return accept(batch, at: n, committed, message, &effects)
     case .accepted(let n): return countAccepted(n, message, &effects)
@@ -191,7 +191,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
       let values = Values(.n, entry.sequence.number, .view, entry.ballot.number)
       reportRule(.accepted(.promiseDurable, values), &effects)
     } else {
-      reportRule(.accepted(.promiseDurable, Values(.view, promised.number)), &effects)
+      reportRule(.accepted(.promiseDurable, Values(.view, promisedBallot.number)), &effects)
     }
     effects.append(.write(.benign(record)))
   }

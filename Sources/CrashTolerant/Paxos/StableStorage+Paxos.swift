@@ -6,8 +6,8 @@ extension StableStorage {
   public func forgottenPromises(of replica: PaxosReplica) -> [RuleResult] {
     let disk = crashTolerant ?? CrashTolerantDisk()
     var results: [RuleResult] = []
-    if disk.view < replica.promised {
-      results.append(.refused(.promiseDurable, Values(.view, replica.promised.number)))
+    if disk.view < replica.promisedBallot {
+      results.append(.refused(.promiseDurable, Values(.view, replica.promisedBallot.number)))
     }
     for entry in replica.entries {
       let isOnDisk =

@@ -3,7 +3,7 @@ public import PBFT
 extension ViewstampedReplica: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(executor, view, status.rawValue, lastNormalView, entries)
-    fingerprint.combine(acknowledged, lastAnnouncedCommit, commitResendCount)
+    fingerprint.combine(highestAcknowledged, lastAnnouncedCommit, commitResendCount)
     fingerprint.combine(viewChangeSenders, doViewChanges, hasSubmittedLog, consecutiveViewChanges)
     fingerprint.combine(bufferedPrepares, stateRequest, recovery)
     fingerprint.combine(replicaTimers)

@@ -97,8 +97,8 @@ extension ViewstampedReplica {
 
   /// Discards the buffered PREPAREs whose sequence numbers are already in the log.
   mutating func discardObsoletePrepares() {
-    let end = logEnd
-    bufferedPrepares.removeAll { $0.sequence <= end }
+    let lastLogged = logEnd
+    bufferedPrepares.removeAll { $0.sequence <= lastLogged }
   }
 
   /// The maximum number of out-of-order PREPAREs that a replica buffers.
@@ -180,8 +180,8 @@ extension ViewstampedReplica {
         Values(
           .view, message.view.number, .ownView, view.number, .replica, message.replica.index))
     }
-    let previouslyAcknowledged = acknowledged[message.replica.index]
-    acknowledged[message.replica.index] = max(previouslyAcknowledged, n)
+    let previouslyAcknowledged = highestAcknowledged[message.replica.index]
+    highestAcknowledged[message.replica.index] = max(previouslyAcknowledged, n)
     let backupCount = acknowledgementCount(for: n)
     let values = Values(.have, backupCount, .need, requiredAcknowledgements, .n, n.number)
     guard n > executed else {
@@ -195,11 +195,11 @@ extension ViewstampedReplica {
 
   /// Returns the number of backups that have acknowledged all entries up to n.
   public func acknowledgementCount(for n: SequenceNumber) -> Int {
-    acknowledged.indices.count { $0 != id.index && acknowledged[$0] >= n }
+    highestAcknowledged.indices.count { $0 != id.index && highestAcknowledged[$0] >= n }
   }
 
   /// The number of backups that form a quorum together with the primary.
-  var requiredAcknowledgements: Int { settings.needs.prepares }
+  var requiredAcknowledgements: Int { settings.voteThresholds.prepares }
 
   /// Commits and executes each entry that enough backups have acknowledged (VR Revisited §4.1).
   mutating func commit(_ effects: inout [Effect]) {

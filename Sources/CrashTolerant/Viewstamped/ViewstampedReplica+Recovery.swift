@@ -122,14 +122,14 @@ extension ViewstampedReplica {
     recovery.responses.append(
       Recovery.Response(replica: message.replica, view: message.view, log: log))
     self.recovery = recovery
-    let needed = isOff(.recoveryQuorum) ? 1 : settings.needs.quorum
+    let requiredCount = isOff(.recoveryQuorum) ? 1 : settings.voteThresholds.quorum
     let responseCount = recovery.responses.count
     let highestView = recovery.responses.map(\.view).max() ?? view
     let primaryResponse = recovery.responses.first {
       $0.view == highestView && $0.replica == settings.primary(of: highestView)
     }
-    let values = Values(.have, responseCount, .need, needed, .view, highestView.number)
-    guard responseCount >= needed, let log = primaryResponse?.log else {
+    let values = Values(.have, responseCount, .need, requiredCount, .view, highestView.number)
+    guard responseCount >= requiredCount, let log = primaryResponse?.log else {
       return .notYet(.recoveryQuorum, values)
     }
     let viewValues = Values(.view, highestView.number, .ownView, recovery.minimumView.number)

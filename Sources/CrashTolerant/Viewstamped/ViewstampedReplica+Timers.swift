@@ -12,7 +12,7 @@ extension ViewstampedReplica {
 
   /// How long the replica waits for the current or next primary; nil if it is not waiting.
   var leaderTimeout: Duration? {
-    let isNeeded =
+    let isTimerNeeded =
       switch status {
       // A backup runs the timer if it expects heartbeats (VR Revisited §4.2) or knows of an
       // unexecuted request. The second condition is taken from PBFT, so that the protocols can be
@@ -20,16 +20,16 @@ extension ViewstampedReplica {
       case .normal:
         !isPrimary && (!waiting.isEmpty || logEnd > executed || settings.heartbeat != nil)
       // The timer starts once a quorum is known to have entered this view (not in the paper).
-      case .viewChange: viewChangeSenders.count + 1 >= settings.needs.quorum
+      case .viewChange: viewChangeSenders.count + 1 >= settings.voteThresholds.quorum
       case .recovering: false
       }
-    return isNeeded ? electionTimeout : nil
+    return isTimerNeeded ? electionTimeout : nil
   }
 
   var awaitsAnswer: Bool { status != .normal || stateRequest != nil || logEnd > executed }
 
   func isLagging(_ replica: ReplicaID) -> Bool {
-    replica != id && acknowledged[replica.index] < executed
+    replica != id && highestAcknowledged[replica.index] < executed
   }
 
   mutating func timeOut(_ effects: inout [Effect]) {
@@ -61,7 +61,7 @@ extension ViewstampedReplica {
   /// lagging backups (up to six times).
   private mutating func resendAsPrimary(_ effects: inout [Effect]) {
     // A replica misled by a Byzantine peer may have executed beyond the end of its current log.
-    guard logEnd > executed else { return remindLagging(&effects) }
+    guard logEnd > executed else { return resendCommitToLagging(&effects) }
     for n in executed.number..<logEnd.number {
       broadcastPrepare(entries[n], at: SequenceNumber(n + 1), &effects)
     }

@@ -45,7 +45,9 @@ extension ViewstampedReplica {
 
   /// The result of checking that enough other replicas have entered this view to form a quorum.
   private var startViewChangeTally: RuleResult {
-    .tally(.twoExchanges, have: viewChangeSenders.count, need: settings.needs.quorum - 1, in: view)
+    .tally(
+      .twoExchanges, have: viewChangeSenders.count, need: settings.voteThresholds.quorum - 1,
+      in: view)
   }
 
   func sendDoViewChange(_ effects: inout [Effect]) {
@@ -105,41 +107,45 @@ extension ViewstampedReplica {
 
   /// The result of checking that the new primary has a quorum of DO-VIEW-CHANGEs.
   private var doViewChangeTally: RuleResult {
-    .tally(.doViewChangeQuorum, have: doViewChanges.count, need: settings.needs.newView, in: view)
+    .tally(
+      .doViewChangeQuorum, have: doViewChanges.count, need: settings.voteThresholds.newView,
+      in: view)
   }
 
   /// Starts the view once the new primary has the logs of a quorum, including its own (VR Revisited
   /// §4.2).
   private mutating func startViewIfReady(_ effects: inout [Effect]) {
     guard status == .viewChange, hasSubmittedLog, doViewChangeTally.verdict == .accepted,
-      let choice = bestDoViewChange
+      let chosenDoViewChange = bestDoViewChange
     else {
       return
     }
-    let committed =
+    let highestCommitted =
       isOff(.highestCommit) ? executed : doViewChanges.map(\.log.committed).max() ?? executed
     reportRule(doViewChangeTally, &effects)
     for doViewChange in doViewChanges {
-      let isChosen = doViewChange.replica == choice.replica
+      let isChosen = doViewChange.replica == chosenDoViewChange.replica
       reportRule(
-        RuleResult(.latestNormalView, isChosen ? .accepted : .notYet, doViewChange.values), &effects
+        RuleResult(.latestNormalView, isChosen ? .accepted : .notYet, doViewChange.rankingValues),
+        &effects
       )
       reportRule(
         RuleResult(
-          .highestCommit, doViewChange.log.committed == committed ? .accepted : .notYet,
+          .highestCommit, doViewChange.log.committed == highestCommitted ? .accepted : .notYet,
           Values(.replica, doViewChange.replica.index, .n, doViewChange.log.committed.number)),
         &effects)
     }
-    acknowledged = Array(repeating: .zero, count: acknowledged.count)
-    adoptLog(choice.log.batches, &effects)
+    highestAcknowledged = Array(repeating: .zero, count: highestAcknowledged.count)
+    adoptLog(chosenDoViewChange.log.batches, &effects)
     becomeNormal(&effects)
     effects.append(
       .broadcast(
-        makeMessage(.startView(ViewLog(after: .zero, log, committed: min(committed, logEnd))))))
-    executeCommitted(committed, &effects)
-    lastAnnouncedCommit = max(min(committed, logEnd), executed)
+        makeMessage(
+          .startView(ViewLog(after: .zero, log, committed: min(highestCommitted, logEnd))))))
+    executeCommitted(highestCommitted, &effects)
+    lastAnnouncedCommit = max(min(highestCommitted, logEnd), executed)
     commit(&effects)
-    proposeWaiting(&effects)
+    proposeWaitingRequests(&effects)
   }
 
   /// The DO-VIEW-CHANGE whose log the new primary adopts: the one whose sender was in normal
@@ -209,7 +215,7 @@ extension ViewstampedReplica {
 
 extension ViewstampedReplica.DoViewChange {
   /// The sender, last normal view and log length, by which the new primary ranks DO-VIEW-CHANGEs.
-  fileprivate var values: Values {
+  fileprivate var rankingValues: Values {
     Values(.replica, replica.index, .view, lastNormalView.number, .n, log.end.number)
   }
 }

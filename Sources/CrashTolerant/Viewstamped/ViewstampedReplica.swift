@@ -33,7 +33,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
 
   // State of the primary
   /// The highest sequence number that each backup has acknowledged, by replica index.
-  var acknowledged: [SequenceNumber]
+  var highestAcknowledged: [SequenceNumber]
   /// The highest sequence number that the primary has announced as committed.
   var lastAnnouncedCommit = SequenceNumber.zero
   /// The number of times that the primary has resent its COMMIT to lagging backups since its last
@@ -101,7 +101,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     telling reporting: ReportingOptions
   ) {
     executor = RequestExecutor(id: id, settings: settings, signer: signer, reporting: reporting)
-    acknowledged = Array(repeating: .zero, count: settings.cluster.replicaCount)
+    highestAcknowledged = Array(repeating: .zero, count: settings.cluster.replicaCount)
     view = disk.view
     guard !disk.isEmpty else {
       // A replica that has lost its log must not vote, because it could contradict its earlier
@@ -112,23 +112,23 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
       return
     }
     status = disk.isNormal ? .normal : .viewChange
-    lastNormalView = disk.lastNormal
+    lastNormalView = disk.lastNormalView
     entries = SharedList(disk.log.lazy.map(\.batch))
     var discardedEffects: [Effect] = []
-    for batch in entries.prefix(disk.executed.number) {
+    for batch in entries.prefix(disk.lastExecuted.number) {
       executor.execute(batch, in: view, isLeader: false, &discardedEffects)
     }
-    lastAnnouncedCommit = executor.executed
+    lastAnnouncedCommit = executor.lastExecuted
   }
 
   public var id: ReplicaID { executor.id }
   public var settings: Settings { executor.settings }
   /// The last executed sequence number, *k* in the VR paper.
-  public var executed: SequenceNumber { executor.executed }
+  public var executed: SequenceNumber { executor.lastExecuted }
   /// The last sequence number in the log, *n* in the VR paper.
   public var logEnd: SequenceNumber { SequenceNumber(entries.count) }
   public var state: Snapshot { executor.state }
-  public var waiting: [Request] { executor.waiting }
+  public var waiting: [Request] { executor.waitingRequests }
   public var primary: ReplicaID { settings.primary(of: view) }
   public var isPrimary: Bool { primary == id }
   /// Whether this replica is the primary and its view has started.
@@ -189,7 +189,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     switch event {
     case .receive(let message, let link): _ = receive(message, over: link, into: &effects)
     case .timer(let name, let token): timerFired(name, token, &effects)
-    case .restart: resume(&effects)
+    case .restart: resumeAfterRestart(&effects)
     case .reconnected:
       // Allow COMMITs to be resent to lagging backups again, because earlier ones may have been
       // lost while the link was down.
@@ -198,7 +198,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     updateTimers(&effects)
   }
 
-  private mutating func resume(_ effects: inout [Effect]) {
+  private mutating func resumeAfterRestart(_ effects: inout [Effect]) {
     replicaTimers.resetAfterCrash()
     if recovery != nil { return broadcastRecovery(&effects) }
     // Request any missed entries at once, because the replica might otherwise not notice the gap

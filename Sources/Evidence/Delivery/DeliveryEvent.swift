@@ -18,7 +18,7 @@ struct DeliveryEvent: Sendable {
 
   /// The ID and sender of the message copy; nil for `judgedLater`, whose trace event has only the
   /// message.
-  let copy: (id: Int, from: Principal)?
+  let idAndSender: (id: Int, from: Principal)?
   let message: Message
   let to: Principal
   let change: Change
@@ -32,25 +32,27 @@ struct DeliveryEvent: Sendable {
   init?(_ event: TraceEvent) {
     switch event.kind.unwrappingTwin {
     case .send(let id, let m, let from, let node, let due):
-      (copy, message, to, change) = (
+      (idAndSender, message, to, change) = (
         (id, from), m, node, .sent(DeliveryStatus(due: due), original: nil)
       )
     case .duplicate(let id, let original, let m, let from, let node, let due):
-      (copy, message, to, change) = (
+      (idAndSender, message, to, change) = (
         (id, from), m, node, .sent(DeliveryStatus(due: due), original: original)
       )
     case .hold(let id, let m, let from, let node):
-      (copy, message, to, change) = ((id, from), m, node, .statusChanged(.held))
+      (idAndSender, message, to, change) = ((id, from), m, node, .statusChanged(.held))
     case .release(let id, let m, let from, let node, let due):
-      (copy, message, to, change) = ((id, from), m, node, .statusChanged(DeliveryStatus(due: due)))
+      (idAndSender, message, to, change) = (
+        (id, from), m, node, .statusChanged(DeliveryStatus(due: due))
+      )
     case .drop(let id, let m, let from, let node, let loss):
-      (copy, message, to, change) = ((id, from), m, node, .statusChanged(.lost(loss)))
+      (idAndSender, message, to, change) = ((id, from), m, node, .statusChanged(.lost(loss)))
     case .receive(let id, let m, let from, let node, let result):
-      (copy, message, to, change) = ((id, from), m, node, .statusChanged(.judged(result)))
+      (idAndSender, message, to, change) = ((id, from), m, node, .statusChanged(.judged(result)))
     case .alter(let id, let m, let from, let node, _):
-      (copy, message, to, change) = ((id, from), m, node, .altered)
+      (idAndSender, message, to, change) = ((id, from), m, node, .altered)
     case .observed(let node, .judgedLater(let m, let result)):
-      (copy, message, to, change) = (nil, m, node, .judgedLater(result))
+      (idAndSender, message, to, change) = (nil, m, node, .judgedLater(result))
     default: return nil
     }
     (isAtTwin, step, time) = (event.kind.isAtTwin, event.step, event.time)
@@ -68,14 +70,14 @@ struct DeliveryEvent: Sendable {
 
 /// The reason why a replica resends earlier messages.
 enum ResendCause {
-  case timer, status
+  case resendTimer, statusMessage
   /// An idle leader of VR or Multi-Paxos repeats its last COMMIT.
   case idleTimer
 
   init?(_ event: TraceEvent) {
     switch event.kind.unwrappingTwin {
-    case .timerFired(_, .resend): self = .timer
-    case .receive(_, .status, _, _, _): self = .status
+    case .timerFired(_, .resend): self = .resendTimer
+    case .receive(_, .status, _, _, _): self = .statusMessage
     case .timerFired(_, .idle): self = .idleTimer
     default: return nil
     }

@@ -12,7 +12,7 @@ package struct DeliveryState: Hashable, Sendable {
   /// The result of processing a message that the recipient had first buffered; nil until then.
   private(set) var laterVerdict: RuleResult?
   /// The actual or scheduled arrival time; nil if the message is held or was lost in transit.
-  private(set) var arrival: Instant?
+  private(set) var arrivalTime: Instant?
   /// The step at which the status or verdict last changed.
   private(set) var step: Int = 0
   private(set) var time: Instant = .start
@@ -28,7 +28,7 @@ package struct DeliveryState: Hashable, Sendable {
     case .judgedLater(let result): laterVerdict = result
     case .sent(let newStatus, _), .statusChanged(let newStatus):
       (status, isAtTwin) = (newStatus, event.isAtTwin)
-      arrival =
+      arrivalTime =
         newStatus.hasArrived || newStatus == .lost(.crashed) ? event.time : newStatus.arrivalTime
     }
     (step, time) = (event.step, event.time)
@@ -38,17 +38,17 @@ package struct DeliveryState: Hashable, Sendable {
   package var latestStatus: DeliveryStatus { laterVerdict.map(DeliveryStatus.judged) ?? status }
 
   /// The reason why the recipient buffered the message; nil unless the message is still buffered.
-  var deferral: RuleResult? {
+  var bufferingReason: RuleResult? {
     if case .judged(let result) = latestStatus, result.isDeferred { result } else { nil }
   }
 
   /// Whether the status and verdict can no longer change.
-  package var isFinal: Bool { status.isFinal && deferral == nil }
+  package var isFinal: Bool { status.isFinal && bufferingReason == nil }
 
   /// Whether the event `verdict`, in which a node processes a buffered message, refers to this
   /// message and recipient.
   func isDecided(by verdict: DeliveryEvent) -> Bool {
-    recipient == verdict.to && deferral != nil && verdict.step >= step
+    recipient == verdict.to && bufferingReason != nil && verdict.step >= step
       && isAtTwin == verdict.isAtTwin && message == verdict.message
   }
 }

@@ -82,9 +82,9 @@ extension RuleResult {
   /// (§4.2).
   package var isSurplusVote: Bool {
     guard verdict == .accepted, rule == .prepareCounts || rule == .commitCounts,
-      let have = values[.have], let need = values[.need]
+      let voteCount = values[.have], let requiredCount = values[.need]
     else { return false }
-    return have > need
+    return voteCount > requiredCount
   }
 
   /// Whether the recipient has buffered the message to process it later.

@@ -93,13 +93,13 @@ extension History {
 
   private func advance(_ tracker: inout DeliveryTracker, _ laterEvents: [[TraceEvent]]) {
     let segments = path(of: branch)
-    var (nextStep, replayedIntervals) = (tracker.sentMessage.step + 1, 0)
+    var (nextStep, replayedIntervalCount) = (tracker.sentMessage.step + 1, 0)
     for events in laterEvents where nextStep <= step {
       tracker.record(events)
       nextStep += 1
     }
     while nextStep <= step {
-      let isCached = nextStep >= recentStart
+      let isCached = nextStep >= firstRecentStep
       let lastStep =
         isCached
         ? step
@@ -107,8 +107,8 @@ extension History {
           (nextStep - 1) / Self.snapshotInterval * Self.snapshotInterval + Self.snapshotInterval,
           step)
       if isCached || mayAffectCopies(nextStep...lastStep, segments, tracker) {
-        guard isCached || replayedIntervals < Self.maxReplayedIntervals else { break }
-        replayedIntervals += 1
+        guard isCached || replayedIntervalCount < Self.maxReplayedIntervals else { break }
+        replayedIntervalCount += 1
         visit(nextStep...lastStep) { tracker.record($0) }
       }
       nextStep = lastStep + 1
@@ -125,11 +125,11 @@ extension History {
     let copies = tracker.sentMessage.copies
     if tracker.awaitsView, marks(in: steps, along: segments).contains(.viewChange) { return true }
     if copies.contains(where: \.awaitsSecondVerdict) { return true }
-    let pending = copies.filter(\.status.isPending)
-    if !pending.isEmpty {
-      let last = steps.upperBound
-      let inFlight = world(at: last).inFlight
-      for copy in pending {
+    let pendingCopies = copies.filter(\.status.isPending)
+    if !pendingCopies.isEmpty {
+      let lastStep = steps.upperBound
+      let inFlight = world(at: lastStep).inFlight
+      for copy in pendingCopies {
         guard let envelope = inFlight.first(where: { $0.id == copy.id }) else { return true }
         if DeliveryStatus(due: envelope.due) != copy.status || envelope.message != copy.message {
           return true
@@ -156,30 +156,31 @@ private struct DeliveryTracker {
   /// content if that node is faulty.
   init?(_ id: Int, _ traceEvents: [TraceEvent]) {
     let outgoing = traceEvents.compactMap(\.kind.outgoingCopy)
-    guard let target = outgoing.first(where: { $0.id == id }), let firstEvent = traceEvents.first
+    guard let requestedCopy = outgoing.first(where: { $0.id == id }),
+      let firstEvent = traceEvents.first
     else {
       return nil
     }
-    let senderCopies = outgoing.filter { $0.from == target.from && $0.of == nil }
+    let senderCopies = outgoing.filter { $0.from == requestedCopy.from && $0.of == nil }
     guard let index = senderCopies.firstIndex(where: { $0.id == id }) else { return nil }
-    var range = index...index
-    func areInSameMulticast(_ before: Int, _ after: Int) -> Bool {
-      senderCopies.indices.contains(before) && senderCopies.indices.contains(after)
+    var multicastRange = index...index
+    func areInSameMulticast(_ earlierIndex: Int, _ laterIndex: Int) -> Bool {
+      senderCopies.indices.contains(earlierIndex) && senderCopies.indices.contains(laterIndex)
         && Self.belongTogether(
-          (senderCopies[before].message, senderCopies[before].to),
-          (senderCopies[after].message, senderCopies[after].to))
+          (senderCopies[earlierIndex].message, senderCopies[earlierIndex].to),
+          (senderCopies[laterIndex].message, senderCopies[laterIndex].to))
     }
-    while areInSameMulticast(range.lowerBound - 1, range.lowerBound) {
-      range = (range.lowerBound - 1)...range.upperBound
+    while areInSameMulticast(multicastRange.lowerBound - 1, multicastRange.lowerBound) {
+      multicastRange = (multicastRange.lowerBound - 1)...multicastRange.upperBound
     }
-    while areInSameMulticast(range.upperBound, range.upperBound + 1) {
-      range = range.lowerBound...(range.upperBound + 1)
+    while areInSameMulticast(multicastRange.upperBound, multicastRange.upperBound + 1) {
+      multicastRange = multicastRange.lowerBound...(multicastRange.upperBound + 1)
     }
-    let copies = senderCopies[range].map {
+    let copies = senderCopies[multicastRange].map {
       SentCopy(id: $0.id, to: $0.to, original: nil, originalMessage: $0.message)
     }
     sentMessage = SentMessage(
-      from: target.from, step: firstEvent.step, time: firstEvent.time, copies: copies,
+      from: requestedCopy.from, step: firstEvent.step, time: firstEvent.time, copies: copies,
       lastTrackedStep: firstEvent.step)
     for (index, copy) in copies.enumerated() { indexByID[copy.id] = index }
     record(traceEvents)
@@ -217,11 +218,11 @@ private struct DeliveryTracker {
   mutating func record(_ traceEvents: [TraceEvent]) {
     for traceEvent in traceEvents {
       guard let event = DeliveryEvent(traceEvent) else { continue }
-      guard let id = event.copy?.id else {
-        let buffered: [Int] = sentMessage.copies.indices.filter {
+      guard let id = event.idAndSender?.id else {
+        let bufferedIndices: [Int] = sentMessage.copies.indices.filter {
           sentMessage.copies[$0].awaitsSecondVerdict
         }
-        for index in awaitedViews.map(\.index) + buffered
+        for index in awaitedViews.map(\.index) + bufferedIndices
         where sentMessage.copies[index].state.isDecided(by: event) {
           sentMessage.copies[index].add(traceEvent, event)
         }
@@ -270,7 +271,7 @@ private struct DeliveryTracker {
       case .number(let id): indexByID[id] != nil
       case .described(let pattern):
         pattern.from == sentMessage.from || pattern.from == nil
-          ? pattern.only.kind == sentMessage.copies.first?.originalMessage.kind : false
+          ? pattern.filter.kind == sentMessage.copies.first?.originalMessage.kind : false
       }
     case .each(let action, let pattern): mayBeTargeted(by: action.command(on: .described(pattern)))
     case .ifAny(let inner), .among(_, let inner): mayBeTargeted(by: inner)

@@ -62,11 +62,13 @@ public struct SentCopy: Hashable, Sendable {
 
   /// The view that the recipient must enter before it processes the copy; nil unless the copy is
   /// buffered for a higher view.
-  var viewToWaitFor: View? { state.deferral?.rule == .higherViewKept ? message.view : nil }
+  var viewToWaitFor: View? { state.bufferingReason?.rule == .higherViewKept ? message.view : nil }
 
   /// Whether the copy is buffered for a reason other than its view, like a waiting READ or an
   /// unverified PRE-PREPARE.
-  var awaitsSecondVerdict: Bool { state.deferral.map { $0.rule != .higherViewKept } ?? false }
+  var awaitsSecondVerdict: Bool {
+    state.bufferingReason.map { $0.rule != .higherViewKept } ?? false
+  }
 }
 
 extension TraceEvent.Kind {

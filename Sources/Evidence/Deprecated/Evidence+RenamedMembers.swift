@@ -9,6 +9,9 @@ extension Cost {
 }
 
 extension EventArchive {
+  @available(*, deprecated, renamed: "pastEvents(of:)")
+  public func past(of history: History) -> ArraySlice<TraceEvent> { pastEvents(of: history) }
+
   @available(*, deprecated, renamed: "lastVisitedStep(of:)")
   public func known(of history: History) -> Int { lastVisitedStep(of: history) }
 }
@@ -86,4 +89,14 @@ extension VoteStatus.ConflictingVote {
 extension VoteStatus.State {
   @available(*, deprecated, renamed: "deliveryStatus")
   public var fate: DeliveryStatus? { deliveryStatus }
+}
+
+extension VoteKind {
+  @available(*, deprecated, renamed: "messageKind")
+  public var message: Message.Kind { messageKind }
+}
+
+extension World {
+  @available(*, deprecated, renamed: "waitingRequests()")
+  public func progress() -> [WaitingRequest] { waitingRequests() }
 }

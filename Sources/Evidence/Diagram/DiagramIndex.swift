@@ -15,7 +15,7 @@ package struct DiagramIndex: Sendable {
   /// - A view change whose messages are still being delivered.
   /// - The oldest sequence number whose messages are still being delivered.
   /// - The newest subject.
-  package private(set) var current: Subject?
+  package private(set) var currentSubject: Subject?
   /// For each diagram, the indices of its messages in `records`.
   private var recordIndices: [Subject: [Int]] = [:]
   private let records: ArraySlice<MessageLog.Record>
@@ -27,9 +27,9 @@ package struct DiagramIndex: Sendable {
     // includes it.
     var parentSubjects: [Subject: Subject] = [:]
     var batches: [Digest: Batch] = [:]
-    var (active, replying): (Set<Subject>, Set<Subject>) = ([], [])
-    var housekeeping: Burst = Burst(pause: .seconds(5), makeSubject: Subject.housekeeping)
-    var catchUp: Burst = Burst(pause: .seconds(1), makeSubject: Subject.catchUp)
+    var (activeSubjects, subjectsWithActiveReplies): (Set<Subject>, Set<Subject>) = ([], [])
+    var housekeepingBurst: Burst = Burst(maxGap: .seconds(5), makeSubject: Subject.housekeeping)
+    var catchUpBurst: Burst = Burst(maxGap: .seconds(1), makeSubject: Subject.catchUp)
     for index in records.indices {
       let record: MessageLog.Record = records[index]
       let state: MessageLog.Record.State = record.state(at: step)
@@ -45,7 +45,9 @@ package struct DiagramIndex: Sendable {
         kind != .decided || parentSubjects[subject] != nil
       else {
         if log.isComplete {
-          add(index, to: isHousekeeping ? housekeeping.subject(record) : catchUp.subject(record))
+          add(
+            index,
+            to: isHousekeeping ? housekeepingBurst.subject(record) : catchUpBurst.subject(record))
         }
         continue
       }
@@ -62,8 +64,8 @@ package struct DiagramIndex: Sendable {
         for request in batch?.requests ?? [] {
           let requestSubject: Subject = .request(request.client, request.timestamp)
           parentSubjects[requestSubject] = subject
-          if let copies = recordIndices.removeValue(forKey: requestSubject) {
-            recordIndices[subject]? += copies
+          if let requestRecordIndices = recordIndices.removeValue(forKey: requestSubject) {
+            recordIndices[subject]? += requestRecordIndices
           }
         }
       } else if let parentSubject = parentSubjects[subject] {
@@ -80,37 +82,43 @@ package struct DiagramIndex: Sendable {
       recordIndices[subject, default: []].append(index)
       if state.step == step || state.status.category == .inFlight {
         if case .replica(let id) = record.to, world.isCrashed(id) { continue }
-        if state.message.kind == .reply { replying.insert(subject) } else { active.insert(subject) }
+        if state.message.kind == .reply {
+          subjectsWithActiveReplies.insert(subject)
+        } else {
+          activeSubjects.insert(subject)
+        }
       }
     }
     subjects = subjects.filter { recordIndices[$0] != nil }
     let violatedSubject: Subject? = log.violatedSequence(at: step).flatMap { n in
       subjects.last { $0.sequence == n }
     }
-    current =
-      violatedSubject ?? Self.choose(among: subjects.filter(active.contains)) ?? subjects.first(
-        where: replying.contains) ?? subjects.last
+    currentSubject =
+      violatedSubject ?? Self.choose(among: subjects.filter(activeSubjects.contains))
+      ?? subjects.first(
+        where: subjectsWithActiveReplies.contains) ?? subjects.last
   }
 
   /// Groups consecutive messages into one diagram until there is a pause or the diagram is full.
   private struct Burst {
     static let maxMessages: Int = 200
 
-    let pause: Duration
+    let maxGap: Duration
     let makeSubject: (Instant) -> Subject
-    var times: ClosedRange<Instant>?
-    var count: Int = 0
+    var sendTimeRange: ClosedRange<Instant>?
+    var messageCount: Int = 0
 
     mutating func subject(_ record: MessageLog.Record) -> Subject {
       var start: Instant = record.sendTime
-      if let times,
-        record.sendTime <= times.upperBound + (count < Self.maxMessages ? pause : .seconds(0))
+      if let sendTimeRange,
+        record.sendTime <= sendTimeRange.upperBound
+          + (messageCount < Self.maxMessages ? maxGap : .seconds(0))
       {
-        start = times.lowerBound
+        start = sendTimeRange.lowerBound
       } else {
-        count = 0
+        messageCount = 0
       }
-      (times, count) = (start...record.sendTime, count + 1)
+      (sendTimeRange, messageCount) = (start...record.sendTime, messageCount + 1)
       return makeSubject(start)
     }
   }
@@ -123,9 +131,10 @@ package struct DiagramIndex: Sendable {
   /// Chooses the diagram to show: the latest view change, or else the oldest subject other than a
   /// request that is not yet proposed.
   package static func choose(among activeSubjects: [Subject]) -> Subject? {
-    if let change = activeSubjects.last(where: { if case .viewChange = $0 { true } else { false } })
-    {
-      return change
+    if let viewChange = activeSubjects.last(where: {
+      if case .viewChange = $0 { true } else { false }
+    }) {
+      return viewChange
     }
     return activeSubjects.first { if case .request = $0 { false } else { true } }
   }
@@ -148,30 +157,33 @@ package struct DiagramIndex: Sendable {
       if !columns.contains(message.kind), message.replyKind != .tentative {
         columns.append(message.kind)
       }
-      if subject.isSecondary { continue }
+      if subject.isBackgroundTraffic { continue }
       if let digest = message.requestDigest, !digests.contains(digest) { digests.append(digest) }
     }
     // Every digest but the first is drawn as conflicting, so put the digests that all recipients
     // rejected last.
-    let rejected: [Digest] =
+    let rejectedDigests: [Digest] =
       digests.count < 2
       ? []
       : digests.filter { digest in
         arrows.allSatisfy { $0.message.requestDigest != digest || $0.status.category == .rejected }
       }
-    digests = digests.filter { !rejected.contains($0) } + rejected
+    digests = digests.filter { !rejectedDigests.contains($0) } + rejectedDigests
     let clients: [Principal] = world.clients.map { Principal.client($0.id) }.filter { client in
       arrows.contains { $0.from == client || $0.to == client }
     }
     let latency: Duration = max(world.configuration.mostLatency, Duration(microseconds: 1))
     let start: Instant = arrows.first?.sendTime ?? world.now
     // The time axis starts out long enough for a fault-free run, so that its scale seldom changes.
-    let usualEnd: Instant = start + Duration(microseconds: latency.microseconds * columns.count)
-    let end: Instant = arrows.reduce(usualEnd) { max($0, $1.arrival ?? $1.sendTime + latency) }
+    let faultFreeEndTime: Instant =
+      start + Duration(microseconds: latency.microseconds * columns.count)
+    let end: Instant = arrows.reduce(faultFreeEndTime) {
+      max($0, $1.arrivalTime ?? $1.sendTime + latency)
+    }
     return MessageDiagram(
       subject: subject, nodes: clients + world.machines.map(Principal.replica), columns: columns,
-      arrows: arrows, digests: digests, times: start...end, usualLatency: latency,
-      repliesDuringCommit: world.settings.executesTentatively && !subject.isSecondary
+      arrows: arrows, digests: digests, timeRange: start...end, usualLatency: latency,
+      repliesDuringCommit: world.settings.executesTentatively && !subject.isBackgroundTraffic
         && (!columns.suffix(from: columns.firstIndex(of: .commit) ?? 0).contains(.reply)
           || arrows.contains { $0.message.replyKind == .tentative })
     )

@@ -21,7 +21,7 @@ package struct DiagramSource: Sendable {
   }
 
   package private(set) var log: MessageLog = .complete
-  package private(set) var rows: SequenceDiagramChunk
+  package private(set) var sequenceDiagramRows: SequenceDiagramChunk
   /// The highest view in which a replica was active when recording began.
   package let firstView: View
   private let principals: [Principal]
@@ -34,7 +34,7 @@ package struct DiagramSource: Sendable {
   /// diagrams.
   package init(_ history: History, at step: Int) {
     let world: World = history.world
-    rows = SequenceDiagramChunk(from: step + 1)
+    sequenceDiagramRows = SequenceDiagramChunk(from: step + 1)
     firstView =
       world.machines.compactMap(world.viewStatus).filter(\.isActive).map(\.view).max() ?? View(0)
     principals = world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
@@ -54,12 +54,12 @@ package struct DiagramSource: Sendable {
         TraceEvent(step: step, time: $0.time, kind: $0.kind)
       }
       log.append(events, at: step, in: world.settings.protocol)
-      rows.append(events)
+      sequenceDiagramRows.append(events)
     }
     lastRecordedStep = history.step
     for (index, node) in principals.enumerated() {
-      let last: Health = healthChanges[index][healthChanges[index].count - 1]
-      if Health(of: node, in: world, at: last.step) != last {
+      let previousHealth: Health = healthChanges[index][healthChanges[index].count - 1]
+      if Health(of: node, in: world, at: previousHealth.step) != previousHealth {
         healthChanges[index].append(Health(of: node, in: world, at: step))
       }
     }

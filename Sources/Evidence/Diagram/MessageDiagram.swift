@@ -43,7 +43,7 @@ package struct MessageDiagram: Hashable, Sendable {
 
     /// Whether the diagram shows background traffic, which is recorded for exports but not for the
     /// screen.
-    package var isSecondary: Bool {
+    package var isBackgroundTraffic: Bool {
       switch self {
       case .request, .sequence, .viewChange, .checkpoint: false
       case .retransmission, .catchUp, .housekeeping: true
@@ -66,7 +66,7 @@ package struct MessageDiagram: Hashable, Sendable {
     package let to: Principal
     package let sendTime: Instant
     /// The actual or scheduled arrival time; nil if the message is held or was lost in transit.
-    package let arrival: Instant?
+    package let arrivalTime: Instant?
     package let status: DeliveryStatus
 
     /// Whether the message is a vote that does not count because the recipient accepted a different
@@ -78,9 +78,9 @@ package struct MessageDiagram: Hashable, Sendable {
     /// Returns the fraction of the arrow, from 0 to 1, that is drawn at `instant`.
     ///
     /// The arrow of a message that does not arrive ends short of its recipient.
-    package func extent(at instant: Instant) -> Double {
+    package func drawnFraction(at instant: Instant) -> Double {
       guard instant >= sendTime else { return 0 }
-      return arrival.map { instant.fraction(from: sendTime, to: $0) } ?? 0.85
+      return arrivalTime.map { instant.fraction(from: sendTime, to: $0) } ?? 0.85
     }
   }
 
@@ -94,7 +94,7 @@ package struct MessageDiagram: Hashable, Sendable {
   /// More than one digest indicates a conflict.
   package let digests: [Digest]
   /// The range of the time axis, which always has a positive length.
-  package let times: ClosedRange<Instant>
+  package let timeRange: ClosedRange<Instant>
   /// The latency with which a held or lost message is drawn on the time axis.
   let usualLatency: Duration
   /// Whether tentative replies are drawn in the COMMIT column, because both are sent right after
@@ -106,7 +106,7 @@ package struct MessageDiagram: Hashable, Sendable {
 
   /// The index of a message's column.
   package func column(of message: Message) -> Int? {
-    switch subject.isSecondary ? nil : message.replyKind {
+    switch subject.isBackgroundTraffic ? nil : message.replyKind {
     case .read: columns.firstIndex(of: .reply)
     case .tentative: columns.firstIndex(of: .commit)
     case .committed: columns.lastIndex(of: .reply)
@@ -120,7 +120,7 @@ package struct MessageDiagram: Hashable, Sendable {
       return span(ofColumn: column(of: arrow.message) ?? 0)
     }
     return position(
-      of: arrow.sendTime)...position(of: arrow.arrival ?? arrow.sendTime + usualLatency)
+      of: arrow.sendTime)...position(of: arrow.arrivalTime ?? arrow.sendTime + usualLatency)
   }
 
   package func span(ofColumn index: Int) -> ClosedRange<Double> {
@@ -128,7 +128,7 @@ package struct MessageDiagram: Hashable, Sendable {
   }
 
   package func position(of instant: Instant) -> Double {
-    instant.fraction(from: times.lowerBound, to: times.upperBound)
+    instant.fraction(from: timeRange.lowerBound, to: timeRange.upperBound)
   }
 
   /// Returns the arrow's digest if the diagram has conflicting digests, and otherwise nil.
@@ -177,9 +177,10 @@ extension MessageDiagram.Subject {
       if settings.executesTentatively, !messages.contains(where: { $0.replyKind == .committed }) {
         orderingKinds.removeLast()
       }
-      let reads: Int = messages.count { $0.kind == .read || $0.replyKind == .read }
-      return reads == 0
-        ? orderingKinds : [.read, .reply] + (reads == messages.count ? [] : orderingKinds)
+      let readMessageCount: Int = messages.count { $0.kind == .read || $0.replyKind == .read }
+      return readMessageCount == 0
+        ? orderingKinds
+        : [.read, .reply] + (readMessageCount == messages.count ? [] : orderingKinds)
     }
   }
 }

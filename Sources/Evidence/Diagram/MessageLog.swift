@@ -22,7 +22,7 @@ package struct MessageLog: Sendable {
       }
 
       var status: DeliveryStatus { delivery.latestStatus }
-      var arrival: Instant? { delivery.arrival }
+      var arrivalTime: Instant? { delivery.arrivalTime }
     }
 
     let id: Int
@@ -43,7 +43,7 @@ package struct MessageLog: Sendable {
     func arrow(in state: State) -> MessageDiagram.Arrow {
       MessageDiagram.Arrow(
         id: id, message: state.message, from: from, to: to, sendTime: sendTime,
-        arrival: state.arrival,
+        arrivalTime: state.arrivalTime,
         status: state.status)
     }
   }
@@ -54,9 +54,9 @@ package struct MessageLog: Sendable {
   /// The steps that `records` covers.
   private var coveredSteps: Range<Int> = 1..<1
   private(set) var step: Int = 0
-  private var ledger: CostLedger = CostLedger()
+  private var costLedger: CostLedger = CostLedger()
   /// The sequence number at which an invariant was violated, by step.
-  private var violations: [Int: SequenceNumber] = [:]
+  private var violatedSequenceByStep: [Int: SequenceNumber] = [:]
 
   /// Whether the log keeps every message and its outcome, as exports require; the log for the
   /// screen keeps only a subset.
@@ -94,18 +94,21 @@ package struct MessageLog: Sendable {
     step = history.step
     // The log covers between `windowStepCount` steps and twice as many. A request takes about 2n²
     // steps in PBFT, and 3n in the other protocols.
-    let count: Int = history.world.settings.machineCount
-    let window: Int =
-      history.world.supports(.certificates) ? max(16 * count * count, 512) : 64 * count
-    let firstStep: Int = max(step / window - 1, 0) * window + 1
+    let replicaCount: Int = history.world.settings.machineCount
+    let windowStepCount: Int =
+      history.world.supports(.certificates)
+      ? max(16 * replicaCount * replicaCount, 512) : 64 * replicaCount
+    let firstStep: Int = max(step / windowStepCount - 1, 0) * windowStepCount + 1
     if cursor.adoptPath(of: history) < coveredSteps.upperBound - 1
       || !coveredSteps.contains(firstStep)
     {
-      (records, coveredSteps, ledger, violations) = ([], firstStep..<firstStep, CostLedger(), [:])
+      (records, coveredSteps, costLedger, violatedSequenceByStep) = (
+        [], firstStep..<firstStep, CostLedger(), [:]
+      )
     } else if firstStep > coveredSteps.lowerBound {
       records.removeFirst(records.partitionPoint { $0.step >= firstStep })
-      ledger.forget(before: firstStep)
-      violations = violations.filter { $0.key >= firstStep }
+      costLedger.forget(before: firstStep)
+      violatedSequenceByStep = violatedSequenceByStep.filter { $0.key >= firstStep }
     }
     if coveredSteps.upperBound <= step {
       let replicationProtocol: ReplicationProtocol = history.world.settings.protocol
@@ -118,24 +121,24 @@ package struct MessageLog: Sendable {
   ///
   /// The result is nil if the request began before the steps that the log covers.
   package func cost(of request: RequestName) -> RequestCost? {
-    ledger.start(of: request) == nil ? nil : ledger.cost(of: request, upTo: step)
+    costLedger.startStep(of: request) == nil ? nil : costLedger.cost(of: request, upTo: step)
   }
 
   /// Returns the sequence number at which `step` violated an invariant.
   ///
   /// If there are several violations, one of agreement takes priority.
-  package func violatedSequence(at step: Int) -> SequenceNumber? { violations[step] }
+  package func violatedSequence(at step: Int) -> SequenceNumber? { violatedSequenceByStep[step] }
 
   private mutating func add(_ events: [TraceEvent], _ replicationProtocol: ReplicationProtocol) {
-    if replicationProtocol.hasCertificates, !isComplete { ledger.add(events) }
+    if replicationProtocol.hasCertificates, !isComplete { costLedger.add(events) }
     let cause: ResendCause? = events.first.flatMap(ResendCause.init)
     let isResend: Bool =
       cause == .idleTimer ? isComplete && replicationProtocol.toleratesOnlyCrashes : cause != nil
     for traceEvent in events {
       if case .violation(let violation) = traceEvent.kind, violation.sequence > .zero,
-        violation.invariant == .agreement || violations[traceEvent.step] == nil
+        violation.invariant == .agreement || violatedSequenceByStep[traceEvent.step] == nil
       {
-        violations[traceEvent.step] = violation.sequence
+        violatedSequenceByStep[traceEvent.step] = violation.sequence
       }
       if let delivery = DeliveryEvent(traceEvent) {
         add(delivery, isResend: isResend, replicationProtocol)
@@ -148,8 +151,8 @@ package struct MessageLog: Sendable {
   ) {
     let subject: MessageDiagram.Subject? = MessageDiagram.Subject(
       event.message, in: replicationProtocol)
-    guard isComplete || subject != nil && event.copy != nil else { return }
-    if case .sent = event.change, let (id, from) = event.copy {
+    guard isComplete || subject != nil && event.idAndSender != nil else { return }
+    if case .sent = event.change, let (id, from) = event.idAndSender {
       return records.append(
         Record(
           id: id, from: from, to: event.to, step: event.step, sendTime: event.time,
@@ -157,7 +160,7 @@ package struct MessageLog: Sendable {
           isResend: isResend, states: [Record.State(event)]))
     }
     let index: Int? =
-      if let id = event.copy?.id { recordIndex(of: id) } else {
+      if let id = event.idAndSender?.id { recordIndex(of: id) } else {
         records.lastIndex { $0.state(at: .max).delivery.isDecided(by: event) }
       }
     guard let index else { return }

@@ -18,8 +18,8 @@ struct CostLedger: Sendable {
       case duplicate(of: Int32)
       case receive(isSigned: Bool, isRejected: Bool)
       /// A backup verifies the request inside a PRE-PREPARE.
-      case checkEmbedded(isSigned: Bool)
-      case accept
+      case verifyEmbeddedRequest(isSigned: Bool)
+      case acceptResult
     }
 
     let step: Int32
@@ -36,9 +36,9 @@ struct CostLedger: Sendable {
   private var entriesByDigest: [Digest: [Entry]] = [:]
   private var entriesByRequest: [RequestName: [Entry]] = [:]
   /// The batches that a request was seen in.
-  private var batches: [RequestName: [Batch]] = [:]
+  private var batchesByRequest: [RequestName: [Batch]] = [:]
   /// The steps at which a replica entered a view through a NEW-VIEW.
-  private var viewChanges: [Int] = []
+  private var viewEntrySteps: [Int] = []
   /// The last step that was added.
   private var lastStep: Int = 0
 
@@ -60,7 +60,7 @@ struct CostLedger: Sendable {
     case .send(let id, let message, let from, _, _):
       let reply: Reply.Kind? = if case .reply(let reply) = message { reply.kind } else { nil }
       let action: Entry.Action = .send(
-        identity: message.author == from ? message.identity : nil,
+        identity: message.author == from ? message.contentHash : nil,
         macCount: UInt8(message.macCount), reply: reply)
       record(entry(action, from, message.kind, id: id), under: message)
     case .duplicate(let id, let original, let message, let from, _, _):
@@ -76,14 +76,14 @@ struct CostLedger: Sendable {
       for request in batch.requests {
         let isSigned: Bool = request.signature.authenticator.isEmpty
         entriesByRequest[RequestName(request), default: []].append(
-          entry(.checkEmbedded(isSigned: isSigned), to, .request))
+          entry(.verifyEmbeddedRequest(isSigned: isSigned), to, .request))
       }
     case .observed(let client, .requested(let request)):
       entriesByRequest[RequestName(request), default: []].append(entry(.request, client, .request))
     case .observed(.client(let client), .accepted(let timestamp, _, _)):
       entriesByRequest[RequestName(client, timestamp), default: []].append(
-        entry(.accept, .client(client), .reply))
-    case .observed(_, .view(_, _, .some)): viewChanges.append(event.step)
+        entry(.acceptResult, .client(client), .reply))
+    case .observed(_, .view(_, _, .some)): viewEntrySteps.append(event.step)
     default: break
     }
   }
@@ -106,8 +106,8 @@ struct CostLedger: Sendable {
   private mutating func recordBatch(_ batch: Batch) {
     for request in batch.requests {
       let name: RequestName = RequestName(request)
-      if batches[name]?.contains(where: { $0.digest == batch.digest }) != true {
-        batches[name, default: []].append(batch)
+      if batchesByRequest[name]?.contains(where: { $0.digest == batch.digest }) != true {
+        batchesByRequest[name, default: []].append(batch)
       }
     }
   }
@@ -120,7 +120,7 @@ struct CostLedger: Sendable {
 
   mutating func forget(before step: Int) {
     keep(step...Int.max)
-    batches = batches.filter { entriesByRequest[$0.key] != nil }
+    batchesByRequest = batchesByRequest.filter { entriesByRequest[$0.key] != nil }
   }
 
   /// Removes all entries outside `steps`.
@@ -128,16 +128,16 @@ struct CostLedger: Sendable {
   /// The result does not depend on the dictionaries' iteration order.
   private mutating func keep(_ steps: ClosedRange<Int>) {
     func entriesInRange(_ entries: [Entry]) -> [Entry]? {
-      let kept: [Entry] = entries.filter { steps.contains(Int($0.step)) }
-      return kept.isEmpty ? nil : kept
+      let keptEntries: [Entry] = entries.filter { steps.contains(Int($0.step)) }
+      return keptEntries.isEmpty ? nil : keptEntries
     }
     entriesByDigest = entriesByDigest.compactMapValues(entriesInRange)
     entriesByRequest = entriesByRequest.compactMapValues(entriesInRange)
-    viewChanges = viewChanges.filter(steps.contains)
+    viewEntrySteps = viewEntrySteps.filter(steps.contains)
   }
 
   /// The step at which the client started a request; nil if the ledger does not hold that step.
-  func start(of request: RequestName) -> Int? {
+  func startStep(of request: RequestName) -> Int? {
     entriesByRequest[request]?.first { if case .request = $0.action { true } else { false } }
       .map { Int($0.step) }
   }
@@ -145,7 +145,7 @@ struct CostLedger: Sendable {
   func cost(of request: RequestName, upTo step: Int) -> RequestCost {
     var cost: RequestCost = RequestCost()
     var entries: [Entry] = (entriesByRequest[request] ?? []).filter { $0.step <= step }
-    for batch in batches[request] ?? [] {
+    for batch in batchesByRequest[request] ?? [] {
       let votes: [Entry] = (entriesByDigest[batch.digest] ?? []).filter { $0.step <= step }
       if !votes.isEmpty {
         cost.messages.batchSize = max(cost.messages.batchSize, batch.requests.count)
@@ -153,28 +153,28 @@ struct CostLedger: Sendable {
       entries += votes
     }
     entries.sort { ($0.step, $0.position) < ($1.step, $1.position) }
-    var authenticatedMessages: Set<Int32> = []
+    var authenticatedMessageHashes: Set<Int32> = []
     var chain: MessageChain = MessageChain()
     for entry in entries {
       chain.add(entry)
       switch entry.action {
       case .send(let identity, let macCount, _):
         cost.messages.add(entry.kind)
-        guard let identity, authenticatedMessages.insert(identity).inserted else { continue }
+        guard let identity, authenticatedMessageHashes.insert(identity).inserted else { continue }
         if macCount == 0 {
           cost.signatures.computed += 1
         } else {
           cost.macs.computed += Int(macCount)
         }
-      case .receive(let isSigned, _), .checkEmbedded(let isSigned):
+      case .receive(let isSigned, _), .verifyEmbeddedRequest(let isSigned):
         if isSigned { cost.signatures.verified += 1 } else { cost.macs.verified += 1 }
-      case .accept:
+      case .acceptResult:
         cost.isAccepted = true
         // A READ needs no primary, so a view change does not affect its count of message delays.
         let hasChangedView: Bool =
           cost.messages.requests > 0
-          && viewChanges.contains { entries[0].step <= $0 && $0 <= entry.step }
-        cost.messageDelays = hasChangedView ? nil : chain.length(at: entry.node)
+          && viewEntrySteps.contains { entries[0].step <= $0 && $0 <= entry.step }
+        cost.messageDelays = hasChangedView ? nil : chain.messageDelayCount(at: entry.node)
       case .request, .duplicate: break
       }
     }
@@ -186,7 +186,7 @@ extension Message {
   /// A hash that is equal for messages with the same authenticated bytes, signature and MACs.
   ///
   /// It uses `Fingerprint` instead of `Hasher`, so that it is the same in every process.
-  fileprivate var identity: Int32 {
+  fileprivate var contentHash: Int32 {
     var fingerprint: Fingerprint = Fingerprint()
     if case .read(let read) = self {
       fingerprint.combine(Message.request(read.request))

@@ -35,7 +35,7 @@ public struct EventArchive: Sendable {
   /// scan a long run.
   ///
   /// Only an archive of `strayVotes` has this index.
-  private var positions: [Topic: [Int]] = [:]
+  private var eventIndicesByTopic: [Topic: [Int]] = [:]
 
   enum Topic: Hashable, Sendable {
     case sequence(SequenceNumber)
@@ -46,7 +46,7 @@ public struct EventArchive: Sendable {
 
   /// Returns the archived events up to the current step of `history`; call ``follow(_:atMost:)``
   /// first.
-  public func past(of history: History) -> ArraySlice<TraceEvent> {
+  public func pastEvents(of history: History) -> ArraySlice<TraceEvent> {
     traceEvents[..<traceEvents.partitionPoint { $0.step > history.step }]
   }
 
@@ -58,14 +58,14 @@ public struct EventArchive: Sendable {
     let lastCommonStep = cursor.lastCommonStep(with: history)
     while let last = traceEvents.last, last.step > lastCommonStep {
       traceEvents.removeLast()
-      if let topic = topic(of: last) { positions[topic]?.removeLast() }
+      if let topic = topic(of: last) { eventIndicesByTopic[topic]?.removeLast() }
     }
     var cursor = cursor
     cursor.follow(history, atMost: maxIntervals) { stepEvents in
       for traceEvent in stepEvents
       where shouldArchive(traceEvent.kind.unwrappingTwin, among: stepEvents) {
         if let topic = topic(of: traceEvent) {
-          positions[topic, default: []].append(traceEvents.count)
+          eventIndicesByTopic[topic, default: []].append(traceEvents.count)
         }
         traceEvents.append(traceEvent)
       }
@@ -79,7 +79,7 @@ public struct EventArchive: Sendable {
 
   /// Returns the archived vote and reply events for `topics` up to `step`, in order.
   func voteEvents(about topics: [Topic], upTo step: Int) -> [TraceEvent] {
-    Set(topics).flatMap { positions[$0] ?? [] }.sorted().map { traceEvents[$0] }.filter {
+    Set(topics).flatMap { eventIndicesByTopic[$0] ?? [] }.sorted().map { traceEvents[$0] }.filter {
       $0.step <= step
     }
   }

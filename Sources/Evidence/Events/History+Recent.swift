@@ -5,7 +5,7 @@ package import Simulation
 extension History {
   /// Returns the index in ``recentEvents`` of the last step before `end` that ran a command or
   /// happened at `node`.
-  package func recentEvent(at node: Principal, before end: Int) -> Int? {
+  package func lastRecentEventIndex(at node: Principal, before end: Int) -> Int? {
     recentEvents[..<end].lastIndex { event in
       guard let cause = event.first?.kind else { return false }
       return if case .command = cause { true } else { cause.participant == node }
@@ -13,15 +13,15 @@ extension History {
   }
 
   /// The IDs of the recent messages that were sent in answer to a STATUS.
-  package var answersToStatus: Set<Int> {
-    var answers: Set<Int> = []
+  package var statusAnswerIDs: Set<Int> {
+    var answerIDs: Set<Int> = []
     for event in recentEvents where event.count > 1 {
       guard case .receive(_, .status, _, _, _) = event[0].kind.unwrappingTwin else { continue }
       for case .send(let id, let message, _, _, _) in event.map(\.kind)
       where message.kind != .status {
-        answers.insert(id)
+        answerIDs.insert(id)
       }
     }
-    return answers
+    return answerIDs
   }
 }

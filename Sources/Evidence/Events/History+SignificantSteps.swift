@@ -5,7 +5,7 @@ package import Simulation
 /// deliveries to a crashed replica.
 extension History {
   /// The number of earlier steps that are searched for a previous transmission of a message.
-  private static let repeatWindow: Int = 255
+  private static let maxLookbackSteps: Int = 255
 
   /// Whether the current step was housekeeping, such as a STATUS exchange that changed no protocol
   /// state.
@@ -16,7 +16,7 @@ extension History {
   /// If there is no such step, the result is the first of `steps`.
   package func lastSignificantStep(in steps: ClosedRange<Int>, isStop: (Int) -> Bool) -> Int {
     var events: ArraySlice<[TraceEvent]> = traceEvents(
-      in: (steps.lowerBound - Self.repeatWindow)...steps.upperBound)[...]
+      in: (steps.lowerBound - Self.maxLookbackSteps)...steps.upperBound)[...]
     var step: Int = steps.upperBound
     while step > steps.lowerBound, !isStop(step), isHousekeeping(step, events) {
       events.removeLast()
@@ -27,17 +27,17 @@ extension History {
 
   /// Whether the last element of `events`, which happened at `step`, had no effect on the protocol.
   private func isHousekeeping(_ step: Int, _ events: ArraySlice<[TraceEvent]>) -> Bool {
-    guard let event = events.last else { return false }
-    guard let cause = event.first else { return skippedCommand(at: step) == nil }
-    if event.contains(where: \.kind.changesState) { return false }
+    guard let stepEvents = events.last else { return false }
+    guard let cause = stepEvents.first else { return skippedCommand(at: step) == nil }
+    if stepEvents.contains(where: \.kind.changesState) { return false }
     switch cause.kind.unwrappingTwin {
     case .drop: return true
     case .timerFired(_, .resend), .receive(_, .status, _, _, _):
-      return !Self.repairsLoss(event, after: events.dropLast().suffix(Self.repeatWindow))
+      return !Self.repairsLoss(stepEvents, after: events.dropLast().suffix(Self.maxLookbackSteps))
     case .receive(_, let message, _, let recipient, let result):
       if result.verdict == .nothingNew { return true }
       return result.rule == .relayRequest
-        && Self.hasReceived(message, recipient, in: events.dropLast().suffix(Self.repeatWindow))
+        && Self.hasReceived(message, recipient, in: events.dropLast().suffix(Self.maxLookbackSteps))
     default: return false
     }
   }
@@ -45,28 +45,28 @@ extension History {
   /// Whether a step resends a message whose previous transmission was lost, and the network does
   /// not drop it again at once.
   private static func repairsLoss(
-    _ event: [TraceEvent], after earlierSteps: ArraySlice<[TraceEvent]>
+    _ stepEvents: [TraceEvent], after earlierSteps: ArraySlice<[TraceEvent]>
   )
     -> Bool
   {
-    var resent: Set<AddressedContent> = []
-    for traceEvent in event {
+    var resentMessages: Set<AddressedContent> = []
+    for traceEvent in stepEvents {
       guard let copy = AddressedContent(traceEvent.kind) else { continue }
-      if traceEvent.kind.isResend(after: event[0].kind) {
-        resent.insert(copy)
+      if traceEvent.kind.isResend(after: stepEvents[0].kind) {
+        resentMessages.insert(copy)
       } else {
-        resent.remove(copy)
+        resentMessages.remove(copy)
       }
     }
-    for traceEvent in earlierSteps.reversed().lazy.flatMap({ $0.reversed() }) where !resent.isEmpty
-    {
-      guard let copy = AddressedContent(traceEvent.kind), resent.remove(copy) != nil else {
+    for traceEvent in earlierSteps.reversed().lazy.flatMap({ $0.reversed() })
+    where !resentMessages.isEmpty {
+      guard let copy = AddressedContent(traceEvent.kind), resentMessages.remove(copy) != nil else {
         continue
       }
       // After a loss at a crashed replica, count the resend only if that replica asked for it;
       // otherwise it would be lost again.
       if case .drop(_, _, _, _, let loss) = traceEvent.kind,
-        loss != .crashed || event[0].kind.messageWithID?.message.author == copy.recipient
+        loss != .crashed || stepEvents[0].kind.messageWithID?.message.author == copy.recipient
       {
         return true
       }

@@ -13,21 +13,21 @@ struct MessageChain {
   /// replies, the greatest depth.
   private var receivedDepths: [Principal: [Message.Kind: Int]] = [:]
   /// The greatest depth, in message delays, of any reply sent so far, whether or not it arrived.
-  private var deepestReply: Int = 0
+  private var maxReplyDepth: Int = 0
   /// The arrival step of the most recently received REQUEST or READ, and its depth in message
   /// delays.
   private var lastRequest: (step: Int32, depth: Int)?
 
   /// Returns the number of message delays from the request to the replies that `client` has
   /// received.
-  func length(at client: Principal) -> Int? { receivedDepths[client]?[.reply] }
+  func messageDelayCount(at client: Principal) -> Int? { receivedDepths[client]?[.reply] }
 
   mutating func add(_ entry: CostLedger.Entry) {
     switch entry.action {
     case .send(let identity, _, let reply):
       let depth: Int = 1 + awaitedDepth(by: entry, isRelayed: identity == nil, reply)
       depths[entry.id] = depth
-      if entry.kind == .reply { deepestReply = max(deepestReply, depth) }
+      if entry.kind == .reply { maxReplyDepth = max(maxReplyDepth, depth) }
     case .duplicate(let original): depths[entry.id] = depths[original]
     case .receive(_, isRejected: false):
       guard let depth = depths[entry.id] else { return }
@@ -46,7 +46,7 @@ struct MessageChain {
   {
     let depthsAtSender: [Message.Kind: Int] = receivedDepths[entry.node] ?? [:]
     // A client that retries has first waited for replies, even if they were all lost.
-    if case .client = entry.node { return depthsAtSender[.reply] ?? deepestReply }
+    if case .client = entry.node { return depthsAtSender[.reply] ?? maxReplyDepth }
     let requestDepth: Int? = lastRequest.flatMap { $0.step == entry.step ? $0.depth : nil }
     // A replica that relays a request has waited only for the request that it received in this
     // step.

@@ -10,19 +10,19 @@ extension TraceEvent.Kind {
     case .timerFired(_, .resend):
       // In PBFT the resend timer repeats only the VIEW-CHANGE; any other message that it triggers
       // is new.
-      if case .benign = message { return Self.repeatedByTimer.contains(message.kind) }
+      if case .benign = message { return Self.kindsResentByTimer.contains(message.kind) }
       return message.kind == .viewChange
     case .receive(_, .status, _, _, _), .receive(_, .newKey, _, _, _):
-      return Self.repeatedOnRequest.contains(message.kind)
+      return Self.kindsResentOnRequest.contains(message.kind)
     default: return false
     }
   }
 
-  private static let repeatedByTimer: [Message.Kind] = [
+  private static let kindsResentByTimer: [Message.Kind] = [
     .prepare, .prepareOk, .accept, .accepted, .startViewChange, .doViewChange, .recovery,
   ]
 
-  private static let repeatedOnRequest: [Message.Kind] = [
+  private static let kindsResentOnRequest: [Message.Kind] = [
     .prePrepare, .prepare, .commit, .checkpoint, .viewChange, .viewChangeAck, .newView,
   ]
 }

@@ -25,17 +25,18 @@ extension World {
     let ownDigest = replica.ownCheckpoints.first { $0.sequence == n }?.digest
     let highestCount = votes.map { count($0.digest) }.max() ?? 0
     let digest = ownDigest ?? votes.first { count($0.digest) == highestCount }?.digest
-    let have = digest.map(count) ?? 0
+    let matchingCount = digest.map(count) ?? 0
     return CheckpointTally(
       sequence: n,
-      tally: QuorumTally(have: have, need: settings(at: n).needs.stable),
-      conflictingCount: votes.count - have, hasOwnCheckpoint: ownDigest != nil)
+      tally: QuorumTally(
+        have: matchingCount, need: settings(at: n).voteThresholds.stableCheckpoint),
+      conflictingCount: votes.count - matchingCount, hasOwnCheckpoint: ownDigest != nil)
   }
 
   /// Counts the votes for the lowest checkpoint above h for which the replica holds a CHECKPOINT;
   /// nil if there is none.
-  package func nextCheckpoint(at replica: Replica) -> CheckpointTally? {
-    replica.checkpoints.map(\.sequence).filter { $0 > replica.low }.min().map {
+  package func nextCheckpointTally(at replica: Replica) -> CheckpointTally? {
+    replica.checkpoints.map(\.sequence).filter { $0 > replica.lowWatermark }.min().map {
       checkpointTally(of: $0, at: replica)
     }
   }

@@ -7,13 +7,13 @@ package enum MissingRequirement: Hashable, Sendable {
   /// sequence number.
   case notMember(Membership)
   /// The replica is fetching the state of this checkpoint.
-  case state(SequenceNumber)
+  case checkpointState(SequenceNumber)
   /// Nothing is missing: this stable checkpoint covers the sequence number, so its messages are
   /// discarded (§4.3).
   case discarded(StableProof)
   /// Nothing is missing: the replica executed this digest, although it has since accepted a
   /// different one.
-  case executedOther(Digest)
+  case executedOtherDigest(Digest)
   case nothing
   /// The replica has executed the sequence number, but the next checkpoint is not stable yet.
   case checkpoints
@@ -51,15 +51,16 @@ extension World {
   {
     guard let replica = replicaState(of: column) else { return .notMember(members) }
     if let transfer = replica.transfer, n <= transfer.sequence, !column.isExecuted {
-      return .state(transfer.sequence)
+      return .checkpointState(transfer.sequence)
     }
     if !column.isMember, !column.isExecuted { return .notMember(settings(at: n).members) }
-    if n <= replica.low { return .discarded(replica.stable) }
+    if n <= replica.lowWatermark { return .discarded(replica.stableProof) }
     if column.isExecuted {
       if !column.isTwin,
-        let executedDigest = executed(insteadOf: column.acceptedDigest, at: n, by: column.replica)
+        let executedDigest = executedDigest(
+          insteadOf: column.acceptedDigest, at: n, by: column.replica)
       {
-        return .executedOther(executedDigest)
+        return .executedOtherDigest(executedDigest)
       }
       return column.isStable || column.checkpoints.have == 0 ? .nothing : .checkpoints
     }

@@ -6,14 +6,14 @@ package enum MissingVoteCause: Hashable, Sendable {
   case crashed, misbehaves
   /// The recipient is a Byzantine replica that runs as two copies, and the sender is connected only
   /// to the other copy.
-  case talksToOtherCopy
+  case connectedToOtherTwin
   /// The sender accepted this digest, which differs from the recipient's.
-  case accepted(Digest)
+  case acceptedOtherDigest(Digest)
   /// The vote was sent, but is neither in flight nor in the recipient's log.
   case lost
   case notExecuted
-  case changesView(View)
-  case inView(View)
+  case changingView(View)
+  case inOtherView(View)
   case proposedNothing
   case withoutProposal, withoutRequests
   case notPrepared, notSent
@@ -38,18 +38,18 @@ extension QuorumTable {
     }
     if world.firstActiveFault(of: sender.id) != nil { return .misbehaves }
     if !world.isConnected(.replica(sender.id), to: column.replica, isTwin: column.isTwin) {
-      return .talksToOtherCopy
+      return .connectedToOtherTwin
     }
     let isVote = voteStatus.kind == .prepare || voteStatus.kind == .commit
     if isVote, sender.enteredView == column.view, let senderDigest = senderColumn.acceptedDigest,
       senderDigest != column.acceptedDigest
     {
-      return .accepted(senderDigest)
+      return .acceptedOtherDigest(senderDigest)
     }
     if isSent { return .lost }
     if voteStatus.kind == .checkpoint { return .notExecuted }
-    if !sender.isActive { return .changesView(sender.view) }
-    if sender.enteredView != column.view { return .inView(sender.enteredView) }
+    if !sender.isActive { return .changingView(sender.view) }
+    if sender.enteredView != column.view { return .inOtherView(sender.enteredView) }
     if voteStatus.kind == .prePrepare { return .proposedNothing }
     if senderColumn.acceptedDigest == nil { return .withoutProposal }
     if !senderColumn.hasRequests { return .withoutRequests }

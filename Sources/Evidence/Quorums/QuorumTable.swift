@@ -84,7 +84,7 @@ public struct QuorumTable: Hashable, Sendable {
       let (leftIndex, rightIndex) = (
         world.requestLabels.firstIndex(of: $0), world.requestLabels.firstIndex(of: $1)
       )
-      return (leftIndex ?? .max, $0.first) < (rightIndex ?? .max, $1.first)
+      return (leftIndex ?? .max, $0.firstWord) < (rightIndex ?? .max, $1.firstWord)
     }
     self.digests = digests
     // Collect the requests of every digest that some replica has accepted, in the order of
@@ -97,7 +97,7 @@ public struct QuorumTable: Hashable, Sendable {
       knownBatches.first { $0.digest == digest }?.requests ?? []
     }
     let reads: [RequestName] = world.clients.compactMap(\.latestRead)
-    replies = (requests.map { RequestName($0) } + reads).uniqued().map(builder.replies)
+    replies = (requests.map { RequestName($0) } + reads).uniqued().map(builder.replyRow)
   }
 
   /// Builds the table using only the archived votes and replies that concern `sequence`.
@@ -105,8 +105,8 @@ public struct QuorumTable: Hashable, Sendable {
     let checkpoint: SequenceNumber = QuorumTableBuilder.checkpoint(of: sequence, in: world)
     let votes: [TraceEvent] = archive.voteEvents(
       about: [.sequence(sequence), .sequence(checkpoint)], upTo: world.step)
-    let copies: [ReplicaID?] = [nil] + world.machines.filter(world.hasTwin)
-    let requests: [Request] = copies.flatMap {
+    let twinIDs: [ReplicaID?] = [nil] + world.machines.filter(world.hasTwin)
+    let requests: [Request] = twinIDs.flatMap {
       QuorumTableBuilder(sequence, world, votes, toTwin: $0).batches
     }.flatMap(\.requests)
     let names: [RequestName] =
@@ -122,9 +122,9 @@ public struct QuorumTable: Hashable, Sendable {
   /// one in use.
   public static func defaultSequence(in world: World) -> SequenceNumber {
     let usedSequences = sequenceNumbers(in: world)
-    let correct = world.correct.map(world.summary)
-    let executed = correct.map(\.lastExecuted).min() ?? .zero
-    return usedSequences.first { $0 > executed } ?? usedSequences.last ?? SequenceNumber(1)
+    let correctSummaries = world.correctReplicas.map(world.summary)
+    let executedByAll = correctSummaries.map(\.lastExecuted).min() ?? .zero
+    return usedSequences.first { $0 > executedByAll } ?? usedSequences.last ?? SequenceNumber(1)
   }
 
   /// Returns the sequence numbers that a table can show, from the lowest low watermark to the
@@ -132,7 +132,7 @@ public struct QuorumTable: Hashable, Sendable {
   public static func sequenceNumbers(in world: World) -> [SequenceNumber] {
     var usedSequences: [SequenceNumber] = []
     for replica in world.pbftReplicas + world.pbftReplicas.compactMap({ world.twin(of: $0.id) }) {
-      usedSequences.append(max(replica.low, SequenceNumber(1)))
+      usedSequences.append(max(replica.lowWatermark, SequenceNumber(1)))
       for slot in replica.log.slots
       where slot.prePrepare != nil || !slot.prepares.isEmpty || !slot.commits.isEmpty
         || slot.certificate != nil
@@ -141,12 +141,13 @@ public struct QuorumTable: Hashable, Sendable {
       }
     }
     usedSequences.sort()
-    let low = usedSequences[0].number
+    let firstSequence = usedSequences[0].number
     // List every sequence number in the range, used or not. Forged ones far ahead are listed
     // individually, without the gap before them.
-    let last = usedSequences.last { $0.number <= low + 8_000 }?.number ?? low
-    return (low...last).map { SequenceNumber($0) }
-      + usedSequences.filter { $0.number > last }.reduce(into: []) { numbers, n in
+    let lastNearbySequence =
+      usedSequences.last { $0.number <= firstSequence + 8_000 }?.number ?? firstSequence
+    return (firstSequence...lastNearbySequence).map { SequenceNumber($0) }
+      + usedSequences.filter { $0.number > lastNearbySequence }.reduce(into: []) { numbers, n in
         if numbers.last != n { numbers.append(n) }
       }
   }

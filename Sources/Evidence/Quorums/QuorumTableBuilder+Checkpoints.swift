@@ -5,8 +5,8 @@ internal import Simulation
 /// (§4.3).
 extension QuorumTableBuilder {
   func fillCheckpointStatus(_ voteStatus: inout VoteStatus, at recipient: Replica) {
-    if recipient.low >= checkpoint {
-      let proof = recipient.stable
+    if recipient.lowWatermark >= checkpoint {
+      let proof = recipient.stableProof
       guard proof.sequence == checkpoint,
         let vote = proof.checkpoints.first(where: { $0.replica == voteStatus.sender })
       else {
@@ -21,7 +21,7 @@ extension QuorumTableBuilder {
     let votes = recipient.checkpoints.filter {
       $0.sequence == checkpoint && $0.replica == voteStatus.sender
     }
-    let ownDigest = ownCheckpoint(of: recipient)
+    let ownDigest = ownCheckpointDigest(of: recipient)
     guard let vote = votes.first(where: { $0.digest == ownDigest }) ?? votes.last else {
       let sender = world.summary(of: voteStatus.sender)
       voteStatus.state = .absent(isSent: sender.lastExecuted >= checkpoint)
@@ -36,7 +36,7 @@ extension QuorumTableBuilder {
       : vote.digest == ownDigest ? .counts(votes.count { $0.digest == ownDigest }) : .otherDigest
   }
 
-  private func ownCheckpoint(of recipient: Replica) -> Digest? {
+  private func ownCheckpointDigest(of recipient: Replica) -> Digest? {
     recipient.ownCheckpoints.first { $0.sequence == checkpoint }?.digest
   }
 }

@@ -3,11 +3,11 @@ internal import Simulation
 
 /// Computes the status of each replica's reply to a request.
 extension QuorumTableBuilder {
-  func replies(_ name: RequestName) -> ReplyRow {
-    let need = world.settings.needs.replies
+  func replyRow(_ name: RequestName) -> ReplyRow {
+    let requiredCount = world.settings.voteThresholds.replies
     guard name.client.index < world.clients.count else {
       return ReplyRow(
-        request: name, statuses: [], results: [], tally: QuorumTally(have: 0, need: need),
+        request: name, statuses: [], results: [], tally: QuorumTally(have: 0, need: requiredCount),
         isAccepted: false)
     }
     let client = world.clients[name.client.index]
@@ -24,23 +24,23 @@ extension QuorumTableBuilder {
       let pastReplies = replies.filter {
         $0.to == .client(client.id) && isMatchingReply($0.message, replica.id)
       }
-      let copy = inFlight.first {
+      let inFlightReply = inFlight.first {
         $0.to == .client(client.id) && isMatchingReply($0.message, replica.id)
       }
       let shownReply =
-        pastReplies.last { $0.state.isCounted } ?? (copy == nil ? pastReplies.last : nil)
+        pastReplies.last { $0.state.isCounted } ?? (inFlightReply == nil ? pastReplies.last : nil)
       if let shownReply {
         voteStatus.state = shownReply.state
         if !shownReply.state.isCounted { voteStatus.time = shownReply.time }
         voteStatus.view = shownReply.message.view
-      } else if let copy {
-        voteStatus.markInFlight(copy)
+      } else if let inFlightReply {
+        voteStatus.markInFlight(inFlightReply)
       } else if !isRead, let entry = replica.state.replies[client.id],
         entry.timestamp >= name.timestamp
       {
         voteStatus.state = .absent(isSent: true)
       }
-      if case .reply(let reply)? = shownReply?.message ?? copy?.message {
+      if case .reply(let reply)? = shownReply?.message ?? inFlightReply?.message {
         sentReplies.append(reply)
       } else {
         sentReplies.append(nil)
@@ -48,22 +48,23 @@ extension QuorumTableBuilder {
       statuses.append(voteStatus)
     }
     let countedIndices = statuses.indices.filter { statuses[$0].state.isCounted }
-    let isAccepted = client.accepted.map { $0.timestamp >= name.timestamp } ?? false
+    let isAccepted = client.lastAcceptedReply.map { $0.timestamp >= name.timestamp } ?? false
     let fullReplies: [Reply] = sentReplies.compactMap { $0 }.filter { !$0.isDigest }
     let results: [String?] = sentReplies.map { reply in
       reply.flatMap { fullReplies.first(where: $0.hasSameResult)?.result }
     }
     if world.settings.hasOptimisations {
-      let count: ReplyCount = ReplyCount(
+      let replyCount: ReplyCount = ReplyCount(
         countedIndices.compactMap { sentReplies[$0] }, at: client, isRead: isRead)
-      for index in countedIndices where !count.replies.contains(where: { $0 == sentReplies[index] })
-      {
+      for index in countedIndices
+      where !replyCount.replies.contains(where: { $0 == sentReplies[index] }) {
         statuses[index].state = .otherDigest
       }
       return ReplyRow(
         request: name, statuses: statuses, results: results,
-        tally: QuorumTally(have: count.replies.count, need: count.need), isAccepted: isAccepted,
-        isRead: isRead, replies: sentReplies, count: count)
+        tally: QuorumTally(have: replyCount.replies.count, need: replyCount.requiredCount),
+        isAccepted: isAccepted,
+        isRead: isRead, replies: sentReplies, countedReplies: replyCount)
     }
     // Only the replies with the most common result count.
     func count(_ result: String?) -> Int { countedIndices.count { results[$0] == result } }
@@ -76,7 +77,7 @@ extension QuorumTableBuilder {
     }
     return ReplyRow(
       request: name, statuses: statuses, results: results,
-      tally: QuorumTally(have: highestCount, need: need),
+      tally: QuorumTally(have: highestCount, need: requiredCount),
       isAccepted: isAccepted, replies: sentReplies)
   }
 }

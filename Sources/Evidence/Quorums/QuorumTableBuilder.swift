@@ -11,7 +11,7 @@ struct QuorumTableBuilder {
   private let settings: Settings
   /// The replica whose second copy (its twin) receives the votes; nil if the recipients are the
   /// ordinary replicas.
-  private let twin: ReplicaID?
+  private let twinID: ReplicaID?
   /// The messages in flight to the recipients: votes for the sequence number or its checkpoint, and
   /// replies.
   let inFlight: [Envelope]
@@ -50,9 +50,9 @@ struct QuorumTableBuilder {
 
   init(
     _ sequence: SequenceNumber, _ world: World, _ pastEvents: some Sequence<TraceEvent>,
-    toTwin twin: ReplicaID? = nil
+    toTwin twinID: ReplicaID? = nil
   ) {
-    self.twin = twin
+    self.twinID = twinID
     self.sequence = sequence
     self.world = world
     let checkpoint = Self.checkpoint(of: sequence, in: world)
@@ -68,13 +68,14 @@ struct QuorumTableBuilder {
       default: false
       }
     }
-    inFlight = world.inFlight.filter { copy in
-      copy.toTwin == (twin != nil) && isRelevant(copy.message)
-        && (twin.map { copy.to == .replica($0) } ?? true)
+    inFlight = world.inFlight.filter { envelope in
+      envelope.toTwin == (twinID != nil) && isRelevant(envelope.message)
+        && (twinID.map { envelope.to == .replica($0) } ?? true)
     }
     var (votes, replies): ([UncountedVote], [UncountedVote]) = ([], [])
     for traceEvent in pastEvents {
-      guard let uncounted = Self.uncountedVote(traceEvent, of: twin), isRelevant(uncounted.message)
+      guard let uncounted = Self.uncountedVote(traceEvent, of: twinID),
+        isRelevant(uncounted.message)
       else { continue }
       if uncounted.message.kind == .reply {
         replies.append(uncounted)
@@ -83,8 +84,8 @@ struct QuorumTableBuilder {
       }
     }
     (uncountedVotes, self.replies) = (votes, replies)
-    for (index, copy) in inFlight.enumerated() {
-      inFlightIndices[Route(copy.message, to: copy.to), default: []].append(index)
+    for (index, envelope) in inFlight.enumerated() {
+      inFlightIndices[Route(envelope.message, to: envelope.to), default: []].append(index)
     }
     for (index, uncounted) in uncountedVotes.enumerated() {
       uncountedVoteIndices[Route(uncounted.message, to: uncounted.to), default: []].append(index)
@@ -123,23 +124,28 @@ struct QuorumTableBuilder {
 
   func column(_ recipient: Replica) -> QuorumColumn {
     let slot = recipient.log[sequence]
-    let needs = recipient.log[sequence] == nil ? settings.needs : recipient.settings.needs
-    let isStable = recipient.low >= checkpoint
+    let quorumSizes =
+      recipient.log[sequence] == nil ? settings.voteThresholds : recipient.settings.voteThresholds
+    let isStable = recipient.lowWatermark >= checkpoint
     return QuorumColumn(
-      replica: recipient.id, isMember: settings.members.contains(recipient.id), isTwin: twin != nil,
+      replica: recipient.id, isMember: settings.members.contains(recipient.id),
+      isTwin: twinID != nil,
       view: recipient.enteredView, isActive: recipient.isActive,
-      isDiscarded: sequence <= recipient.low, isExecuted: sequence <= recipient.lastExecuted,
+      isDiscarded: sequence <= recipient.lowWatermark,
+      isExecuted: sequence <= recipient.lastExecuted,
       acceptedDigest: slot?.prePrepare?.digest, hasRequests: slot?.batch != nil,
       prepares: QuorumTally(
-        have: slot?.matchingPrepares(in: recipient.settings) ?? 0, need: needs.prepares),
-      commits: QuorumTally(have: slot?.matchingCommits() ?? 0, need: needs.quorum),
-      checkpoints: QuorumTally(have: checkpointVotes(at: recipient), need: needs.stable),
+        have: slot?.matchingPrepares(in: recipient.settings) ?? 0, need: quorumSizes.prepares),
+      commits: QuorumTally(have: slot?.matchingCommits() ?? 0, need: quorumSizes.quorum),
+      checkpoints: QuorumTally(
+        have: checkpointVoteCount(at: recipient), need: quorumSizes.stableCheckpoint),
       isStable: isStable, certificate: slot?.certificate)
   }
 
-  private func checkpointVotes(at recipient: Replica) -> Int {
-    if recipient.low >= checkpoint {
-      return recipient.stable.sequence == checkpoint ? recipient.stable.checkpoints.count : 0
+  private func checkpointVoteCount(at recipient: Replica) -> Int {
+    if recipient.lowWatermark >= checkpoint {
+      return recipient.stableProof.sequence == checkpoint
+        ? recipient.stableProof.checkpoints.count : 0
     }
     return world.checkpointTally(of: checkpoint, at: recipient).tally.have
   }
@@ -167,11 +173,11 @@ struct QuorumTableBuilder {
       }
       return voteStatus
     }
-    let copy = inFlightIndices[route]?.map { inFlight[$0] }.first { isNotStale($0.message) }
-    if let copy {
-      voteStatus.markInFlight(copy)
-      voteStatus.digest = copy.message.digest
-      voteStatus.view = copy.message.view
+    let inFlightVote = inFlightIndices[route]?.map { inFlight[$0] }.first { isNotStale($0.message) }
+    if let inFlightVote {
+      voteStatus.markInFlight(inFlightVote)
+      voteStatus.digest = inFlightVote.message.digest
+      voteStatus.view = inFlightVote.message.view
     } else if let uncounted = uncountedVotes.last {
       (voteStatus.state, voteStatus.time) = (uncounted.state, uncounted.time)
       voteStatus.digest = uncounted.message.digest
@@ -186,7 +192,7 @@ struct QuorumTableBuilder {
     -> VoteStatus
   {
     var voteStatus = VoteStatus(
-      kind.message, from: sender, isOwn: sender == recipient.id, .absent(isSent: false))
+      kind.messageKind, from: sender, isOwn: sender == recipient.id, .absent(isSent: false))
     guard settings.members.contains(sender) else {
       voteStatus.state = .unexpected
       return voteStatus
@@ -196,17 +202,17 @@ struct QuorumTableBuilder {
       return voteStatus
     }
     let primary = world.settings(of: recipient.enteredView).primary(of: recipient.enteredView)
-    if sequence <= recipient.low {
+    if sequence <= recipient.lowWatermark {
       voteStatus.state =
         (kind == .prePrepare) != (sender == primary) && kind != .commit
         ? .unexpected : .discarded
       return voteStatus
     }
     let prePrepare = recipient.log[sequence]?.prePrepare
-    let votes = votes(kind, of: sender, in: recipient)
-    let countedVotes = votes.filter { counts(kind, $0, sender, prePrepare) }
-    if let vote = countedVotes.first ?? votes.last {
-      voteStatus.digest = vote
+    let votedDigests = loggedVoteDigests(kind, of: sender, in: recipient)
+    let countedVotes = votedDigests.filter { countsTowardsQuorum(kind, $0, sender, prePrepare) }
+    if let votedDigest = countedVotes.first ?? votedDigests.last {
+      voteStatus.digest = votedDigest
       voteStatus.view = recipient.enteredView
       voteStatus.state =
         !countedVotes.isEmpty
@@ -218,16 +224,17 @@ struct QuorumTableBuilder {
         !countedVotes.isEmpty && isSurplus(kind, of: sender, in: recipient, prePrepare)
       return voteStatus
     }
-    if kind == .prePrepare, let unverified = recipient.unverifiedProposal(at: sequence)?.prePrepare,
-      unverified.replica == sender
+    if kind == .prePrepare,
+      let unverifiedPrePrepare = recipient.unverifiedProposal(at: sequence)?.prePrepare,
+      unverifiedPrePrepare.replica == sender
     {
       (voteStatus.digest, voteStatus.view, voteStatus.state) = (
-        unverified.digest, unverified.view, .early
+        unverifiedPrePrepare.digest, unverifiedPrePrepare.view, .early
       )
       return voteStatus
     }
     let bufferedVote = recipient.bufferedMessages.last {
-      $0.kind == kind.message && $0.author == .replica(sender) && $0.sequence == sequence
+      $0.kind == kind.messageKind && $0.author == .replica(sender) && $0.sequence == sequence
     }
     if let bufferedVote {
       (voteStatus.digest, voteStatus.view, voteStatus.state) = (
@@ -248,7 +255,9 @@ struct QuorumTableBuilder {
 
   /// Returns the digests of the sender's votes in the recipient's log slot; empty for CHECKPOINTs,
   /// which are not stored there.
-  private func votes(_ kind: VoteKind, of sender: ReplicaID, in recipient: Replica) -> [Digest] {
+  private func loggedVoteDigests(_ kind: VoteKind, of sender: ReplicaID, in recipient: Replica)
+    -> [Digest]
+  {
     guard let slot = recipient.log[sequence] else { return [] }
     switch kind {
     case .prePrepare:
@@ -260,7 +269,7 @@ struct QuorumTableBuilder {
   }
 
   /// Whether a vote counts towards a quorum, by the same rules that the replica's log applies.
-  private func counts(
+  private func countsTowardsQuorum(
     _ kind: VoteKind, _ digest: Digest, _ sender: ReplicaID, _ prePrepare: PrePrepare?
   ) -> Bool {
     let rulesOff = world.rulesOff
@@ -280,24 +289,26 @@ struct QuorumTableBuilder {
   ) -> Bool {
     guard let slot = recipient.log[sequence] else { return false }
     let votes: [(Digest, ReplicaID)]
-    let need: Int
+    let requiredCount: Int
     switch kind {
     case .prePrepare, .checkpoint: return false
     case .prepare:
       votes = slot.prepares.map { ($0.digest, $0.replica) }
-      need = settings.needs.prepares
+      requiredCount = settings.voteThresholds.prepares
     case .commit:
       votes = slot.commits.map { ($0.digest, $0.replica) }
-      need = settings.needs.quorum
+      requiredCount = settings.voteThresholds.quorum
     }
-    return !votes.filter { counts(kind, $0, $1, prePrepare) }.prefix(need).contains { $1 == sender }
+    return !votes.filter { countsTowardsQuorum(kind, $0, $1, prePrepare) }.prefix(requiredCount)
+      .contains { $1 == sender }
   }
 
   /// Whether the sender's own state shows that it sent a vote of this kind in `view`, disregarding
   /// Byzantine faults.
   private func hasSent(_ kind: VoteKind, _ sender: Replica, in view: View) -> Bool {
     guard sender.enteredView == view else { return false }
-    return sequence <= sender.low || !votes(kind, of: sender.id, in: sender).isEmpty
+    return sequence <= sender.lowWatermark
+      || !loggedVoteDigests(kind, of: sender.id, in: sender).isEmpty
   }
 
   // MARK: Requests
@@ -306,7 +317,8 @@ struct QuorumTableBuilder {
   /// lost PRE-PREPARE.
   var batches: [Batch] {
     var result: [Batch] = []
-    for replica in twin.flatMap({ world.twin(of: $0) }).map({ [$0] }) ?? Array(world.pbftReplicas) {
+    for replica in twinID.flatMap({ world.twin(of: $0) }).map({ [$0] }) ?? Array(world.pbftReplicas)
+    {
       if let slot = replica.log[sequence] { result += slot.batches }
       if let unverified = replica.unverifiedProposal(at: sequence) {
         result.append(unverified.batch)

@@ -9,7 +9,7 @@ public enum VoteKind: Hashable, Sendable, CaseIterable {
   case checkpoint
 
   /// The kind of message that carries such a vote.
-  public var message: Message.Kind {
+  public var messageKind: Message.Kind {
     switch self {
     case .prePrepare: .prePrepare
     case .prepare: .prepare

@@ -153,5 +153,5 @@ public struct ReplyRow: Hashable, Sendable {
   package var replies: [Reply?] = []
   /// The replies that count towards the client's quorum; nil unless the cluster uses an
   /// optimisation of §5.
-  package var count: ReplyCount?
+  package var countedReplies: ReplyCount?
 }

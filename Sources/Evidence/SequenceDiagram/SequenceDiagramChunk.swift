@@ -19,7 +19,7 @@ package struct SequenceDiagramChunk: Sendable {
 
   /// The delivery events that followed the sending of each message copy, keyed by its ID.
   private var deliveryEvents: [Int: [DeliveryEvent]] = [:]
-  private var laterVerdicts: [DeliveryEvent] = []
+  private var bufferedMessageVerdicts: [DeliveryEvent] = []
   /// The IDs of the messages that were overtaken by a later message on the same link.
   private var overtakenIDs: Set<Int> = []
   /// The highest message ID that has arrived over each link.
@@ -34,33 +34,33 @@ package struct SequenceDiagramChunk: Sendable {
   /// Appends the trace events of the next step.
   package mutating func append(_ traceEvents: [TraceEvent]) {
     lastStep += 1
-    let start = diagramRows.count
+    let firstRowIndex = diagramRows.count
     let isAlteredByUser = traceEvents.contains {
       if case .command(.alter) = $0.kind { true } else { false }
     }
     for traceEvent in traceEvents {
       guard let event = DeliveryEvent(traceEvent) else {
         if let location = Self.eventLocation(of: traceEvent.kind) {
-          add(location, traceEvent, after: start)
+          add(location, traceEvent, after: firstRowIndex)
         }
         continue
       }
-      guard let (id, from) = event.copy else {
-        laterVerdicts.append(event)
+      guard let (id, from) = event.idAndSender else {
+        bufferedMessageVerdicts.append(event)
         continue
       }
       let copy: SequenceDiagramRow.Copy = SequenceDiagramRow.Copy(id: id, to: event.to)
       switch event.change {
       case .sent(_, let original?):
-        add(.duplicate(event.message, of: original), from, traceEvent, after: start)
+        add(.duplicate(event.message, of: original), from, traceEvent, after: firstRowIndex)
         diagramRows[diagramRows.count - 1].copies.append(copy)
         continue
       case .sent:
-        add(copy, of: event.message, from: from, traceEvent, after: start)
+        add(copy, of: event.message, from: from, traceEvent, after: firstRowIndex)
         continue
       case .statusChanged(.lost(.withheld)) where !isAlteredByUser:
         // A message that its faulty sender withheld has no send event, so its row is added here.
-        add(copy, of: event.message, from: from, traceEvent, after: start)
+        add(copy, of: event.message, from: from, traceEvent, after: firstRowIndex)
       case .statusChanged(.judged):
         let link: Link = Link(from: from, to: event.to)
         if highestArrivedID[link] ?? 0 > id {
@@ -72,19 +72,19 @@ package struct SequenceDiagramChunk: Sendable {
       }
       deliveryEvents[id, default: []].append(event)
     }
-    let isAnswerToStatus = traceEvents.contains { ResendCause($0) == .status }
-    for index in start..<diagramRows.count {
+    let isAnswerToStatus = traceEvents.contains { ResendCause($0) == .statusMessage }
+    for index in firstRowIndex..<diagramRows.count {
       diagramRows[index].statusRole = .init(diagramRows[index], isAnswerToStatus)
     }
   }
 
   private mutating func add(
     _ copy: SequenceDiagramRow.Copy, of message: Message, from: Principal, _ traceEvent: TraceEvent,
-    after start: Int
+    after firstRowIndex: Int
   ) {
     // All recipients of one multicast share a row; sending the message to a recipient a second time
     // starts a new row.
-    let index = diagramRows.indices[start...].last {
+    let index = diagramRows.indices[firstRowIndex...].last {
       guard case .message(let other) = diagramRows[$0].content, diagramRows[$0].from == from else {
         return false
       }
@@ -93,21 +93,24 @@ package struct SequenceDiagramChunk: Sendable {
     if let index {
       diagramRows[index].copies.append(copy)
     } else {
-      add(.message(message), from, traceEvent, after: start)
+      add(.message(message), from, traceEvent, after: firstRowIndex)
       diagramRows[diagramRows.count - 1].copies.append(copy)
     }
   }
 
-  private mutating func add(_ location: EventLocation, _ traceEvent: TraceEvent, after start: Int) {
+  private mutating func add(
+    _ location: EventLocation, _ traceEvent: TraceEvent, after firstRowIndex: Int
+  ) {
     let from: Principal? = if case .at(let principal) = location { principal } else { nil }
-    add(.event(traceEvent.kind.unwrappingTwin), from, traceEvent, after: start)
+    add(.event(traceEvent.kind.unwrappingTwin), from, traceEvent, after: firstRowIndex)
   }
 
   private mutating func add(
     _ content: SequenceDiagramRow.Content, _ from: Principal?, _ traceEvent: TraceEvent,
-    after start: Int
+    after firstRowIndex: Int
   ) {
-    let position = SequenceDiagramIndex(step: traceEvent.step, index: diagramRows.count - start)
+    let position = SequenceDiagramIndex(
+      step: traceEvent.step, index: diagramRows.count - firstRowIndex)
     diagramRows.append(
       SequenceDiagramRow(position: position, time: traceEvent.time, from: from, content: content))
   }
@@ -134,9 +137,9 @@ package struct SequenceDiagramChunk: Sendable {
   /// Whether this chunk shows that the delivery status of message `id` became final at or before
   /// `step`.
   package func hasFinalStatus(for id: Int, upTo step: Int) -> Bool {
-    guard let last = deliveryEvents[id]?.last, last.step <= step else { return false }
+    guard let lastEvent = deliveryEvents[id]?.last, lastEvent.step <= step else { return false }
     var state: DeliveryState = DeliveryState()
-    state.apply(last)
+    state.apply(lastEvent)
     return state.isFinal
   }
 
@@ -149,8 +152,8 @@ package struct SequenceDiagramChunk: Sendable {
     for event in deliveryEvents[copy.id] ?? [] where event.step <= step {
       outcome.state.apply(event)
     }
-    if outcome.state.deferral != nil {
-      for verdict in laterVerdicts
+    if outcome.state.bufferingReason != nil {
+      for verdict in bufferedMessageVerdicts
       where verdict.step <= step && outcome.state.isDecided(by: verdict) {
         outcome.state.apply(verdict)
       }

@@ -22,7 +22,7 @@ package struct StatusGroup: Hashable, Sendable {
   /// The distinct nodes whose resend timers fired, sorted.
   package private(set) var timerOwners: [Principal] = []
   /// The number of rows that the group replaces.
-  package private(set) var count = 0
+  package private(set) var rowCount = 0
   /// The last step that the group covers.
   package private(set) var lastStep = 0
 
@@ -39,7 +39,7 @@ package struct StatusGroup: Hashable, Sendable {
         Self.add(sender, to: &senders)
       }
     }
-    count += 1
+    rowCount += 1
     lastStep = max(lastStep, step)
   }
 
@@ -48,7 +48,7 @@ package struct StatusGroup: Hashable, Sendable {
     answerCount += other.answerCount
     for sender in other.senders { Self.add(sender, to: &senders) }
     for owner in other.timerOwners { Self.add(owner, to: &timerOwners) }
-    count += other.count
+    rowCount += other.rowCount
     lastStep = max(lastStep, other.lastStep)
   }
 
@@ -98,21 +98,21 @@ extension StatusGroup {
 extension [SequenceDiagramRow] {
   /// The rows, with consecutive rows of STATUS exchanges collapsed into one.
   package var withStatusFolded: [SequenceDiagramRow] {
-    var folded: [SequenceDiagramRow] = []
+    var foldedRows: [SequenceDiagramRow] = []
     for diagramRow in self {
-      guard let group = diagramRow.statusGroup, let last = folded.last,
+      guard let group = diagramRow.statusGroup, let last = foldedRows.last,
         var mergedGroup = last.statusGroup
       else {
-        folded.append(diagramRow)
+        foldedRows.append(diagramRow)
         continue
       }
       mergedGroup.add(group)
       var mergedRow = SequenceDiagramRow(
         position: last.position, time: last.time, from: nil, content: .folded(mergedGroup))
       mergedRow.statusRole = last.statusRole
-      folded[folded.count - 1] = mergedRow
+      foldedRows[foldedRows.count - 1] = mergedRow
     }
-    return folded
+    return foldedRows
   }
 }
 

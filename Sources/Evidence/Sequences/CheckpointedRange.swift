@@ -18,7 +18,9 @@ package struct CheckpointedRange: Hashable, Sendable {
 
 extension World {
   /// The highest checkpoint that is stable at any replica; zero if there is none.
-  package var latestStableCheckpoint: SequenceNumber { pbftReplicas.map(\.low).max() ?? .zero }
+  package var latestStableCheckpoint: SequenceNumber {
+    pbftReplicas.map(\.lowWatermark).max() ?? .zero
+  }
 
   /// Returns a replica's progress towards the latest stable checkpoint; nil until some replica has
   /// a stable checkpoint.
@@ -29,8 +31,8 @@ extension World {
       return CheckpointedRange(
         sequences: replica.lastExecuted.next...checkpoint, state: .notExecuted)
     }
-    return replica.low < checkpoint
-      ? CheckpointedRange(sequences: replica.low.next...checkpoint, state: .executed)
+    return replica.lowWatermark < checkpoint
+      ? CheckpointedRange(sequences: replica.lowWatermark.next...checkpoint, state: .executed)
       : CheckpointedRange(sequences: SequenceNumber(1)...checkpoint, state: .discarded)
   }
 

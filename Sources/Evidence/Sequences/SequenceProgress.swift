@@ -52,7 +52,7 @@ extension World {
   package func progress(of n: SequenceNumber, at id: ReplicaID) -> SequenceProgress {
     var progress: SequenceProgress =
       pbft(id).map { self.progress(of: n, at: $0) } ?? loggedProgress(of: n, at: id)
-    if let executedDigest = executed(at: n, by: id) {
+    if let executedDigest = executedDigest(at: n, by: id) {
       if let loggedDigest = progress.digest, loggedDigest != executedDigest {
         progress.remark = .replacedBy(loggedDigest)
       }
@@ -72,7 +72,7 @@ extension World {
     let voteCount: Int = slot.prepareVotes.count + slot.commitVotes.count
     if n <= replica.lastExecuted {
       progress.phase = .executed
-      if n <= replica.low { progress.remark = .discarded }
+      if n <= replica.lowWatermark { progress.remark = .discarded }
     } else if slot.phase == .committed {
       progress.phase = .committed
       if replica.lastExecuted.next < n { progress.remark = .waitsFor(replica.lastExecuted.next) }
@@ -89,7 +89,7 @@ extension World {
     }
     // A replica accepts no votes while it changes view (§4.4).
     if !replica.isActive { progress.votes = nil }
-    if replica.settings.hasOptimisations { addOptimisations(to: &progress, at: replica) }
+    if replica.settings.hasOptimisations { addOptimisationDetails(to: &progress, at: replica) }
     if progress.phase == .prePrepared || progress.phase == .prepared, progress.remark == nil,
       let view = slot.prePrepare?.view, view < replica.view
     {
@@ -99,13 +99,13 @@ extension World {
   }
 
   /// Adds the details that arise only with MACs or the optimisations of section 5.
-  private func addOptimisations(to progress: inout SequenceProgress, at replica: Replica) {
+  private func addOptimisationDetails(to progress: inout SequenceProgress, at replica: Replica) {
     let n: SequenceNumber = progress.sequence
     guard n > replica.lastExecuted else {
       if replica.wasForwarded(n) { progress.remark = .forwarded }
       return
     }
-    if let tentative = replica.tentative, tentative.sequence == n {
+    if let tentative = replica.tentativeExecution, tentative.sequence == n {
       (progress.digest, progress.remark) = (tentative.batch.digest, .tentative)
     } else if let rollback = replica.rollback(of: n) {
       (progress.digest, progress.remark) = (rollback.batch.digest, .rolledBack(rollback.view))
@@ -113,14 +113,16 @@ extension World {
       (progress.digest, progress.remark) = (proposal.batch.digest, .unverified)
       progress.votes = VoteCount(
         .prepare, have: replica.voucherCount(for: proposal.batch, at: n) - 1,
-        need: replica.settings.needs.weakQuorum - 1)
+        need: replica.settings.voteThresholds.weakQuorum - 1)
     }
-    let reports: [Digest] = replica.decisions.filter { $0.sequence == n }.map(\.digest)
+    let decidedDigests: [Digest] = replica.forwardedDecisions.filter { $0.sequence == n }.map(
+      \.digest)
     if progress.votes == nil, progress.phase != .committed,
-      let highestCount = reports.map({ digest in reports.count { $0 == digest } }).max()
+      let highestCount = decidedDigests.map({ digest in decidedDigests.count { $0 == digest } })
+        .max()
     {
       progress.votes = VoteCount(
-        .decided, have: highestCount, need: replica.settings.needs.weakQuorum)
+        .decided, have: highestCount, need: replica.settings.voteThresholds.weakQuorum)
     }
   }
 
@@ -148,7 +150,7 @@ extension World {
     {
       return replica.lastNormalView
     }
-    if let replica = paxos(id), let ballot = replica[n]?.ballot, ballot < replica.promised {
+    if let replica = paxos(id), let ballot = replica[n]?.ballot, ballot < replica.promisedBallot {
       return ballot
     }
     return nil
@@ -167,14 +169,14 @@ extension World {
   }
 
   private func isProposalWithheld(at n: SequenceNumber, by id: ReplicaID) -> Bool {
-    guard isFaulty(id), leads(id), let view = viewStatus(of: id)?.view,
+    guard isFaulty(id), isLeading(id), let view = viewStatus(of: id)?.view,
       machines.allSatisfy({ $0 == id || digest(at: n, of: $0) == nil }),
       // Check NEW-VIEW and START-VIEW separately: they carry proposals, but the filter by sequence
       // number below would miss them.
       !inFlight.contains(where: { $0.message.kind == .newView || $0.message.kind == .startView })
     else { return false }
-    let proposals: MessageFilter = MessageFilter(views: view...view, numbers: n...n)
-    return copiesSent(like: LinkPattern(from: .replica(id), to: nil, only: proposals)) == 0
+    let proposalFilter: MessageFilter = MessageFilter(views: view...view, numbers: n...n)
+    return copiesSent(like: LinkPattern(from: .replica(id), to: nil, only: proposalFilter)) == 0
   }
 }
 
@@ -194,8 +196,8 @@ extension Replica {
   /// committed, in DECIDED messages.
   package var forwardedSequences: [SequenceNumber] {
     guard settings.forwardsDecisions else { return [] }
-    let first: Int = max(low.number, lastExecuted.number - settings.logSize) + 1
-    return stride(from: first, through: lastExecuted.number, by: 1).map(SequenceNumber.init)
+    let firstSequence: Int = max(lowWatermark.number, lastExecuted.number - settings.logSize) + 1
+    return stride(from: firstSequence, through: lastExecuted.number, by: 1).map(SequenceNumber.init)
       .filter(wasForwarded)
   }
 

@@ -40,8 +40,8 @@ package struct SlotSummary: Hashable, Sendable {
     (prePrepare, batch, certificate) = (slot?.prePrepare, slot?.batch, slot?.certificate)
     phase = slot?.phase(in: settings) ?? .empty
     prepares = QuorumTally(
-      have: slot?.matchingPrepares(in: settings) ?? 0, need: settings.needs.prepares)
-    commits = QuorumTally(have: slot?.matchingCommits() ?? 0, need: settings.needs.quorum)
+      have: slot?.matchingPrepares(in: settings) ?? 0, need: settings.voteThresholds.prepares)
+    commits = QuorumTally(have: slot?.matchingCommits() ?? 0, need: settings.voteThresholds.quorum)
     prepareVotes =
       slot?.prepares.map { Vote(replica: $0.replica, view: $0.view, digest: $0.digest) } ?? []
     commitVotes =
@@ -67,7 +67,7 @@ extension World {
   package func viewChangeTally(with replica: Replica) -> QuorumTally {
     QuorumTally(
       have: replica.viewChanges.count { $0.view == replica.view },
-      need: settings(of: replica.view).needs.quorum
+      need: settings(of: replica.view).voteThresholds.quorum
     )
   }
 

@@ -24,13 +24,15 @@ extension World {
     guard viewStatus(of: id)?.isActive == false else { return nil }
     if let replica = pbft(id) { return VoteCount(.viewChange, viewChangeTally(with: replica)) }
     if let replica = paxos(id) {
-      return VoteCount(.promise, have: replica.promises.count, need: settings.needs.newView)
+      return VoteCount(
+        .promise, have: replica.promises.count, need: settings.voteThresholds.newView)
     }
     // In Viewstamped Replication, only the new primary collects the replicas' logs (VRR 4.2).
     guard let replica = viewstamped(id), replica.status == .viewChange, replica.isPrimary else {
       return nil
     }
-    return VoteCount(.doViewChange, have: replica.doViewChanges.count, need: settings.needs.newView)
+    return VoteCount(
+      .doViewChange, have: replica.doViewChanges.count, need: settings.voteThresholds.newView)
   }
 
   /// Whether a client has enough matching replies, but only digests of the result (§5.1).
@@ -42,14 +44,14 @@ extension World {
   /// The largest number of matching replies that a client holds for its request (§4.1, §5.1).
   package func replyVotes(at client: Client) -> VoteCount {
     if settings.hasOptimisations {
-      let count: ReplyCount = ReplyCount(client.replies, at: client, isRead: client.isReading)
-      return VoteCount(.reply, have: count.replies.count, need: count.need)
+      let replyCount: ReplyCount = ReplyCount(client.replies, at: client, isRead: client.isReading)
+      return VoteCount(.reply, have: replyCount.replies.count, need: replyCount.requiredCount)
     }
-    let matching: [Int] = client.replies.map { reply in
+    let matchCounts: [Int] = client.replies.map { reply in
       client.replies.count { $0.result == reply.result }
     }
     return VoteCount(
-      .reply, have: matching.max() ?? 0,
+      .reply, have: matchCounts.max() ?? 0,
       need: settings.voteRequirement(for: .replies).effectiveCount)
   }
 }

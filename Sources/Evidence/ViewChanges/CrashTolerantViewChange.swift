@@ -25,7 +25,8 @@ struct CrashTolerantViewChange: Sendable {
   mutating func record(
     _ event: DeliveryEvent, about message: CrashTolerantMessage, at recipient: ReplicaID
   ) {
-    guard message.view == view, message.replica.index < replicaCount, event.copy != nil else {
+    guard message.view == view, message.replica.index < replicaCount, event.idAndSender != nil
+    else {
       return
     }
     if case .accept(let batch, let n, _) = message.content {
@@ -42,8 +43,8 @@ struct CrashTolerantViewChange: Sendable {
     if index == messages.count {
       messages.append(
         TrackedMessage(
-          message, from: message.replica, version: 0, event.time, event.step, replicaCount,
-          isRenewable: false))
+          message, from: message.replica, variantIndex: 0, event.time, event.step, replicaCount,
+          canResendWithNewMACs: false))
       messages[index].markHeldBySender(event.time, event.step)
     }
     messages[index].record(status, from: event, at: recipient)

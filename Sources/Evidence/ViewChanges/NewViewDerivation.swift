@@ -10,10 +10,10 @@ package struct NewViewRow: Hashable, Sendable {
   package let proofs: [Proof]
   /// The proposal computed from the VIEW-CHANGEs in V; nil if they yield none, for example because
   /// a protocol rule is disabled.
-  package let computed: Selection.Row?
+  package let expectedProposal: Selection.Row?
   /// The digest that the NEW-VIEW proposes; nil if it omits this sequence number or has not been
   /// sent.
-  package let proposed: Digest?
+  package let proposedDigest: Digest?
   /// Whether a NEW-VIEW exists and its proposal differs from the one that follows from V.
   package let isWrong: Bool
   /// What the VIEW-CHANGEs in V claim was prepared at this sequence number; set only with MACs,
@@ -76,17 +76,19 @@ package struct NewViewDerivation: Sendable {
     }
     for row in decision?.rows.prefix(Self.maxRows) ?? [] { sequences.insert(row.sequence) }
     // Include every sequence number in the range, so that an omitted null request shows as a gap.
-    let last = min(selection.maxS, selection.minS + Self.maxRows).number
-    for n in selection.minS.number..<max(last, selection.minS.number) {
+    let lastSequence = min(selection.maxS, selection.minS + Self.maxRows).number
+    for n in selection.minS.number..<max(lastSequence, selection.minS.number) {
       sequences.insert(SequenceNumber(n + 1))
     }
     rows = sequences.sorted().prefix(Self.maxRows).map { n in
-      let computed = selection.rows.first { $0.sequence == n }
-      let proposed = sentProposals?.first { $0.sequence == n }?.digest
+      let expectedProposal = selection.rows.first { $0.sequence == n }
+      let proposedDigest = sentProposals?.first { $0.sequence == n }?.digest
       return NewViewRow(
-        sequence: n, proofs: Self.proofs(of: n, in: viewChanges), computed: computed,
-        proposed: proposed,
-        isWrong: sentProposals != nil && decidedSelection != nil && proposed != computed?.digest,
+        sequence: n, proofs: Self.proofs(of: n, in: viewChanges),
+        expectedProposal: expectedProposal,
+        proposedDigest: proposedDigest,
+        isWrong: sentProposals != nil && decidedSelection != nil
+          && proposedDigest != expectedProposal?.digest,
         claims: decision?.rows.first { $0.sequence == n })
     }
   }

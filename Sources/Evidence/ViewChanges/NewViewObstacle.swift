@@ -23,14 +23,17 @@ extension Replica {
   /// The value is nil unless MACs are used, this replica is the new primary, and enough
   /// VIEW-CHANGEs have arrived.
   package var newViewObstacle: NewViewObstacle? {
-    let need: Int = settings.needs.newView
+    let requiredCount: Int = settings.voteThresholds.newView
     guard settings.usesMACs, !isActive, isPrimary,
-      viewChanges.count(where: { $0.view == view }) >= need
+      viewChanges.count(where: { $0.view == view }) >= requiredCount
     else { return nil }
-    let usable: [ViewChange] = acknowledgedViewChanges
-    guard usable.count >= need else { return .acknowledgements(have: usable.count, need: need) }
+    let usableViewChanges: [ViewChange] = acknowledgedViewChanges
+    guard usableViewChanges.count >= requiredCount else {
+      return .acknowledgements(have: usableViewChanges.count, need: requiredCount)
+    }
     let decision: ClaimDecision = ClaimDecision(
-      usable, members: settings.members, logSize: settings.logSize, rulesOff: settings.rulesOff)
+      usableViewChanges, members: settings.members, logSize: settings.logSize,
+      rulesOff: settings.rulesOff)
     if case .decided(let selection) = decision.choice {
       return missingBatches(of: selection).first.map { .missingBody($0.sequence, $0.digest) }
     }
@@ -43,16 +46,16 @@ extension Replica {
   /// Returns the VIEW-CHANGEs that this backup must still verify before it can accept its buffered
   /// NEW-VIEW for `view`.
   package func unconfirmedViewChanges(for view: View) -> [ViewChange] {
-    unconfirmedNewViews.filter { $0.view == view }.flatMap(unconfirmed)
+    unconfirmedNewViews.filter { $0.view == view }.flatMap(unconfirmedViewChanges)
   }
 
   /// The checkpoint from which the replica's view starts; with MACs it can be above the low
   /// watermark.
   package var startOfView: SequenceNumber {
-    guard settings.usesMACs, let newView else { return low }
+    guard settings.usesMACs, let newView else { return lowWatermark }
     let decision: ClaimDecision = ClaimDecision(
       newView.viewChanges, members: settings.members, logSize: settings.logSize,
       rulesOff: settings.rulesOff)
-    return max(low, decision.checkpoint?.entry.sequence ?? low)
+    return max(lowWatermark, decision.chosenCheckpoint?.entry.sequence ?? lowWatermark)
   }
 }

@@ -27,7 +27,7 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   package let sender: ReplicaID
   /// A zero-based index that distinguishes the messages of a sender that sent several different
   /// ones for the same view.
-  package internal(set) var version: Int
+  package internal(set) var variantIndex: Int
   package let time: Instant
   package let step: Int
   /// The latest delivery outcome at each replica, indexed by replica.
@@ -40,15 +40,15 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
 
   /// Whether the message can be resent with fresh MACs, so that a replica that rejected it once may
   /// still accept it.
-  private let isRenewable: Bool
+  private let canResendWithNewMACs: Bool
 
   init(
-    _ content: Content, from sender: ReplicaID, version: Int, _ time: Instant, _ step: Int,
+    _ content: Content, from sender: ReplicaID, variantIndex: Int, _ time: Instant, _ step: Int,
     _ replicaCount: Int,
-    isRenewable: Bool
+    canResendWithNewMACs: Bool
   ) {
-    self.isRenewable = isRenewable
-    (self.content, self.sender, self.version) = (content, sender, version)
+    self.canResendWithNewMACs = canResendWithNewMACs
+    (self.content, self.sender, self.variantIndex) = (content, sender, variantIndex)
     (self.time, self.step) = (time, step)
     arrivals = Array(repeating: DeliveryRecord(), count: replicaCount)
     inFlightCopies = Array(repeating: [], count: replicaCount)
@@ -58,14 +58,14 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   ///
   /// A final acceptance or rejection takes priority, then the transmission that will arrive next,
   /// then the latest outcome.
-  package func arrival(at replica: ReplicaID) -> DeliveryRecord {
+  package func deliveryRecord(at replica: ReplicaID) -> DeliveryRecord {
     var arrival = arrivals[replica.index]
     if isSettled(arrival) { return arrival }
     let copies = inFlightCopies[replica.index]
     guard let firstCopy = copies.first else { return arrival }
     let scheduledCopies = copies.compactMap { copy in copy.arrives.map { (copy.id, $0) } }
-    if let (id, arrives) = scheduledCopies.min(by: { $0.1 < $1.1 }) {
-      (arrival.id, arrival.status) = (id, .onItsWay(arrives: arrives))
+    if let (id, arrivalTime) = scheduledCopies.min(by: { $0.1 < $1.1 }) {
+      (arrival.id, arrival.status) = (id, .onItsWay(arrives: arrivalTime))
     } else {
       (arrival.id, arrival.status) = (firstCopy.id, .held)
     }
@@ -73,13 +73,13 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   }
 
   private func isSettled(_ arrival: DeliveryRecord) -> Bool {
-    arrival.isSettled && !(isRenewable && arrival.status.rejection?.rejectsMAC == true)
+    arrival.isSettled && !(canResendWithNewMACs && arrival.status.rejection?.rejectsMAC == true)
   }
 
   /// Whether a faulty sender created the message but sent it to no replica.
   package var isWithheld: Bool {
     arrivals.indices.allSatisfy { index in
-      let status = arrival(at: ReplicaID(index)).status
+      let status = deliveryRecord(at: ReplicaID(index)).status
       return status == .unsent || status == .lost(.withheld)
     }
   }
@@ -87,7 +87,7 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   /// Whether the sender has logged the message but sent it to no other replica.
   var isOnlyAtSender: Bool {
     arrivals.indices.allSatisfy { index in
-      let status: DeliveryStatus = arrival(at: ReplicaID(index)).status
+      let status: DeliveryStatus = deliveryRecord(at: ReplicaID(index)).status
       return index == sender.index
         ? status == .own : status == .unsent || status == .lost(.withheld)
     }
@@ -96,7 +96,7 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   /// Records the new delivery status of one transmission; pass `gone` if it was altered into a
   /// different message.
   mutating func record(_ status: DeliveryStatus, from event: DeliveryEvent, at to: ReplicaID) {
-    if let id = event.copy?.id {
+    if let id = event.idAndSender?.id {
       inFlightCopies[to.index].removeAll { $0.id == id }
       // If the recipient runs twice, a message delivered to its second copy (the twin) never
       // reaches the first.
@@ -108,7 +108,7 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
     (arrivals[to.index].time, arrivals[to.index].step) = (event.time, event.step)
     guard !status.isPending else { return }
     arrivals[to.index].status = status
-    arrivals[to.index].id = event.copy?.id ?? arrivals[to.index].id
+    arrivals[to.index].id = event.idAndSender?.id ?? arrivals[to.index].id
   }
 
   /// Records that the sender holds its own message, which needs no delivery.

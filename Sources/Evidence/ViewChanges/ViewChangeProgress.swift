@@ -14,7 +14,7 @@ package enum ViewChangeProgress: Hashable, Sendable {
   case collectingViewChanges(have: Int, need: VoteRequirement)
   /// With MACs: the replica is the new primary and has enough VIEW-CHANGEs, but cannot use them
   /// yet.
-  case obstructed(NewViewObstacle)
+  case cannotBuildNewView(NewViewObstacle)
   /// With MACs: the replica has the NEW-VIEW, but cannot verify the included VIEW-CHANGEs of these
   /// replicas.
   case verifyingViewChanges([ReplicaID])
@@ -32,8 +32,8 @@ extension ViewChangeRecord {
     let settings = world.settings(of: view)
     if world.isCrashed(id) { return .crashed(since: crashTimes[id.index]) }
     if replica.view > view { return .inHigherView(replica.view, isActive: replica.isActive) }
-    let unconfirmed: [ReplicaID] = replica.unconfirmedViewChanges(for: view).map(\.replica)
-    if !unconfirmed.isEmpty { return .verifyingViewChanges(unconfirmed.sorted()) }
+    let unverifiedSenders: [ReplicaID] = replica.unconfirmedViewChanges(for: view).map(\.replica)
+    if !unverifiedSenders.isEmpty { return .verifyingViewChanges(unverifiedSenders.sorted()) }
     if replica.view < view {
       // With f + 1 VIEW-CHANGEs from others for higher views, a replica joins the smallest of those
       // views (§4.5.2).
@@ -45,25 +45,25 @@ extension ViewChangeRecord {
     if replica.isActive {
       return .active(since: viewEntries[id.index]?.time, leads: replica.isPrimary)
     }
-    if let obstacle = replica.newViewObstacle { return .obstructed(obstacle) }
+    if let obstacle = replica.newViewObstacle { return .cannotBuildNewView(obstacle) }
     if replica.isPrimary {
       return .collectingViewChanges(
         have: replica.viewChanges.count { $0.view == view },
         need: settings.voteRequirement(for: .newView))
     }
     // The wait for the NEW-VIEW starts with 2f + 1 VIEW-CHANGEs for this view or higher ones (§4.5.2).
-    let have = replica.viewChanges.count { $0.view >= view }
+    let viewChangeCount = replica.viewChanges.count { $0.view >= view }
     // Prefer a NEW-VIEW that was really sent to this replica over one that a faulty primary
     // withheld.
-    let arrivals = newViews.filter { !$0.isWithheld }.map { $0.arrival(at: id) }
-    let newView =
+    let arrivals = newViews.filter { !$0.isWithheld }.map { $0.deliveryRecord(at: id) }
+    let newViewDelivery =
       arrivals.last { $0.status != .unsent }
-      ?? newViews.map { $0.arrival(at: id) }.last { $0.status != .unsent }
-    let need = settings.voteRequirement(for: .quorum)
-    guard have >= need.effectiveCount || newView != nil else {
-      return .waitsForViewChanges(have: have, need: need)
+      ?? newViews.map { $0.deliveryRecord(at: id) }.last { $0.status != .unsent }
+    let requirement = settings.voteRequirement(for: .quorum)
+    guard viewChangeCount >= requirement.effectiveCount || newViewDelivery != nil else {
+      return .waitsForViewChanges(have: viewChangeCount, need: requirement)
     }
-    return .waitsForNewView(newView)
+    return .waitsForNewView(newViewDelivery)
   }
 
   /// Returns the senders whose VIEW-CHANGEs a replica lacks, each with a delivery record if the
@@ -79,9 +79,9 @@ extension ViewChangeRecord {
       // The new primary needs VIEW-CHANGEs for exactly this view; backups also count those for
       // higher views (§4.5.2).
       if let loggedView, isPrimary ? loggedView == view : loggedView >= view { return nil }
-      let arrivals = viewChanges.filter { $0.sender == sender }.map { $0.arrival(at: id) }
-      let inFlight = arrivals.first { $0.status.arrivalTime != nil }
-      return (sender, inFlight ?? arrivals.last { $0.status != .unsent })
+      let arrivals = viewChanges.filter { $0.sender == sender }.map { $0.deliveryRecord(at: id) }
+      let inFlightDelivery = arrivals.first { $0.status.arrivalTime != nil }
+      return (sender, inFlightDelivery ?? arrivals.last { $0.status != .unsent })
     }
   }
 
@@ -107,28 +107,28 @@ extension ViewChangeRecord {
   package func acknowledgementsNeeded(in world: World) -> Int {
     let step: Int = newViews.first?.step ?? world.step
     return rulesOff(at: step, in: world).contains(.viewChangeAck)
-      ? 0 : max(0, world.settings(of: view).needs.quorum - 2)
+      ? 0 : max(0, world.settings(of: view).voteThresholds.quorum - 2)
   }
 
   /// Returns the set V from which the new primary would compute O at this moment.
   package func provisionalViewChanges(in world: World) -> [ViewChange] {
     let settings: Settings = world.settings(of: view)
-    let candidates: [ViewChange] = heldByPrimary(in: world)
+    let candidates: [ViewChange] = viewChangesHeldByPrimary(in: world)
     let fromPrimary = candidates.filter { $0.replica == settings.primary(of: view) }.prefix(1)
     let fromBackups = candidates.filter { $0.replica != settings.primary(of: view) }
     if settings.usesMACs {
-      let need: Int = acknowledgementsNeeded(in: world)
+      let requiredAckCount: Int = acknowledgementsNeeded(in: world)
       return Array(fromPrimary)
-        + fromBackups.filter { acknowledgers(of: $0, in: world).count >= need }
+        + fromBackups.filter { acknowledgers(of: $0, in: world).count >= requiredAckCount }
     }
     // V consists of the first 2f + 1 VIEW-CHANGEs to arrive, including the primary's own (§4.4).
     return Array(fromPrimary)
-      + fromBackups.prefix(max(settings.needs.newView - fromPrimary.count, 0))
+      + fromBackups.prefix(max(settings.voteThresholds.newView - fromPrimary.count, 0))
   }
 
   /// Returns the VIEW-CHANGEs that the new primary holds, or had received before it crashed or left
   /// for a higher view.
-  package func heldByPrimary(in world: World) -> [ViewChange] {
+  package func viewChangesHeldByPrimary(in world: World) -> [ViewChange] {
     guard let replica = newPrimary(in: world) else { return [] }
     let primary: ReplicaID = replica.id
     var result: [ViewChange]
@@ -150,10 +150,11 @@ extension ViewChangeRecord {
   /// is not in flight any more.
   package func isAloneInView(_ id: ReplicaID, in world: World) -> Bool {
     let others = world.settings(of: view).members.replicas.filter { $0 != id }
-    let categories = others.flatMap { other in
-      newViews.map { $0.arrival(at: other).status.category }
+    let deliveryCategories = others.flatMap { other in
+      newViews.map { $0.deliveryRecord(at: other).status.category }
     }
-    return others.allSatisfy { viewEntries[$0.index] == nil } && categories.contains(.rejected)
-      && !categories.contains(.inFlight)
+    return others.allSatisfy { viewEntries[$0.index] == nil }
+      && deliveryCategories.contains(.rejected)
+      && !deliveryCategories.contains(.inFlight)
   }
 }

@@ -12,11 +12,11 @@ package struct ViewChangeRecord: Sendable {
   /// withheld.
   package private(set) var newViews: [TrackedMessage<NewView>] = []
   /// The messages of the view change in VR or Multi-Paxos.
-  private(set) var crashTolerant: CrashTolerantViewChange
+  private(set) var crashTolerantViewChange: CrashTolerantViewChange
   /// When and why each replica started changing to the view, indexed by replica.
   package private(set) var initiations: [Initiation?]
   /// When each replica entered the view, and with which set O, indexed by replica.
-  package private(set) var viewEntries: [Entry?]
+  package private(set) var viewEntries: [ViewEntry?]
   /// The crash time of each replica that is down, indexed by replica.
   package private(set) var crashTimes: [Instant?]
   /// When each replica first requested or entered a view higher than this one, indexed by replica.
@@ -37,7 +37,7 @@ package struct ViewChangeRecord: Sendable {
     }
   }
 
-  package struct Entry: Hashable, Sendable {
+  package struct ViewEntry: Hashable, Sendable {
     package let time: Instant
     package let step: Int
     package let selection: Selection?
@@ -73,7 +73,7 @@ package struct ViewChangeRecord: Sendable {
   private var deliveryStates: [Int: DeliveryState] = [:]
   /// Each replica's latest timeout or NEW-VIEW rejection, either of which can make it leave its
   /// view.
-  private var triggers: [(step: Int, cause: Initiation.Cause)?]
+  private var latestViewChangeTriggers: [(step: Int, cause: Initiation.Cause)?]
 
   /// Builds the record from the events up to the current step and the replicas' current state.
   package init(of view: View, _ pastEvents: some Sequence<TraceEvent>, in world: World) {
@@ -85,13 +85,13 @@ package struct ViewChangeRecord: Sendable {
     viewEntries = Array(repeating: nil, count: replicaCount)
     crashTimes = Array(repeating: nil, count: replicaCount)
     departures = Array(repeating: nil, count: replicaCount)
-    triggers = Array(repeating: nil, count: replicaCount)
-    crashTolerant = CrashTolerantViewChange(view: view, replicaCount: replicaCount)
+    latestViewChangeTriggers = Array(repeating: nil, count: replicaCount)
+    crashTolerantViewChange = CrashTolerantViewChange(view: view, replicaCount: replicaCount)
     for traceEvent in pastEvents where traceEvent.step <= world.step { record(traceEvent) }
     addUnsentViewChanges(world)
-    if usesMACs { removeUnusedVersions() }
+    if usesMACs { removeReplacedViewChanges() }
     newViews = newViews.filter { !$0.isWithheld } + newViews.filter(\.isWithheld)
-    viewChanges.sort { ($0.sender, $0.version) < ($1.sender, $1.version) }
+    viewChanges.sort { ($0.sender, $0.variantIndex) < ($1.sender, $1.variantIndex) }
   }
 
   private mutating func record(_ traceEvent: TraceEvent) {
@@ -105,9 +105,9 @@ package struct ViewChangeRecord: Sendable {
       lastRollback = (replica, execution, traceEvent.step)
     case .receive(_, .newView(let rejectedNewView), _, .replica(let to), let result)
     where result.verdict == .refused:
-      triggers[to.index] = (traceEvent.step, .rejection(rejectedNewView.view))
+      latestViewChangeTriggers[to.index] = (traceEvent.step, .rejection(rejectedNewView.view))
     case .timerFired(.replica(let replica), .viewChange):
-      triggers[replica.index] = (traceEvent.step, .timeout)
+      latestViewChangeTriggers[replica.index] = (traceEvent.step, .timeout)
     case .observed(.replica(let replica), .view(let view, let isActive, let entrance)):
       recordViewEvent(view, isActive, entrance?.selection, replica, traceEvent)
     case .write(_, .viewChange(let content)) where content.view == view:
@@ -154,9 +154,9 @@ package struct ViewChangeRecord: Sendable {
         departures[replica.index] = Departure(view: view, time: time)
       }
     } else if view == self.view, isActive {
-      viewEntries[replica.index] = Entry(time: time, step: step, selection: selection)
+      viewEntries[replica.index] = ViewEntry(time: time, step: step, selection: selection)
     } else if view == self.view, initiations[replica.index] == nil {
-      let cause: Initiation.Cause? = triggers[replica.index].flatMap {
+      let cause: Initiation.Cause? = latestViewChangeTriggers[replica.index].flatMap {
         $0.step == step ? $0.cause : nil
       }
       initiations[replica.index] = Initiation(time: time, step: step, cause: cause ?? .joining)
@@ -164,8 +164,9 @@ package struct ViewChangeRecord: Sendable {
   }
 
   private mutating func record(_ event: DeliveryEvent, at to: ReplicaID) {
-    if let id = event.copy?.id { deliveryStates[id, default: DeliveryState()].apply(event) }
-    guard let status = event.status ?? event.copy.flatMap({ deliveryStates[$0.id]?.status }) else {
+    if let id = event.idAndSender?.id { deliveryStates[id, default: DeliveryState()].apply(event) }
+    guard let status = event.status ?? event.idAndSender.flatMap({ deliveryStates[$0.id]?.status })
+    else {
       return
     }
     switch event.change {
@@ -178,7 +179,7 @@ package struct ViewChangeRecord: Sendable {
     default: break
     }
     switch event.message {
-    case .benign(let message): crashTolerant.record(event, about: message, at: to)
+    case .benign(let message): crashTolerantViewChange.record(event, about: message, at: to)
     case .viewChange(let content) where isForThisView(content.view, content.replica):
       viewChanges[findOrAdd(content, event.time, event.step)].record(status, from: event, at: to)
     case .newView(let content) where isForThisView(content.view, content.replica):
@@ -204,11 +205,11 @@ package struct ViewChangeRecord: Sendable {
           ? $0.content.isFromClaimedSender == content.isFromClaimedSender : $0.content == content)
     }
     if let existingIndex { return existingIndex }
-    let version = viewChanges.count { $0.sender == content.replica }
+    let variantIndex = viewChanges.count { $0.sender == content.replica }
     viewChanges.append(
       TrackedMessage(
-        content, from: content.replica, version: version, time, step, replicaCount,
-        isRenewable: usesMACs))
+        content, from: content.replica, variantIndex: variantIndex, time, step, replicaCount,
+        canResendWithNewMACs: usesMACs))
     return viewChanges.count - 1
   }
 
@@ -217,11 +218,11 @@ package struct ViewChangeRecord: Sendable {
       usesMACs ? $0.content.differsOnlyInMACs(from: content) : $0.content == content
     }
     if let existingIndex { return existingIndex }
-    let version = newViews.count { $0.sender == content.replica }
+    let variantIndex = newViews.count { $0.sender == content.replica }
     newViews.append(
       TrackedMessage(
-        content, from: content.replica, version: version, time, step, replicaCount,
-        isRenewable: usesMACs))
+        content, from: content.replica, variantIndex: variantIndex, time, step, replicaCount,
+        canResendWithNewMACs: usesMACs))
     return newViews.count - 1
   }
 
@@ -263,22 +264,27 @@ package struct ViewChangeRecord: Sendable {
   ///
   /// Listing both would suggest equivocation. The new primary's unsent VIEW-CHANGE stays, because
   /// it becomes part of the set V.
-  private mutating func removeUnusedVersions() {
+  private mutating func removeReplacedViewChanges() {
     let digestsInNewViews: [Digest] = newViews.flatMap { $0.content.viewChanges.map(\.digest) }
-    for unsent in viewChanges
-    where unsent.isOnlyAtSender && unsent.sender != primary
-      && !digestsInNewViews.contains(unsent.content.digest)
+    for unsentViewChange in viewChanges
+    where unsentViewChange.isOnlyAtSender && unsentViewChange.sender != primary
+      && !digestsInNewViews.contains(unsentViewChange.content.digest)
     {
-      let sender: ReplicaID = unsent.sender
+      let sender: ReplicaID = unsentViewChange.sender
       let hasSentAnother: Bool = viewChanges.contains {
-        $0.sender == sender && $0.version != unsent.version && $0.content.isFromClaimedSender
+        $0.sender == sender && $0.variantIndex != unsentViewChange.variantIndex
+          && $0.content.isFromClaimedSender
           && !$0.isWithheld
       }
       guard hasSentAnother else { continue }
-      viewChanges.removeAll { $0.sender == sender && $0.version == unsent.version }
+      viewChanges.removeAll {
+        $0.sender == sender && $0.variantIndex == unsentViewChange.variantIndex
+      }
       for index in viewChanges.indices
-      where viewChanges[index].sender == sender && viewChanges[index].version > unsent.version {
-        viewChanges[index].version -= 1
+      where viewChanges[index].sender == sender
+        && viewChanges[index].variantIndex > unsentViewChange.variantIndex
+      {
+        viewChanges[index].variantIndex -= 1
       }
     }
   }
@@ -303,19 +309,19 @@ extension ViewChangeRecord {
     all: [View], latest: View?
   ) {
     var mentionedViews: Set<View> = []
-    var highestStarted: View?
+    var highestStartedView: View?
     for traceEvent in pastEvents {
       switch traceEvent.kind.unwrappingTwin {
       case .observed(_, .view(let view, _, _)):
         mentionedViews.insert(view)
-        highestStarted = max(highestStarted ?? view, view)
+        highestStartedView = max(highestStartedView ?? view, view)
       case .send(_, let message, _, _, _), .receive(_, let message, _, _, _),
         .drop(_, let message, _, _, _), .alter(_, let message, _, _, _):
         if let view = message.view { mentionedViews.insert(view) }
       default: break
       }
     }
-    let all = mentionedViews.sorted()
-    return (all, highestStarted ?? all.last)
+    let sortedViews = mentionedViews.sorted()
+    return (sortedViews, highestStartedView ?? sortedViews.last)
   }
 }

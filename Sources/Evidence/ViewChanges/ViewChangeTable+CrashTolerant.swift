@@ -10,81 +10,91 @@ internal import Simulation
 extension ViewChangeTable {
   mutating func fillForCrashTolerant(in world: World) {
     let replicationProtocol: ReplicationProtocol = world.settings.protocol
-    let (announcement, report): (Message.Kind, Message.Kind) = (
+    let (announcementKind, reportKind): (Message.Kind, Message.Kind) = (
       replicationProtocol.viewChangeKinds[0], replicationProtocol.viewChangeVoteKind
     )
-    let others: [ReplicaID] = recipients(in: world).filter {
+    let announcementRecipients: [ReplicaID] = recipients(in: world).filter {
       !replicationProtocol.hasBallots || $0 != primary
     }
-    columns =
-      (primary.map { [Column(kind: report, recipient: $0)] } ?? [])
-      + others.map { Column(kind: announcement, recipient: $0) }
-    reports = members.map { id in
+    deliveryColumns =
+      (primary.map { [Column(kind: reportKind, recipient: $0)] } ?? [])
+      + announcementRecipients.map { Column(kind: announcementKind, recipient: $0) }
+    reportRows = members.map { id in
       var row: Row = Row(id: .report(id, version: 0), sender: id, status: status(of: id, in: world))
-      for kind in [announcement, report] {
-        guard let message = record.crashTolerant.message(kind, from: id) else { continue }
+      for kind in [announcementKind, reportKind] {
+        guard let message = record.crashTolerantViewChange.message(kind, from: id) else { continue }
         row.deliveries.merge(deliveries(of: message, kind, under: kind)) { $1 }
         row.step = message.step
         row.fill(from: message.content.content)
       }
       return row
     }
-    var result: Row = Row(id: .result(0), sender: primary ?? members[0], status: .provisional)
+    var resultRow: Row = Row(id: .result(0), sender: primary ?? members[0], status: .provisional)
     if let primary {
       if replicationProtocol.hasBallots {
-        fillElection(&result, by: primary, in: world)
+        fillElection(&resultRow, by: primary, in: world)
       } else {
-        fillViewChange(&result, by: primary, in: world)
+        fillViewChange(&resultRow, by: primary, in: world)
       }
     }
-    results = [result]
-    let hasReport: Bool = reports.contains { $0.hasEntries && $0.sender != primary }
-    completeStages = result.status == .sent ? 3 : hasReport ? 2 : hasBegun ? 1 : 0
+    newViewRows = [resultRow]
+    let hasReport: Bool = reportRows.contains { $0.hasEntries && $0.sender != primary }
+    completedStageCount = resultRow.status == .sent ? 3 : hasReport ? 2 : hasBegun ? 1 : 0
   }
 
-  private mutating func fillViewChange(_ result: inout Row, by primary: ReplicaID, in world: World)
-  {
+  private mutating func fillViewChange(
+    _ resultRow: inout Row, by primary: ReplicaID, in world: World
+  ) {
     if let replica = world.viewstamped(primary), replica.view == view {
-      for offer in replica.doViewChanges {
-        updateReport(of: offer.replica) {
-          $0.fill(from: .doViewChange(offer.log, lastNormal: offer.lastNormalView))
+      for doViewChange in replica.doViewChanges {
+        updateReport(of: doViewChange.replica) {
+          $0.fill(from: .doViewChange(doViewChange.log, lastNormal: doViewChange.lastNormalView))
         }
       }
-      if let choice = replica.bestDoViewChange { result.fill(from: .startView(choice.log)) }
+      if let chosenDoViewChange = replica.bestDoViewChange {
+        resultRow.fill(from: .startView(chosenDoViewChange.log))
+      }
     }
-    guard let message = record.crashTolerant.message(.startView, from: primary) else { return }
-    result.fill(from: message.content.content)
-    (result.status, result.step) = (.sent, message.step)
-    result.deliveries = deliveries(of: message, .startView, under: .startViewChange)
+    guard let message = record.crashTolerantViewChange.message(.startView, from: primary) else {
+      return
+    }
+    resultRow.fill(from: message.content.content)
+    (resultRow.status, resultRow.step) = (.sent, message.step)
+    resultRow.deliveries = deliveries(of: message, .startView, under: .startViewChange)
     markUnusedReports(before: message.step)
   }
 
-  private mutating func fillElection(_ result: inout Row, by candidate: ReplicaID, in world: World)
-  {
-    if let replica = world.paxos(candidate), replica.promised == view, !replica.promises.isEmpty {
+  private mutating func fillElection(
+    _ resultRow: inout Row, by candidate: ReplicaID, in world: World
+  ) {
+    if let replica = world.paxos(candidate), replica.promisedBallot == view,
+      !replica.promises.isEmpty
+    {
       for promise in replica.promises where promise.replica == candidate {
-        updateReport(of: candidate) { $0.fill(from: .promise(promise.accepted)) }
+        updateReport(of: candidate) { $0.fill(from: .promise(promise.acceptedEntries)) }
       }
-      result.hasEntries = true
-      for n in replica.promises.flatMap(\.accepted).map(\.sequence) {
-        result.entries[n] = replica.entryFromPromises(at: n).map { .proposed($0.batch.digest) }
+      resultRow.hasEntries = true
+      for n in replica.promises.flatMap(\.acceptedEntries).map(\.sequence) {
+        resultRow.entries[n] = replica.entryFromPromises(at: n).map { .proposed($0.batch.digest) }
       }
     }
     guard let election = record.viewEntries[candidate.index] else { return }
-    (result.status, result.step, result.hasEntries) = (.sent, election.step, true)
-    result.entries.merge(record.crashTolerant.reproposals.mapValues(Entry.proposed)) { $1 }
+    (resultRow.status, resultRow.step, resultRow.hasEntries) = (.sent, election.step, true)
+    resultRow.entries.merge(record.crashTolerantViewChange.reproposals.mapValues(Entry.proposed)) {
+      $1
+    }
     markUnusedReports(before: election.step)
   }
 
   private mutating func updateReport(of id: ReplicaID, _ change: (inout Row) -> Void) {
-    if let index = reports.firstIndex(where: { $0.sender == id }) { change(&reports[index]) }
+    if let index = reportRows.firstIndex(where: { $0.sender == id }) { change(&reportRows[index]) }
   }
 
   private mutating func markUnusedReports(before step: Int) {
-    for index in reports.indices where reports[index].hasEntries && reports[index].sender != primary
-    {
-      let arrival: DeliveryRecord? = reports[index].deliveries[columns[0]]?.record
-      reports[index].isUnused = arrival.map { !$0.isCounted || $0.step > step } ?? true
+    for index in reportRows.indices
+    where reportRows[index].hasEntries && reportRows[index].sender != primary {
+      let arrival: DeliveryRecord? = reportRows[index].deliveries[deliveryColumns[0]]?.record
+      reportRows[index].isUnused = arrival.map { !$0.isCounted || $0.step > step } ?? true
     }
   }
 }

@@ -4,9 +4,9 @@ internal import Simulation
 /// The rows of a PBFT view change (§4.4).
 extension ViewChangeTable {
   mutating func fillForPBFT(in world: World) {
-    columns = recipients(in: world).map { Column(kind: .viewChange, recipient: $0) }
+    deliveryColumns = recipients(in: world).map { Column(kind: .viewChange, recipient: $0) }
     derivations = record.derivations(in: world)
-    reports = (members + record.viewChanges.map(\.sender)).uniqued().flatMap { id -> [Row] in
+    reportRows = (members + record.viewChanges.map(\.sender)).uniqued().flatMap { id -> [Row] in
       let sentRows: [Row] = record.viewChanges.filter { $0.sender == id }.map {
         row(for: $0, in: world)
       }
@@ -14,14 +14,14 @@ extension ViewChangeTable {
         ? [Row(id: .report(id, version: 0), sender: id, status: status(of: id, in: world))]
         : sentRows
     }
-    results = derivations.indices.map { result($0, in: world) }
+    newViewRows = derivations.indices.map { newViewRow($0, in: world) }
     let hasQuorum: Bool =
       derivations[0].isDecided
-      && derivations[0].viewChanges.count >= world.settings(of: view).needs.newView
-    completeStages =
-      results[0].status == .sent
+      && derivations[0].viewChanges.count >= world.settings(of: view).voteThresholds.newView
+    completedStageCount =
+      newViewRows[0].status == .sent
       ? 3
-      : results[0].status == .withheld || hasQuorum
+      : newViewRows[0].status == .withheld || hasQuorum
         ? 2 : record.initiations.contains { $0 != nil } ? 1 : 0
   }
 
@@ -35,9 +35,11 @@ extension ViewChangeTable {
       case .altered: .altered
       }
     var row: Row = Row(
-      id: .report(message.sender, version: message.version), sender: message.sender, status: status,
+      id: .report(message.sender, version: message.variantIndex), sender: message.sender,
+      status: status,
       hasEntries: true,
-      checkpoint: content.low, deliveries: deliveries(of: message, .viewChange, under: .viewChange),
+      checkpoint: content.lowWatermark,
+      deliveries: deliveries(of: message, .viewChange, under: .viewChange),
       step: message.step)
     for claim in content.claims?.prePrepared ?? [] {
       row.entries[claim.sequence] = .prePrepared(claim.digest)
@@ -53,18 +55,19 @@ extension ViewChangeTable {
     }
     row.isUnused = !record.newViews.isEmpty && !isInV
     if world.settings.usesMACs, record.newViews.isEmpty, !isInV,
-      row.deliveries[columns[0]]?.record.isCounted == true
+      row.deliveries[deliveryColumns[0]]?.record.isCounted == true
     {
-      row.deliveries[columns[0]]?.needsAcknowledgement =
+      row.deliveries[deliveryColumns[0]]?.needsAcknowledgement =
         record.acknowledgers(of: content, in: world).count
         < record.acknowledgementsNeeded(in: world)
     }
     return row
   }
 
-  private func result(_ index: Int, in world: World) -> Row {
+  private func newViewRow(_ index: Int, in world: World) -> Row {
     let derivation: NewViewDerivation = derivations[index]
-    var row: Row = Row(id: .result(index), sender: columns[0].recipient, status: .provisional)
+    var row: Row = Row(
+      id: .result(index), sender: deliveryColumns[0].recipient, status: .provisional)
     if let newView = derivation.newView {
       row = Row(
         id: .result(index), sender: newView.sender, status: newView.isWithheld ? .withheld : .sent,
@@ -73,7 +76,7 @@ extension ViewChangeTable {
     row.hasEntries = !derivation.viewChanges.isEmpty
     guard row.hasEntries else { return row }
     row.checkpoint =
-      derivation.decision.map { $0.checkpoint?.entry.sequence } ?? derivation.selection.minS
+      derivation.decision.map { $0.chosenCheckpoint?.entry.sequence } ?? derivation.selection.minS
     for derivedRow in derivation.rows {
       row.entries[derivedRow.sequence] = derivation.entry(for: derivedRow)
     }
@@ -87,9 +90,9 @@ extension NewViewDerivation {
   ///
   /// The result is nil if no proposal is needed and none is made.
   package func entry(for row: NewViewRow) -> ViewChangeTable.Entry? {
-    if row.isWrong { return .wrong(row.proposed) }
-    if newView != nil { return row.proposed.map { .proposed($0) } }
-    if isDecided { return row.computed.map { .proposed($0.digest) } }
+    if row.isWrong { return .wrongProposal(row.proposedDigest) }
+    if newView != nil { return row.proposedDigest.map { .proposed($0) } }
+    if isDecided { return row.expectedProposal.map { .proposed($0.digest) } }
     return switch row.claims?.outcome {
     case .chosen(let entry): .proposed(entry.digest)
     case .null: .proposed(Batch.null.digest)

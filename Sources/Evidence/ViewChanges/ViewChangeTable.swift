@@ -50,7 +50,7 @@ package struct ViewChangeTable: Sendable {
     case proposed(Digest)
     /// The NEW-VIEW proposes this digest (nil if it proposes none), but V requires a different
     /// proposal.
-    case wrong(Digest?)
+    case wrongProposal(Digest?)
     /// With MACs: the new primary needs another VIEW-CHANGE before it can choose a proposal for
     /// this sequence number.
     case undecided
@@ -103,10 +103,10 @@ package struct ViewChangeTable: Sendable {
   package let primary: ReplicaID?
   package let members: [ReplicaID]
   /// The rows for the replicas' VIEW-CHANGEs or their equivalents.
-  package internal(set) var reports: [Row] = []
-  package internal(set) var results: [Row] = []
+  package internal(set) var reportRows: [Row] = []
+  package internal(set) var newViewRows: [Row] = []
   /// The columns that show each message's delivery to a recipient, starting with the new primary.
-  package internal(set) var columns: [Column] = []
+  package internal(set) var deliveryColumns: [Column] = []
   package private(set) var sequences: [SequenceNumber] = []
   /// In PBFT, how the proposals in each NEW-VIEW row follow from the VIEW-CHANGEs (the set V).
   package internal(set) var derivations: [NewViewDerivation] = []
@@ -114,12 +114,12 @@ package struct ViewChangeTable: Sendable {
   package private(set) var voteCounts: [ReplicaID: VoteCount] = [:]
   /// The number of completed stages out of four: view requested, votes collected, new view
   /// announced, and view entered.
-  package internal(set) var completeStages: Int = 0
+  package internal(set) var completedStageCount: Int = 0
   /// Whether the view can no longer start, because its primary or too many others have gone on to a later one.
   package private(set) var isAbandoned: Bool = false
 
   package var view: View { record.view }
-  package var rows: [Row] { reports + results }
+  package var rows: [Row] { reportRows + newViewRows }
 
   /// Builds the table for `requestedView`, if a change to that view has begun.
   ///
@@ -150,25 +150,25 @@ package struct ViewChangeTable: Sendable {
     let awaitsCorrectMember: Bool = members.contains {
       !enteredMembers.contains($0) && !world.isCrashed($0) && !world.isFaulty($0)
     }
-    if completeStages == 3, enteredMembers.count >= settings.needs.quorum,
+    if completedStageCount == 3, enteredMembers.count >= settings.voteThresholds.quorum,
       hasLaterView || !awaitsCorrectMember
     {
-      completeStages = 4
+      completedStageCount = 4
     }
     let departedMembers: [ReplicaID] = members.filter {
       record.departures[$0.index] != nil && !enteredMembers.contains($0)
     }
     isAbandoned =
-      hasBegun && completeStages < 4
+      hasBegun && completedStageCount < 4
       && (departedMembers.contains { $0 == primary }
-        || members.count - departedMembers.count < settings.needs.quorum)
+        || members.count - departedMembers.count < settings.voteThresholds.quorum)
   }
 
   /// The table with the new primary's proposals removed, for an exercise in which the student
   /// computes them.
-  package var withoutResults: ViewChangeTable {
+  package var withoutProposals: ViewChangeTable {
     var table: ViewChangeTable = self
-    for index in results.indices { table.results[index].entries = [:] }
+    for index in newViewRows.indices { table.newViewRows[index].entries = [:] }
     table.derivations = []
     return table
   }
@@ -177,7 +177,7 @@ package struct ViewChangeTable: Sendable {
     if let replica = world.pbft(id), replica.view < view {
       return VoteCount(
         .viewChange, have: replica.viewChanges.count { $0.view == view },
-        need: world.settings(of: view).needs.quorum)
+        need: world.settings(of: view).voteThresholds.quorum)
     }
     return world.summary(of: id).view == view ? world.viewChangeVotes(at: id) : nil
   }
@@ -198,11 +198,11 @@ package struct ViewChangeTable: Sendable {
 
   /// Returns a message's delivery status for each column whose kind is `columnKind`.
   func deliveries<Content>(
-    of message: TrackedMessage<Content>, _ kind: Message.Kind, under heading: Message.Kind
+    of message: TrackedMessage<Content>, _ kind: Message.Kind, under columnKind: Message.Kind
   ) -> [Column: Delivery] {
     Dictionary(
-      uniqueKeysWithValues: columns.filter { $0.kind == heading }.map {
-        ($0, Delivery(kind: kind, record: message.arrival(at: $0.recipient)))
+      uniqueKeysWithValues: deliveryColumns.filter { $0.kind == columnKind }.map {
+        ($0, Delivery(kind: kind, record: message.deliveryRecord(at: $0.recipient)))
       })
   }
 }

@@ -216,9 +216,9 @@ public struct WaitingRequest: Hashable, Sendable {
 
 extension World {
   /// Returns every request that a client is waiting for, with the reason for the wait.
-  public func progress() -> [WaitingRequest] {
+  public func waitingRequests() -> [WaitingRequest] {
     clients.compactMap { client in
-      guard let request = client.outstanding else { return nil }
+      guard let request = client.outstandingRequest else { return nil }
       var analyser = WaitAnalyser(self)
       return WaitingRequest(
         request: request,
@@ -245,7 +245,7 @@ extension World {
 
 extension Reason.Fact {
   /// The time at which this fact's timer fires or its message arrives; nil for other facts.
-  package var due: Instant? {
+  package var dueTime: Instant? {
     switch self {
     case .timer(_, _, let due): due
     case .message(_, _, _, .copy(let status, _)): status.arrivalTime

@@ -40,6 +40,6 @@ extension World {
       $0.prePrepare != nil && $0.batch?.requests.contains(request) == true
     }
     if let slot { return .reached(slot.phase(in: replica.settings), slot.sequence) }
-    return replica.waiting.contains { $0.request == request } ? .received : .none
+    return replica.waitingRequests.contains { $0.request == request } ? .received : .none
   }
 }

@@ -11,10 +11,10 @@ extension WaitAnalyser {
       return Reason(fact, [whyBatchMissing(n, for: primary)])
     }
     // For every other obstacle, the primary is waiting for another acknowledged VIEW-CHANGE.
-    let usable: [ViewChange] = primary.acknowledgedViewChanges
+    let usableViewChanges: [ViewChange] = primary.acknowledgedViewChanges
     var causes: [Reason] = []
     for viewChange in primary.viewChanges
-    where viewChange.view == primary.view && !usable.contains(viewChange) {
+    where viewChange.view == primary.view && !usableViewChanges.contains(viewChange) {
       let fact: Reason.Fact = .acknowledgements(
         of: viewChange.replica, at: primary.id, have: primary.acknowledgers(of: viewChange).count,
         need: primary.acknowledgementsNeeded)
@@ -29,12 +29,15 @@ extension WaitAnalyser {
     -> [Reason]
   {
     let author: Replica = pbftReplica(viewChange.replica)
-    let excluded: [ReplicaID] = primary.acknowledgers(of: viewChange) + [author.id, primary.id]
+    let excludedReplicas: [ReplicaID] =
+      primary.acknowledgers(of: viewChange) + [author.id, primary.id]
     var causes: [Reason] = []
-    for backup in members where !excluded.contains(backup.id) {
-      let received: [ViewChange] = backup.verifiedViewChanges.filter { $0.replica == author.id }
+    for backup in members where !excludedReplicas.contains(backup.id) {
+      let receivedViewChanges: [ViewChange] = backup.verifiedViewChanges.filter {
+        $0.replica == author.id
+      }
       let loggedViewChange: ViewChange? =
-        received.first { $0.view == viewChange.view } ?? received.last
+        receivedViewChanges.first { $0.view == viewChange.view } ?? receivedViewChanges.last
       causes.append(
         whyMissing(
           .viewChangeAck, from: .replica(backup.id), to: .replica(primary.id),
@@ -64,25 +67,31 @@ extension WaitAnalyser {
 
   /// Explains why a backup cannot yet accept its buffered NEW-VIEW for `view`; nil if it has none.
   func whyUnconfirmed(_ view: View, at replica: Replica) -> Reason? {
-    guard let unverified = replica.unconfirmedViewChanges(for: view).first else { return nil }
-    let to: Principal = .replica(replica.id)
+    guard let unverifiedViewChange = replica.unconfirmedViewChanges(for: view).first else {
+      return nil
+    }
+    let recipient: Principal = .replica(replica.id)
     let primary: ReplicaID = replica.settings.primary(of: view)
     let acksInFlight: [Envelope] = inFlight.filter {
-      $0.to == to && Self.acknowledges($0.message, unverified)
+      $0.to == recipient && Self.acknowledges($0.message, unverifiedViewChange)
     }
     var causes: [Reason] =
-      byzantineCauses(unverified.replica, in: .viewChange) + byzantineCauses(primary, in: .newView)
+      byzantineCauses(unverifiedViewChange.replica, in: .viewChange)
+      + byzantineCauses(primary, in: .newView)
     causes +=
       acksInFlight.isEmpty
-      ? running.filter { $0.id != replica.id && $0.id != primary }.map {
-        linkFault(.viewChangeAck, .replica($0.id), to) ?? whyNotResent(to, .replica($0.id))
+      ? runningMembers.filter { $0.id != replica.id && $0.id != primary }.map {
+        linkFault(.viewChangeAck, .replica($0.id), recipient)
+          ?? whyNotResent(recipient, .replica($0.id))
       }
       : acksInFlight.map(inFlightReason)
-    if let timer = timer(to, .viewChange), acksInFlight.isEmpty { causes.append(timer) }
+    if let timer = timerReason(recipient, .viewChange), acksInFlight.isEmpty {
+      causes.append(timer)
+    }
     return Reason(
       .unconfirmed(
-        replica.id, view, author: unverified.replica,
-        have: replica.acknowledgers(of: unverified).count,
-        need: replica.settings.needs.weakQuorum - 1), causes.uniqued())
+        replica.id, view, author: unverifiedViewChange.replica,
+        have: replica.acknowledgers(of: unverifiedViewChange).count,
+        need: replica.settings.voteThresholds.weakQuorum - 1), causes.uniqued())
   }
 }

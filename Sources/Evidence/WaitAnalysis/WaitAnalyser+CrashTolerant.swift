@@ -30,7 +30,7 @@ extension WaitAnalyser {
     let unexecutedLog: NodeSummary? = world.nodeSummary(
       of: leader,
       last: max(0, leaderSummary.lastLoggedSequence.number - leaderSummary.lastExecuted.number))
-    guard let n = unexecutedLog?.numbers.last(where: { $0.digest == digest })?.sequence else {
+    guard let n = unexecutedLog?.logRows.last(where: { $0.digest == digest })?.sequence else {
       return withFallbackRemedy(
         Reason(
           .requestMissing(RequestName(request), leader, view(of: leader)),
@@ -44,7 +44,9 @@ extension WaitAnalyser {
   mutating func whyBehind(_ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID) -> Reason? {
     guard !world.hasReached(milestone, n, at: id) else { return nil }
     if world.isCrashed(id) { return crashReason(id) }
-    guard let leader else { return whyNoLeader(for: world.clients.compactMap(\.outstanding)) }
+    guard let leader else {
+      return whyNoLeader(for: world.clients.compactMap(\.outstandingRequest))
+    }
     if let reason = whyRecovering(id) { return reason }
     if n > world.lastExecuted(of: leader) { return whyUndecided(n, leader) }
     return Reason(.notYet(id, milestone, n), [whyUninformed(id, of: n, by: leader)])
@@ -70,17 +72,18 @@ extension WaitAnalyser {
     let fetchFault: Reason? =
       world.logRow(at: n, of: id) == nil
       ? linkFault(fetchKind, to, from) ?? linkFault(responseKind, from, to) : nil
-    return linkFault(.commit, from, to) ?? fetchFault ?? timer(from, .idle) ?? timer(to, .resend)
-      ?? timer(from, .resend)
+    return linkFault(.commit, from, to) ?? fetchFault ?? timerReason(from, .idle) ?? timerReason(
+      to, .resend)
+      ?? timerReason(from, .resend)
       ?? Reason(.noTimer(from, .idle, .unaware), remedy: .fire(from, .idle))
   }
 
   /// Explains why the leader has not executed sequence number `n`.
   private mutating func whyUndecided(_ n: SequenceNumber, _ leader: ReplicaID) -> Reason {
     guard let logRow = world.logRow(at: n, of: leader),
-      let proposal = kind(.propose), let vote = kind(.vote)
+      let proposalKind = kind(.propose), let voteKind = kind(.vote)
     else {
-      let requests = world.clients.compactMap(\.outstanding)
+      let requests = world.clients.compactMap(\.outstandingRequest)
       return withFallbackRemedy(
         Reason(
           .notProposed(leader, view(of: leader), n),
@@ -88,9 +91,10 @@ extension WaitAnalyser {
             ? [whyNothingRequested] : requests.flatMap { whyNotReceived($0, at: leader) }))
     }
     guard case .tally(let have, let need)? = logRow.cells.first(where: { $0 != .reached }) else {
-      let lower = SequenceNumber(world.lastExecuted(of: leader).number + 1)
-      return lower < n
-        ? Reason(.waitsForLower(leader, n, lower: lower), [whyUndecided(lower, leader)])
+      let nextToExecute = SequenceNumber(world.lastExecuted(of: leader).number + 1)
+      return nextToExecute < n
+        ? Reason(
+          .waitsForLower(leader, n, lower: nextToExecute), [whyUndecided(nextToExecute, leader)])
         : withFallbackRemedy(Reason(.notYet(leader, .executed, n)))
     }
     let causes = world.cluster.replicas.filter { $0 != leader }.compactMap { follower -> Reason? in
@@ -103,25 +107,29 @@ extension WaitAnalyser {
       {
         // The follower is not active in the leader's view, so it accepts no proposal; a link fault
         // may be the cause.
-        let faults = [linkFault(electionKind, to, from), linkFault(proposal, from, to)].compactMap(
-          \.self)
+        let faults = [linkFault(electionKind, to, from), linkFault(proposalKind, from, to)]
+          .compactMap(
+            \.self)
         return Reason(
           .elsewhere(follower, viewStatus.view, isActive: viewStatus.isActive),
-          faults + (timer(to, .resend).map { [$0] } ?? []))
+          faults + (timerReason(to, .resend).map { [$0] } ?? []))
       }
       if world.logRow(at: n, of: follower)?.digest == logRow.digest {
         // If the vote is neither in flight nor blocked by a link fault, it has been counted.
         return inFlight.first {
-          $0.from == to && $0.to == from && $0.message.kind == vote
+          $0.from == to && $0.to == from && $0.message.kind == voteKind
             && $0.message.sequence ?? .zero >= n
         }
-        .map(inFlightReason) ?? linkFault(vote, to, from)
+        .map(inFlightReason) ?? linkFault(voteKind, to, from)
       }
-      return whyMissing(proposal, from: from, to: to, isSent: false, where: { $0.sequence == n }) {
-        $0.linkFault(proposal, from, to) ?? $0.whyNotResent(from, to)
+      return whyMissing(
+        proposalKind, from: from, to: to, isSent: false, where: { $0.sequence == n }
+      ) {
+        $0.linkFault(proposalKind, from, to) ?? $0.whyNotResent(from, to)
       }
     }
-    return withFallbackRemedy(Reason(.votes(vote, n, at: leader, have: have, need: need), causes))
+    return withFallbackRemedy(
+      Reason(.votes(voteKind, n, at: leader, have: have, need: need), causes))
   }
 
   /// Returns the first message kind that has `role` in the cluster's protocol.
@@ -134,7 +142,7 @@ extension WaitAnalyser {
 
   /// The leader with the highest view; the leader of an older view may not have stepped down yet.
   private var leader: ReplicaID? {
-    world.machines.filter(world.leads).max { view(of: $0) < view(of: $1) }
+    world.machines.filter(world.isLeading).max { view(of: $0) < view(of: $1) }
   }
 
   private func view(of replica: ReplicaID) -> View {

@@ -11,21 +11,23 @@ extension WaitAnalyser {
     let summaries: [ReplicaSummary] = world.summaries
     let liveReplicas: [ReplicaSummary] = summaries.filter { !world.isCrashed($0.id) }
     let view: View = (liveReplicas.isEmpty ? summaries : liveReplicas).map(\.view).max() ?? View(0)
-    let owner: ReplicaSummary = world.summary(of: world.settings.primary(of: view))
-    let timers: [Reason] =
-      liveReplicas.compactMap { timer(.replica($0.id), .viewChange) }
-      + requests.compactMap { timer(.client($0.client), .retry) }
-    if world.isCrashed(owner.id) {
-      return Reason(.primary(owner.id, view, .crashed), remedy: .restart(owner.id), timers)
+    let primary: ReplicaSummary = world.summary(of: world.settings.primary(of: view))
+    let timerReasons: [Reason] =
+      liveReplicas.compactMap { timerReason(.replica($0.id), .viewChange) }
+      + requests.compactMap { timerReason(.client($0.client), .retry) }
+    if world.isCrashed(primary.id) {
+      return Reason(
+        .primary(primary.id, view, .crashed), remedy: .restart(primary.id), timerReasons)
     }
     let obstacles: [Reason] =
       electionFaults(among: liveReplicas.map(\.id))
       + world.machines.filter(world.isCrashed).map(crashReason)
     let problem: Reason.PrimaryProblem? =
-      isRecovering(owner.id)
+      isRecovering(primary.id)
       ? .recovering
-      : owner.view < view
-        ? .elsewhere(owner.view, isActive: owner.isActive) : owner.isActive ? .steppedDown : nil
+      : primary.view < view
+        ? .elsewhere(primary.view, isActive: primary.isActive)
+        : primary.isActive ? .steppedDown : nil
     if let problem, problem == .recovering || problem == .steppedDown {
       // Progress requires a view change, which starts only after a client request or a timeout.
       let backup: ReplicaID? = liveReplicas.first { !isRecovering($0.id) }?.id
@@ -35,21 +37,22 @@ extension WaitAnalyser {
         } ?? []
       return withFallbackRemedy(
         Reason(
-          .primary(owner.id, view, problem),
-          remedy: timers.isEmpty ? backup.map { .fire(.replica($0), .viewChange) } : nil,
-          obstacles + requestLinkFaults + (timers.isEmpty ? [whyNothingRequested] : timers)))
+          .primary(primary.id, view, problem),
+          remedy: timerReasons.isEmpty ? backup.map { .fire(.replica($0), .viewChange) } : nil,
+          obstacles + requestLinkFaults
+            + (timerReasons.isEmpty ? [whyNothingRequested] : timerReasons)))
     }
     // Ignore messages to crashed replicas, because they have no effect.
-    let usefulMessages: [Envelope] = inFlight.filter { copy in
-      guard case .replica = copy.from, case .replica(let to) = copy.to else { return false }
-      return copy.message.view == view && !world.isCrashed(to)
+    let usefulMessages: [Envelope] = inFlight.filter { envelope in
+      guard case .replica = envelope.from, case .replica(let to) = envelope.to else { return false }
+      return envelope.message.view == view && !world.isCrashed(to)
     }
-    let next: Envelope? =
-      usefulMessages.first { $0.to == .replica(owner.id) } ?? usefulMessages.first
+    let nextMessage: Envelope? =
+      usefulMessages.first { $0.to == .replica(primary.id) } ?? usefulMessages.first
     return withFallbackRemedy(
       Reason(
-        problem.map { .primary(owner.id, view, $0) } ?? electionProgress(of: owner),
-        (next.map { [inFlightReason($0)] } ?? []) + obstacles + timers))
+        problem.map { .primary(primary.id, view, $0) } ?? electionProgress(of: primary),
+        (nextMessage.map { [inFlightReason($0)] } ?? []) + obstacles + timerReasons))
   }
 
   /// Explains what a VR replica that lost its disk is waiting for (VRR 4.3); nil if the replica is
@@ -61,15 +64,16 @@ extension WaitAnalyser {
       if world.isCrashed(other) { return crashReason(other) }
       if isRecovering(other) { return Reason(.recovering(other)) }
       let peer: Principal = .replica(other)
-      let copy: Envelope? = inFlight.first {
+      let envelope: Envelope? = inFlight.first {
         ($0.from, $0.to, $0.message.kind) == (peer, recoveringReplica, .recoveryResponse)
           || ($0.from, $0.to, $0.message.kind) == (recoveringReplica, peer, .recovery)
       }
-      return copy.map(inFlightReason) ?? linkFault(.recovery, recoveringReplica, peer)
+      return envelope.map(inFlightReason) ?? linkFault(.recovery, recoveringReplica, peer)
         ?? linkFault(.recoveryResponse, peer, recoveringReplica)
     }
     return withFallbackRemedy(
-      Reason(.recovering(id), causes + (timer(recoveringReplica, .resend).map { [$0] } ?? [])))
+      Reason(.recovering(id), causes + (timerReason(recoveringReplica, .resend).map { [$0] } ?? []))
+    )
   }
 
   private func isRecovering(_ id: ReplicaID) -> Bool {
@@ -79,11 +83,13 @@ extension WaitAnalyser {
   /// The kind of message that votes for a new leader: DO-VIEW-CHANGE or PROMISE.
   private var electionVoteKind: Message.Kind { world.protocol?.viewChangeVoteKind ?? .promise }
 
-  private func electionProgress(of owner: ReplicaSummary) -> Reason.Fact {
-    let have: Int =
-      world.viewstamped(owner.id)?.doViewChanges.count ?? world.paxos(owner.id)?.promises.count ?? 0
+  private func electionProgress(of candidate: ReplicaSummary) -> Reason.Fact {
+    let voteCount: Int =
+      world.viewstamped(candidate.id)?.doViewChanges.count ?? world.paxos(candidate.id)?.promises
+      .count ?? 0
     return .election(
-      electionVoteKind, owner.view, at: owner.id, have: have, need: world.settings.needs.newView)
+      electionVoteKind, candidate.view, at: candidate.id, have: voteCount,
+      need: world.settings.voteThresholds.newView)
   }
 
   private func electionFaults(among replicas: [ReplicaID]) -> [Reason] {

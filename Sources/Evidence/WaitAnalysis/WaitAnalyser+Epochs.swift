@@ -8,39 +8,40 @@ extension WaitAnalyser {
   func whyInEarlierEpoch(_ replica: Replica) -> Reason? {
     guard replica.view.epoch < world.members.epoch else { return nil }
     if world.isCrashed(replica.id) { return crashReason(replica.id) }
-    if let next = replica.provenNextMembers {
+    if let nextMembers = replica.provenNextMembers {
       return Reason(
-        .epochEnds(replica.id, epoch: replica.view.epoch, at: next.since),
-        [nextResend(for: replica)])
+        .epochEnds(replica.id, epoch: replica.view.epoch, at: nextMembers.since),
+        [nextResendReason(for: replica)])
     }
-    return whyNoProof(at: .replica(replica.id), in: replica.settings.members)
+    return whyNoEpochProof(at: .replica(replica.id), in: replica.settings.members)
   }
 
   /// Explains why no replica has begun the next membership epoch.
   ///
   /// The explanation is for replica `id` if it is a running member, and otherwise for the correct
   /// member that has executed the most.
-  mutating func whyEpochHasNotEnded(at end: SequenceNumber, seenFrom id: ReplicaID? = nil) -> Reason
+  mutating func whyEpochHasNotEnded(at lastSequence: SequenceNumber, seenFrom id: ReplicaID? = nil)
+    -> Reason
   {
-    let correct: [Replica] = running.filter { !world.isFaulty($0.id) }
+    let correctReplicas: [Replica] = runningMembers.filter { !world.isFaulty($0.id) }
     guard
-      let replica = running.first(where: { $0.id == id })
-        ?? correct.max(by: { $0.lastExecuted < $1.lastExecuted })
+      let replica = runningMembers.first(where: { $0.id == id })
+        ?? correctReplicas.max(by: { $0.lastExecuted < $1.lastExecuted })
     else {
-      return whyNoView()
+      return whyNoActiveView()
     }
     if let reason = whyInEarlierEpoch(replica) { return reason }
     if replica.transfer != nil { return whyTransferWaits(replica) }
     let causes: [Reason] =
-      replica.lastExecuted < end
+      replica.lastExecuted < lastSequence
       ? whyNot(.executed, replica.lastExecuted.next, replica.id).map { [$0] } ?? []
       : whyNotStable(replica)
-    return Reason(.epochEnds(replica.id, epoch: world.members.epoch, at: end), causes)
+    return Reason(.epochEnds(replica.id, epoch: world.members.epoch, at: lastSequence), causes)
   }
 
   /// Explains why a node still believes in `knownMembers` and has not received the EPOCH message
   /// that proves the next membership.
-  func whyNoProof(at laggingNode: Principal, in knownMembers: Membership) -> Reason {
+  func whyNoEpochProof(at laggingNode: Principal, in knownMembers: Membership) -> Reason {
     let fact: Reason.Fact = .epochUnknown(laggingNode, epoch: knownMembers.epoch + 1)
     let proofHolders: [ReplicaID] = world.summaries.filter {
       $0.view.epoch > knownMembers.epoch && world.firstActiveFault(of: $0.id) == nil
@@ -58,16 +59,18 @@ extension WaitAnalyser {
     let faults: [Reason?] = liveHolders.map {
       linkFault(.epoch, $0, laggingNode) ?? linkFault(.epoch, laggingNode, $0)
     }
-    let reachable: [Principal] = zip(liveHolders, faults).filter { $1 == nil }.map(\.0)
-    guard !reachable.isEmpty else { return Reason(fact, faults.prefix(1).compactMap(\.self)) }
+    let reachableHolders: [Principal] = zip(liveHolders, faults).filter { $1 == nil }.map(\.0)
+    guard !reachableHolders.isEmpty else {
+      return Reason(fact, faults.prefix(1).compactMap(\.self))
+    }
     let proofRequest: Envelope? = inFlight.first {
-      $0.from == laggingNode && reachable.contains($0.to) && $0.message.kind == .epoch
+      $0.from == laggingNode && reachableHolders.contains($0.to) && $0.message.kind == .epoch
     }
     return Reason(
       fact,
       [
         proofRequest.map(inFlightReason)
-          ?? nextContact(between: laggingNode, in: knownMembers, and: reachable)
+          ?? nextContact(between: laggingNode, in: knownMembers, and: reachableHolders)
       ])
   }
 
@@ -85,7 +88,9 @@ extension WaitAnalyser {
       return linkFault(.reply, proofHolders[0], laggingNode)
         ?? whyNotResent(laggingNode, proofHolders[0])
     }
-    if behaviour(of: id, affecting: .status) != nil { return nextResend(for: pbftReplica(id)) }
+    if behaviour(of: id, affecting: .status) != nil {
+      return nextResendReason(for: pbftReplica(id))
+    }
     if let knownHolder = knownMembers.replicas.map(Principal.replica).first(
       where: proofHolders.contains)
     {
@@ -93,6 +98,6 @@ extension WaitAnalyser {
     }
     if world.members.contains(id) { return whyNotResent(proofHolders[0], laggingNode) }
     return knownMembers.replicas.first(where: world.isCrashed).map(crashReason)
-      ?? nextResend(for: pbftReplica(id))
+      ?? nextResendReason(for: pbftReplica(id))
   }
 }

@@ -16,7 +16,7 @@ extension WaitAnalyser {
     }
     let replica: Replica = pbftReplica(id)
     let reason: Reason = addingDecisions(to: voteReason, n, replica)
-    if replica.tentative?.sequence == n { return Reason(.tentative(id, n), [reason]) }
+    if replica.tentativeExecution?.sequence == n { return Reason(.tentative(id, n), [reason]) }
     guard let rollback = replica.rolledBack, rollback.sequence == n else { return reason }
     return Reason(.rolledBack(id, n, rollback.view), [reason])
   }
@@ -29,25 +29,27 @@ extension WaitAnalyser {
   )
     -> Reason
   {
-    guard world.settings.forwardsDecisions, n == replica.lastExecuted.next, n <= replica.high,
+    guard world.settings.forwardsDecisions, n == replica.lastExecuted.next,
+      n <= replica.highWatermark,
       replica.transfer == nil, replica.isMember, replica.view.epoch == world.members.epoch
     else { return voteReason }
-    let holders: [Replica] = running.filter {
-      !world.isFaulty($0.id) && $0.lastExecuted >= n && $0.low < n
+    let replicasAhead: [Replica] = runningMembers.filter {
+      !world.isFaulty($0.id) && $0.lastExecuted >= n && $0.lowWatermark < n
     }
-    let need: Int = replica.settings.needs.weakQuorum
-    guard holders.count >= need else { return voteReason }
-    let canReceiveVotes: Bool = replica.isActive && holders.contains { $0.view == replica.view }
-    let decisions: [Decided] = replica.decisions.filter { $0.sequence == n }
+    let requiredCount: Int = replica.settings.voteThresholds.weakQuorum
+    guard replicasAhead.count >= requiredCount else { return voteReason }
+    let canReceiveVotes: Bool =
+      replica.isActive && replicasAhead.contains { $0.view == replica.view }
+    let decisions: [Decided] = replica.forwardedDecisions.filter { $0.sequence == n }
     if canReceiveVotes, decisions.isEmpty, hasMessageInFlight(voteReason) { return voteReason }
-    let have: Int =
+    let matchingCount: Int =
       decisions.map { decision in decisions.count { $0.digest == decision.digest } }.max() ?? 0
     let causes: [Reason] =
       world.rulesOff.contains(.decisionVouched)
       ? [ruleOffReason(.decisionVouched)]
-      : holders.filter { holder in !decisions.contains { $0.replica == holder.id } }
+      : replicasAhead.filter { holder in !decisions.contains { $0.replica == holder.id } }
         .map { whyNoDecision(n, from: $0.id, at: replica) }.uniqued()
-    let fact: Reason.Fact = .decisions(replica.id, n, have: have, need: need)
+    let fact: Reason.Fact = .decisions(replica.id, n, have: matchingCount, need: requiredCount)
     // A replica that is not in the others' view will get no votes from them.
     return canReceiveVotes
       ? Reason(
@@ -61,9 +63,9 @@ extension WaitAnalyser {
     -> Reason
   {
     let (from, to): (Principal, Principal) = (.replica(holder), .replica(replica.id))
-    let copy: Envelope? = inFlight.first {
+    let envelope: Envelope? = inFlight.first {
       $0.from == from && $0.to == to && $0.message.kind == .decided && $0.message.sequence == n
     }
-    return copy.map(inFlightReason) ?? linkFault(.decided, from, to) ?? whyNotResent(to, from)
+    return envelope.map(inFlightReason) ?? linkFault(.decided, from, to) ?? whyNotResent(to, from)
   }
 }

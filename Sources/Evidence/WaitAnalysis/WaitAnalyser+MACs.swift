@@ -39,9 +39,9 @@ extension WaitAnalyser {
 
   /// Returns a reason if the request's client sends invalid MACs to any of `replicas`; otherwise an
   /// empty array.
-  func invalidMACs(of request: Request, at replicas: [ReplicaID]) -> [Reason] {
-    let rejecting: [ReplicaID] = replicas.filter { sendsInvalidMAC(request.client, to: $0) }
-    return rejecting.isEmpty ? [] : [invalidMACReason(request, at: rejecting)]
+  func invalidMACCauses(of request: Request, at replicas: [ReplicaID]) -> [Reason] {
+    let rejectingReplicas: [ReplicaID] = replicas.filter { sendsInvalidMAC(request.client, to: $0) }
+    return rejectingReplicas.isEmpty ? [] : [invalidMACReason(request, at: rejectingReplicas)]
   }
 
   private func sendsInvalidMAC(_ client: ClientID, to id: ReplicaID) -> Bool {
@@ -78,12 +78,13 @@ extension WaitAnalyser {
     if !causes.contains(where: hasMessageInFlight) {
       causes +=
         byzantineCauses(replica.primary, in: .prePrepare) + [
-          earliestViewChangeTimer ?? viewChangeTimerReason(of: replica.id)
+          earliestViewChangeTimerReason ?? viewChangeTimerReason(of: replica.id)
         ]
     }
     return Reason(
       .unverifiedRequest(
-        replica.id, n, have: 1 + vouchingBackups.count, need: replica.settings.needs.weakQuorum),
+        replica.id, n, have: 1 + vouchingBackups.count,
+        need: replica.settings.voteThresholds.weakQuorum),
       causes
     )
   }

@@ -7,9 +7,9 @@ extension WaitAnalyser {
   /// Whether link faults prevent every new request from committing, whichever replica is primary,
   /// although a quorum is running.
   private var isPartitioned: Bool {
-    let needs = world.settings.needs
-    let runningIDs = running.map(\.id)
-    guard world.links.areFaulty, runningIDs.count >= needs.quorum else { return false }
+    let quorumSizes = world.settings.voteThresholds
+    let runningIDs = runningMembers.map(\.id)
+    guard world.links.hasFaults, runningIDs.count >= quorumSizes.quorum else { return false }
     /// Returns a bit mask of the running replicas whose messages of `kind` reach `receiver`,
     /// including itself.
     func senderMask(reaching receiver: ReplicaID, _ kind: Message.Kind) -> UInt16 {
@@ -22,13 +22,13 @@ extension WaitAnalyser {
         senderMask(reaching: $0, .prePrepare) & bit(primary) != 0
       }
       // A replica prepares with the PRE-PREPARE and 2f PREPAREs from backups (§4.2).
-      let backups = mask(prePreparedReplicas) & ~bit(primary)
-      let prepared = mask(
+      let backupMask = mask(prePreparedReplicas) & ~bit(primary)
+      let preparedMask = mask(
         prePreparedReplicas.filter {
-          (senderMask(reaching: $0, .prepare) & backups).nonzeroBitCount >= needs.prepares
+          (senderMask(reaching: $0, .prepare) & backupMask).nonzeroBitCount >= quorumSizes.prepares
         })
       return runningIDs.contains {
-        (senderMask(reaching: $0, .commit) & prepared).nonzeroBitCount >= needs.quorum
+        (senderMask(reaching: $0, .commit) & preparedMask).nonzeroBitCount >= quorumSizes.quorum
       }
     }
   }
@@ -39,7 +39,7 @@ extension WaitAnalyser {
 
   /// Whether at least some messages of `kind` get through the link.
   private func isOpen(_ from: Principal, _ to: Principal, _ kind: Message.Kind) -> Bool {
-    let link = world.links.treatment(of: kind, on: Link(from, to))
+    let link = world.links.faultEffects(for: kind, on: Link(from, to))
     return !link.isCut && !link.isHeld && link.lossPercent < 100
   }
 

@@ -10,7 +10,9 @@ extension WaitAnalyser {
   }
 
   private func hasExecutedTentatively(_ request: Request, _ replica: Replica) -> Bool {
-    replica.tentative?.outcomes.contains { $0.request.digest == request.digest && $0.result != nil }
+    replica.tentativeExecution?.outcomes.contains {
+      $0.request.digest == request.digest && $0.result != nil
+    }
       == true
   }
 
@@ -25,43 +27,47 @@ extension WaitAnalyser {
   mutating func whyNoResult(_ request: Request, _ client: Client, finalExecutors: [ReplicaID])
     -> Reason
   {
-    let best: Client.ReplyGroup? = bestGroup(of: client)
-    if let best, best.isEnough { return whyNoFullResult(request, client) }
-    let tentative: [Replica] = tentativeExecutors(of: request)
+    let bestReplies: Client.ReplyGroup? = bestGroup(of: client)
+    if let bestReplies, bestReplies.isEnough { return whyNoFullResult(request, client) }
+    let tentativeReplicas: [Replica] = tentativeExecutors(of: request)
     let pendingReply: Envelope? = replyInFlight(to: request) {
       $0.kind != .read && !world.isFaulty($0.replica)
     }
-    let mixedViewCauses: [Reason] = mixedViews(at: client)
+    let mixedViewCauses: [Reason] = mixedViewReasons(at: client)
     // The replies so far cannot grow into a quorum unless the request has been ordered.
-    let isOrdered: Bool = !finalExecutors.isEmpty || tentative.contains { $0.view == quorumView }
+    let isOrdered: Bool =
+      !finalExecutors.isEmpty || tentativeReplicas.contains { $0.view == quorumView }
     guard isOrdered || pendingReply != nil || !mixedViewCauses.isEmpty else {
       return whyNotOrdered(request)
     }
     let group: Client.ReplyGroup? =
-      best ?? pendingReply.flatMap { expectedGroup(of: $0, at: client) }
+      bestReplies ?? pendingReply.flatMap { expectedGroup(of: $0, at: client) }
     let rule: Rule =
       group?.rule
       ?? (finalExecutors.isEmpty
         ? .tentativeQuorum : client.settings.needsReplyQuorum ? .writeQuorum : .replyQuorum)
-    let needs: Thresholds = client.settings.needs
-    let need: Int =
-      rule == .replyQuorum || world.rulesOff.contains(rule) ? needs.replies : needs.quorum
-    let fact: Reason.Fact = .replies(client.id, have: best?.replies.count ?? 0, need: need)
+    let quorumSizes: Thresholds = client.settings.voteThresholds
+    let requiredCount: Int =
+      rule == .replyQuorum || world.rulesOff.contains(rule)
+      ? quorumSizes.replies : quorumSizes.quorum
+    let fact: Reason.Fact = .replies(
+      client.id, have: bestReplies?.replies.count ?? 0, need: requiredCount)
     if let reason = whyInEarlierEpoch(client, request) { return Reason(fact, [reason]) }
-    var causes: [Reason] = quorumCause(rule, need: need, of: client) + mixedViewCauses
+    var causes: [Reason] = quorumCause(rule, need: requiredCount, of: client) + mixedViewCauses
     // Replicas that have not executed the request matter if too few others have, or if their
     // replies are not getting through.
     let needsLaggingReplicas: Bool =
-      finalExecutors.count + tentative.count < need || (need > needs.replies && pendingReply == nil)
+      finalExecutors.count + tentativeReplicas.count < requiredCount
+      || (requiredCount > quorumSizes.replies && pendingReply == nil)
     // If tentative replies come from several views, only those from the latest view can still form
     // a quorum.
     let latestView: View? = client.replies.filter { $0.kind == .tentative }.map(\.view).max()
     let countedReplicas: [ReplicaID] = client.replies.filter { reply in
-      best?.replies.first?.hasSameResult(as: reply) == true
+      bestReplies?.replies.first?.hasSameResult(as: reply) == true
         && (reply.kind != .tentative || reply.view == latestView || mixedViewCauses.isEmpty)
     }.map(\.replica)
     for replica in members where !countedReplicas.contains(replica.id) {
-      if let mismatch = otherResult(of: replica.id, than: best, at: client) {
+      if let mismatch = mismatchedReplyReason(of: replica.id, than: bestReplies, at: client) {
         causes.append(mismatch)
       } else if let reason = whyInEarlierEpoch(replica) {
         causes.append(reason)
@@ -69,7 +75,7 @@ extension WaitAnalyser {
         || replyInFlight(to: request, where: { $0.replica == replica.id && $0.kind != .read })
           != nil
       {
-        causes.append(missingReply(to: request, from: replica.id, isRead: false))
+        causes.append(whyReplyMissing(to: request, from: replica.id, isRead: false))
       } else if isOrdered, needsLaggingReplicas {
         causes.append(whyNotExecutedNext(at: replica))
       }
@@ -77,10 +83,10 @@ extension WaitAnalyser {
     if !isOrdered { causes.append(whyNotOrdered(request)) }
     // A replica sends no second reply when its tentative execution commits.
     if rule == .tentativeQuorum, !client.settings.needsReplyQuorum,
-      finalExecutors.count >= needs.replies,
+      finalExecutors.count >= quorumSizes.replies,
       pendingReply == nil
     {
-      causes.append(retry(of: client, .committedReplies(need: needs.replies)))
+      causes.append(retryReason(of: client, .committedReplies(need: quorumSizes.replies)))
     }
     return Reason(fact, causes)
   }
@@ -89,7 +95,7 @@ extension WaitAnalyser {
   /// explanation starts there.
   private mutating func whyNotOrdered(_ request: Request) -> Reason {
     let reason: Reason = whyNotExecuted(request)
-    for replica in running where !world.isFaulty(replica.id) {
+    for replica in runningMembers where !world.isFaulty(replica.id) {
       guard let rollback = replica.rolledBack,
         rollback.batch.requests.contains(where: { $0.digest == request.digest })
       else { continue }
@@ -115,7 +121,7 @@ extension WaitAnalyser {
     // Only replies that were sent in the client's own epoch can still count.
     let reply: Envelope? = replyInFlight(to: request) { $0.view.epoch == client.view.epoch }
     return reply.map(inFlightReason)
-      ?? whyNoProof(at: .client(client.id), in: client.settings.members)
+      ?? whyNoEpochProof(at: .client(client.id), in: client.settings.members)
   }
 
   // MARK: Counting
@@ -125,19 +131,19 @@ extension WaitAnalyser {
     func rank(_ group: Client.ReplyGroup) -> (Int, Int) {
       (group.replies.count - group.requirement.effectiveCount, group.replies.count)
     }
-    return client.replies.map { client.group(of: $0, among: client.replies) }
+    return client.replies.map { client.replyGroup(of: $0, among: client.replies) }
       .max { rank($0) < rank($1) }
   }
 
   /// Returns a reply group that contains only the reply in `envelope`, which shows the quorum that
   /// the client will need.
-  private func expectedGroup(of copy: Envelope, at client: Client) -> Client.ReplyGroup? {
-    guard case .reply(let reply) = copy.message else { return nil }
-    return client.group(of: reply, among: [reply])
+  private func expectedGroup(of envelope: Envelope, at client: Client) -> Client.ReplyGroup? {
+    guard case .reply(let reply) = envelope.message else { return nil }
+    return client.replyGroup(of: reply, among: [reply])
   }
 
   private func quorumCause(_ rule: Rule, need: Int, of client: Client) -> [Reason] {
-    guard need > client.settings.needs.replies else { return [] }
+    guard need > client.settings.voteThresholds.replies else { return [] }
     let cause: Reason.ReplyQuorumCause =
       switch rule {
       case .readQuorum: .read
@@ -147,9 +153,9 @@ extension WaitAnalyser {
     return [Reason(.replyQuorum(cause))]
   }
 
-  private func mixedViews(at client: Client) -> [Reason] {
-    let tentative: [Reply] = client.replies.filter { $0.kind == .tentative }
-    let views: [View] = Set(tentative.map(\.view)).sorted()
+  private func mixedViewReasons(at client: Client) -> [Reason] {
+    let tentativeReplies: [Reply] = client.replies.filter { $0.kind == .tentative }
+    let views: [View] = Set(tentativeReplies.map(\.view)).sorted()
     guard views.count > 1, !world.rulesOff.contains(.tentativeSameView) else { return [] }
     return [Reason(.mixedViews(client.id, views))]
   }
@@ -158,10 +164,12 @@ extension WaitAnalyser {
   /// to a quorum.
   ///
   /// The result is nil if a later reply will replace the differing one.
-  private func otherResult(of id: ReplicaID, than best: Client.ReplyGroup?, at client: Client)
+  private func mismatchedReplyReason(
+    of id: ReplicaID, than bestReplies: Client.ReplyGroup?, at client: Client
+  )
     -> Reason?
   {
-    guard let referenceReply = best?.replies.first,
+    guard let referenceReply = bestReplies?.replies.first,
       let reply = client.replies.first(where: { $0.replica == id })
     else { return nil }
     let isSame: Bool = reply.hasSameResult(as: referenceReply)
@@ -172,7 +180,7 @@ extension WaitAnalyser {
     return Reason(.otherResult(id, isOtherVersion: isSame), byzantineCauses(id, in: .reply))
   }
 
-  private mutating func missingReply(to request: Request, from id: ReplicaID, isRead: Bool)
+  private mutating func whyReplyMissing(to request: Request, from id: ReplicaID, isRead: Bool)
     -> Reason
   {
     whyMissing(
@@ -183,10 +191,10 @@ extension WaitAnalyser {
       }, unsent: { $0.crashReason(id) })
   }
 
-  private func retry(of client: Client, _ purpose: Reason.RetryPurpose) -> Reason {
+  private func retryReason(of client: Client, _ purpose: Reason.RetryPurpose) -> Reason {
     let owner: Principal = .client(client.id)
     let timer: Reason =
-      timer(owner, .retry)
+      timerReason(owner, .retry)
       ?? Reason(.noTimer(owner, .retry, .unaware), remedy: .fire(owner, .retry))
     return Reason(.retries(client.id, purpose), [timer])
   }
@@ -195,7 +203,7 @@ extension WaitAnalyser {
 
   /// Explains why a client with enough matching digest replies still lacks the full result.
   private mutating func whyNoFullResult(_ request: Request, _ client: Client) -> Reason {
-    let owner: Principal = .client(client.id)
+    let clientNode: Principal = .client(client.id)
     let replier: ReplicaID = client.settings.replier(for: request.timestamp, of: client.id)
     let isWrong: Bool = client.replies.contains { $0.replica == replier }
     let fact: Reason.Fact = .fullResult(client.id, from: replier, isWrong: isWrong)
@@ -207,47 +215,53 @@ extension WaitAnalyser {
     if let reason = whyInEarlierEpoch(client, request) {
       return Reason(fact, faultCauses + [reason])
     }
-    guard !isWrong, client.retries == 0 else {
-      let resentRequest: Envelope? = inFlight.first { $0.from == owner && $0.due != nil }
-      let faults: [Reason] = running.compactMap {
-        linkFault(.request, owner, .replica($0.id)) ?? linkFault(.reply, .replica($0.id), owner)
+    guard !isWrong, client.retryCount == 0 else {
+      let resentRequest: Envelope? = inFlight.first { $0.from == clientNode && $0.due != nil }
+      let faults: [Reason] = runningMembers.compactMap {
+        linkFault(.request, clientNode, .replica($0.id))
+          ?? linkFault(.reply, .replica($0.id), clientNode)
       }
       let purpose: Reason.RetryPurpose =
-        client.isReading && client.retries > 0 ? .orderedRead : .fullResult
+        client.isReading && client.retryCount > 0 ? .orderedRead : .fullResult
       return Reason(
         fact,
-        faultCauses + faults + [resentRequest.map(inFlightReason) ?? retry(of: client, purpose)])
+        faultCauses + faults + [
+          resentRequest.map(inFlightReason) ?? retryReason(of: client, purpose)
+        ])
     }
     let replica: Replica = pbftReplica(replier)
     let cause: Reason =
       client.isReading
       ? whyNoAnswer(to: request, from: replica)
       : hasExecuted(request, replica) || world.isCrashed(replier)
-        ? missingReply(to: request, from: replier, isRead: false) : whyNotExecutedNext(at: replica)
-    return Reason(fact, [cause, retry(of: client, .fullResult)])
+        ? whyReplyMissing(to: request, from: replier, isRead: false)
+        : whyNotExecutedNext(at: replica)
+    return Reason(fact, [cause, retryReason(of: client, .fullResult)])
   }
 
   // MARK: Reads
 
   /// Explains why a client has too few matching replies to its READ.
   mutating func whyReadWaits(_ request: Request, _ client: Client) -> Reason {
-    let best: Client.ReplyGroup? = bestGroup(of: client)
-    if let best, best.isEnough { return whyNoFullResult(request, client) }
-    let needs: Thresholds = client.settings.needs
-    let need: Int = world.rulesOff.contains(.readQuorum) ? needs.replies : needs.quorum
-    let fact: Reason.Fact = .replies(client.id, have: best?.replies.count ?? 0, need: need)
-    var causes: [Reason] = quorumCause(.readQuorum, need: need, of: client)
+    let bestReplies: Client.ReplyGroup? = bestGroup(of: client)
+    if let bestReplies, bestReplies.isEnough { return whyNoFullResult(request, client) }
+    let quorumSizes: Thresholds = client.settings.voteThresholds
+    let requiredCount: Int =
+      world.rulesOff.contains(.readQuorum) ? quorumSizes.replies : quorumSizes.quorum
+    let fact: Reason.Fact = .replies(
+      client.id, have: bestReplies?.replies.count ?? 0, need: requiredCount)
+    var causes: [Reason] = quorumCause(.readQuorum, need: requiredCount, of: client)
     if let reason = whyInEarlierEpoch(client, request) {
       causes.append(reason)
     } else {
       for replica in members
-      where best?.replies.contains(where: { $0.replica == replica.id }) != true {
+      where bestReplies?.replies.contains(where: { $0.replica == replica.id }) != true {
         causes.append(
-          otherResult(of: replica.id, than: best, at: client)
+          mismatchedReplyReason(of: replica.id, than: bestReplies, at: client)
             ?? whyNoAnswer(to: request, from: replica))
       }
     }
-    return Reason(fact, causes + [retry(of: client, .orderedRead)])
+    return Reason(fact, causes + [retryReason(of: client, .orderedRead)])
   }
 
   /// Explains why the client has no answer to its READ from one replica.
@@ -269,7 +283,7 @@ extension WaitAnalyser {
     }
     // A replica keeps no record of the READs that it has answered, so either the READ or its reply
     // may have been lost.
-    return readInFlight.map(inFlightReason) ?? invalidMACs(of: request, at: [replica.id]).first
+    return readInFlight.map(inFlightReason) ?? invalidMACCauses(of: request, at: [replica.id]).first
       ?? byzantineCauses(replica.id, in: .reply, to: client).first ?? linkFault(.read, client, to)
       ?? linkFault(
         .reply, to, client)

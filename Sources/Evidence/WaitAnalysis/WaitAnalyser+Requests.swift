@@ -18,23 +18,26 @@ extension WaitAnalyser {
         ? whyNotExecuted(request) : whyNotAnswered(request, client, executors.map(\.id))
     // Replicas that have executed the request can reply even if they are partitioned from each
     // other.
-    let needs: Thresholds = world.settings.needs
+    let quorumSizes: Thresholds = world.settings.voteThresholds
     let canAnswer: Bool =
-      executors.count >= (world.settings.needsReplyQuorum ? needs.quorum : needs.weakQuorum)
-      || executors.count + tentativeExecutors(of: request).count >= needs.quorum
+      executors.count
+      >= (world.settings.needsReplyQuorum ? quorumSizes.quorum : quorumSizes.weakQuorum)
+      || executors.count + tentativeExecutors(of: request).count >= quorumSizes.quorum
     if !canAnswer, let partitionReason = attributedToPartition(reason) { return partitionReason }
     // A view change cannot help if link faults prevent a membership change from completing.
     if reason.hasLinkFault, case .epochEnds = reason.fact { return reason }
     var extraCauses: [Reason] = []
     // Progress is not guaranteed without 2f + 1 running, non-Byzantine replicas, so list the
     // crashed ones.
-    if running.count(where: { world.firstActiveFault(of: $0.id) == nil })
-      < world.settings.needs.quorum
+    if runningMembers.count(where: { world.firstActiveFault(of: $0.id) == nil })
+      < world.settings.voteThresholds.quorum
     {
       extraCauses = members.map(\.id).filter(world.isCrashed).map(crashReason)
     }
     // If no awaited message is in flight, a view-change timeout may restore progress.
-    if !hasPendingEvent(reason), let timer = earliestViewChangeTimer { extraCauses.append(timer) }
+    if !hasPendingEvent(reason), let timer = earliestViewChangeTimerReason {
+      extraCauses.append(timer)
+    }
     extraCauses = extraCauses.filter { !contains($0, in: reason) }
     return withFallbackRemedy(
       Reason(reason.fact, remedy: reason.remedy, reason.causes + extraCauses))
@@ -56,11 +59,11 @@ extension WaitAnalyser {
   }
 
   /// A `Reason` that names the next view-change timer to fire, or says that timeouts are disabled.
-  var earliestViewChangeTimer: Reason? {
+  var earliestViewChangeTimerReason: Reason? {
     // With the timeout rule disabled, an expiring timer starts no view change (§4.4).
     if world.rulesOff.contains(.timeout) { return ruleOffReason(.timeout) }
     return pendingTimers.first { $0.name == .viewChange && !$0.isTwin }.flatMap {
-      timer($0.owner, .viewChange)
+      timerReason($0.owner, .viewChange)
     }
   }
 
@@ -70,11 +73,11 @@ extension WaitAnalyser {
   private mutating func whyNotAnswered(
     _ request: Request, _ client: Client, _ executors: [ReplicaID]
   ) -> Reason {
-    let have = client.replies.map { reply in
+    let matchingCount = client.replies.map { reply in
       client.replies.count { $0.result == reply.result }
     }.max()
     let fact: Reason.Fact = .replies(
-      client.id, have: have ?? 0, need: client.settings.needs.replies)
+      client.id, have: matchingCount ?? 0, need: client.settings.voteThresholds.replies)
     if let reason = whyInEarlierEpoch(client, request) { return Reason(fact, [reason]) }
     var causes: [Reason] = []
     for id in world.members.replicas where !client.replies.contains(where: { $0.replica == id }) {
@@ -89,7 +92,7 @@ extension WaitAnalyser {
             where: {
               if case .reply(let reply) = $0 { reply.timestamp == request.timestamp } else { false }
             }, unsent: { $0.crashReason(id) }))
-      } else if executors.count < world.settings.needs.weakQuorum,
+      } else if executors.count < world.settings.voteThresholds.weakQuorum,
         let reason = whyNot(.executed, pbftReplica(id).lastExecuted.next, id)
       {
         causes.append(
@@ -116,25 +119,27 @@ extension WaitAnalyser {
   ///
   /// A crashed replica is counted in the view that it was in when it crashed.
   var quorumView: View? {
-    var best: View?
+    var highestView: View?
     let views: [View] = members.compactMap { $0.isActive ? $0.view : nil }
     for view in views where view.epoch == world.members.epoch {
       let count = views.count { $0 == view }
-      if count >= world.settings.needs.quorum, view > best ?? View(-1) { best = view }
+      if count >= world.settings.voteThresholds.quorum, view > highestView ?? View(-1) {
+        highestView = view
+      }
     }
-    return best
+    return highestView
   }
 
   mutating func whyNotExecuted(_ request: Request) -> Reason {
-    let end: SequenceNumber? = world.pendingMembers?.since
+    let lastSequenceOfEpoch: SequenceNumber? = world.pendingMembers?.since
     // Once the last sequence number before a membership change is executed, only the new members
     // can order the request.
-    if let end, !world.rulesOff.contains(.oldVotesVoid),
-      world.correct.contains(where: { world.lastExecuted(of: $0) >= end })
+    if let lastSequenceOfEpoch, !world.rulesOff.contains(.oldVotesVoid),
+      world.correctReplicas.contains(where: { world.lastExecuted(of: $0) >= lastSequenceOfEpoch })
     {
-      return whyEpochHasNotEnded(at: end)
+      return whyEpochHasNotEnded(at: lastSequenceOfEpoch)
     }
-    guard let view = quorumView else { return whyNoView() }
+    guard let view = quorumView else { return whyNoActiveView() }
     let primary = pbftReplica(world.settings(of: view).primary(of: view))
     if let (n, id) = mostAdvancedSlot(of: request, in: view), let reason = whyNot(.executed, n, id)
     {
@@ -152,7 +157,7 @@ extension WaitAnalyser {
         .primary(primary.id, view, problem), remedy: remedy,
         whyNoViewChangeStarts(in: view, request))
     }
-    guard primary.waiting.contains(where: { isSame($0.request, request) }) else {
+    guard primary.waitingRequests.contains(where: { isSame($0.request, request) }) else {
       let deliveryCauses = whyPrimaryLacks(request, at: primary.id)
       let isProgressing = deliveryCauses.contains(where: hasPendingEvent)
       return Reason(
@@ -178,8 +183,8 @@ extension WaitAnalyser {
   private func mostAdvancedSlot(
     of request: Request, in view: View
   ) -> (n: SequenceNumber, replica: ReplicaID)? {
-    var best: (phase: Phase, n: SequenceNumber, replica: ReplicaID)?
-    for replica in running
+    var mostAdvanced: (phase: Phase, n: SequenceNumber, replica: ReplicaID)?
+    for replica in runningMembers
     where replica.view == view && replica.isActive && !world.isFaulty(replica.id) {
       for slot in replica.log.slots
       where slot.batch?.requests.contains(where: { isSame($0, request) }) == true
@@ -188,26 +193,32 @@ extension WaitAnalyser {
         && world.settings(at: slot.sequence).members.epoch == view.epoch
       {
         let phase = slot.phase(in: replica.settings)
-        if phase > best?.phase ?? .empty { best = (phase, slot.sequence, replica.id) }
+        if phase > mostAdvanced?.phase ?? .empty {
+          mostAdvanced = (phase, slot.sequence, replica.id)
+        }
       }
     }
-    return best.map { ($0.n, $0.replica) }
+    return mostAdvanced.map { ($0.n, $0.replica) }
   }
 
   /// Explains why the primary has not received a request, from the client or relayed by a backup.
   func whyPrimaryLacks(_ request: Request, at primary: ReplicaID) -> [Reason] {
     let to = Principal.replica(primary)
-    if let copy = copy(of: request, to: primary) { return [inFlightReason(copy)] }
-    var causes: [Reason] = invalidMACs(of: request, at: [primary])
+    if let envelope = inFlightMessage(of: request, to: primary) {
+      return [inFlightReason(envelope)]
+    }
+    var causes: [Reason] = invalidMACCauses(of: request, at: [primary])
     if let fault = linkFault(.request, .client(request.client), to) { causes.append(fault) }
-    for replica in running where replica.id != primary {
-      guard replica.waiting.contains(where: { isSame($0.request, request) }) else { continue }
+    for replica in runningMembers where replica.id != primary {
+      guard replica.waitingRequests.contains(where: { isSame($0.request, request) }) else {
+        continue
+      }
       if let fault = linkFault(.request, .replica(replica.id), to) { causes.append(fault) }
     }
     let client = Principal.client(request.client)
     if canReachAnyMember(client) || causes.isEmpty {
       causes.append(
-        timer(client, .retry)
+        timerReason(client, .retry)
           ?? Reason(.noTimer(client, .retry, .unaware), remedy: .fire(client, .retry)))
     }
     return causes
@@ -216,13 +227,13 @@ extension WaitAnalyser {
   /// Returns the timer that will start a view change, or explains why no backup's timer is running
   /// (§4.4).
   mutating func whyNoViewChangeStarts(in view: View, _ request: Request) -> [Reason] {
-    if let timer = earliestViewChangeTimer { return [timer] }
+    if let timer = earliestViewChangeTimerReason { return [timer] }
     let client = Principal.client(request.client)
-    let backups = running.filter {
+    let backups = runningMembers.filter {
       $0.id != world.settings(of: view).primary(of: view) && $0.view == view && $0.isActive
     }
     let backupsWithoutRequest = backups.filter {
-      !$0.waiting.contains(where: { isSame($0.request, request) })
+      !$0.waitingRequests.contains(where: { isSame($0.request, request) })
     }
     guard !backupsWithoutRequest.isEmpty else {
       guard let first = backups.first else { return [] }
@@ -241,15 +252,15 @@ extension WaitAnalyser {
   private mutating func whyNotProposed(_ primary: Replica) -> Reason {
     if primary.transfer != nil { return whyTransferWaits(primary) }
     if let slot = primary.log.slots.first(where: { $0.prePrepare != nil && $0.batch == nil }) {
-      return unknownRequests(slot, at: primary)
+      return whyRequestsUnknown(slot, at: primary)
     }
-    let n = max(primary.lastAssigned, primary.low).next
+    let n = max(primary.lastAssigned, primary.lowWatermark).next
     if let end = primary.pendingMembers?.since, n > end {
       return whyEpochHasNotEnded(at: end, seenFrom: primary.id)
     }
-    if n > primary.high {
+    if n > primary.highWatermark {
       return Reason(
-        .windowFull(primary.id, n, high: primary.high), whyNotStable(primary))
+        .windowFull(primary.id, n, high: primary.highWatermark), whyNotStable(primary))
     }
     if n > primary.lastExecuted + world.settings.assignAhead,
       let reason = whyNot(.executed, primary.lastExecuted.next, primary.id)

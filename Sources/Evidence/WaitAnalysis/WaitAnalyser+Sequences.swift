@@ -9,7 +9,7 @@ extension WaitAnalyser {
     _ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID
   ) -> Reason? {
     let replica = pbftReplica(id)
-    if n <= replica.lastExecuted || n <= replica.low { return nil }
+    if n <= replica.lastExecuted || n <= replica.lowWatermark { return nil }
     let phase = replica.phase(of: n)
     if milestone == .prePrepared && phase >= .prePrepared { return nil }
     if milestone == .prepared && phase >= .prepared { return nil }
@@ -56,9 +56,10 @@ extension WaitAnalyser {
     }
     if phase == .committed {
       // A committed sequence number waits until every lower one has been executed (§4.2).
-      let lower = replica.lastExecuted.next
+      let nextToExecute = replica.lastExecuted.next
       return Reason(
-        .waitsForLower(id, n, lower: lower), whyNot(.executed, lower, id).map { [$0] } ?? [])
+        .waitsForLower(id, n, lower: nextToExecute),
+        whyNot(.executed, nextToExecute, id).map { [$0] } ?? [])
     }
     if let reason = whyBehind(n, replica) { return reason }
     // New commits can happen only in the view in which a quorum is active.
@@ -84,19 +85,20 @@ extension WaitAnalyser {
   /// membership change can be requested yet.
   private func joinCommand(for id: ReplicaID) -> Command? {
     guard world.pendingMembers == nil, !world.members.contains(id),
-      let administrator = world.administrator, world.clients[administrator.index].outstanding == nil
+      let administrator = world.administrator,
+      world.clients[administrator.index].outstandingRequest == nil
     else { return nil }
-    return .request(administrator, .members(world.change(of: id)))
+    return .request(administrator, .members(world.membershipChange(toggling: id)))
   }
 
   // MARK: The PRE-PREPARE
 
   private mutating func whyNotPrePrepared(_ n: SequenceNumber, _ replica: Replica) -> Reason {
-    if n > replica.high {
-      return Reason(.windowFull(replica.id, n, high: replica.high), whyNotStable(replica))
+    if n > replica.highWatermark {
+      return Reason(.windowFull(replica.id, n, high: replica.highWatermark), whyNotStable(replica))
     }
     if let slot = replica.log[n], slot.prePrepare != nil {
-      return unknownRequests(slot, at: replica)
+      return whyRequestsUnknown(slot, at: replica)
     }
     if let reason = whyUnverified(n, replica) { return reason }
     let primary = pbftReplica(replica.primary)
@@ -119,16 +121,17 @@ extension WaitAnalyser {
     case .down, .misbehaves:
       return Reason(
         reason.fact, remedy: reason.remedy,
-        reason.causes + (earliestViewChangeTimer.map { [$0] } ?? []))
+        reason.causes + (earliestViewChangeTimerReason.map { [$0] } ?? []))
     default: return reason
     }
   }
 
   /// Explains why the primary has not assigned sequence number `n` to any request.
   private mutating func whyNothingProposed(_ n: SequenceNumber, _ primary: Replica) -> Reason {
-    if n <= primary.low {
+    if n <= primary.lowWatermark {
       return Reason(
-        .waitsForLower(primary.id, n, lower: primary.low), [nextResend(for: primary)])
+        .waitsForLower(primary.id, n, lower: primary.lowWatermark), [nextResendReason(for: primary)]
+      )
     }
     var causes: [Reason] = []
     if n > primary.lastExecuted + world.settings.assignAhead {
@@ -140,7 +143,7 @@ extension WaitAnalyser {
             ),
             [reason]))
       }
-    } else if n > primary.high {
+    } else if n > primary.highWatermark {
       causes = whyNotStable(primary)
     }
     if causes.isEmpty, primary.transfer != nil { causes = [whyTransferWaits(primary)] }
@@ -153,8 +156,8 @@ extension WaitAnalyser {
 
   var whyNothingRequested: Reason {
     // A client sends no new request until its previous request has been answered (§4.1).
-    let idleClient = world.clients.first { $0.outstanding == nil }?.id
-    let runUntilAnswered = world.clients.first?.outstanding.map {
+    let idleClient = world.clients.first { $0.outstandingRequest == nil }?.id
+    let runUntilAnswered = world.clients.first?.outstandingRequest.map {
       Command.runUntil(.accepted(RequestName($0), result: nil), within: nil)
     }
     return Reason(
@@ -164,26 +167,26 @@ extension WaitAnalyser {
 
   /// Whether any client is waiting for a reply, or `n` has already been assigned.
   private func hasRequest(for n: SequenceNumber) -> Bool {
-    world.clients.contains { $0.outstanding != nil }
+    world.clients.contains { $0.outstandingRequest != nil }
       || world.pbftReplicas.contains { n <= $0.lastExecuted || $0.log[n]?.prePrepare != nil }
   }
 
   /// A request that a client waits for, and that has not reached the primary.
   private func request(missedBy primary: Replica) -> Request? {
-    world.clients.lazy.filter { !$0.isReading }.compactMap(\.outstanding).first { request in
+    world.clients.lazy.filter { !$0.isReading }.compactMap(\.outstandingRequest).first { request in
       primary.state.replies[request.client]?.timestamp ?? Timestamp(0) < request.timestamp
-        && !primary.waiting.contains { isSame($0.request, request) }
+        && !primary.waitingRequests.contains { isSame($0.request, request) }
     }
   }
 
   /// Returns a `Reason` that names the replica's resend timer, or a Byzantine fault that may stop
   /// it from asking for missing messages.
-  func nextResend(for replica: Replica) -> Reason {
+  func nextResendReason(for replica: Replica) -> Reason {
     // A Byzantine replica may never send its STATUS or FETCH.
     if let faultBehaviour = behaviour(of: replica.id, affecting: .status, .fetch) {
       return Reason(.misbehaves(replica.id, faultBehaviour), remedy: .honest(replica.id))
     }
-    return timer(.replica(replica.id), .resend)
+    return timerReason(.replica(replica.id), .resend)
       ?? Reason(
         .noTimer(.replica(replica.id), .resend, .unaware),
         remedy: .fire(.replica(replica.id), .resend))
@@ -191,7 +194,7 @@ extension WaitAnalyser {
 
   /// Explains the wait of a replica that knows only a PRE-PREPARE's digest and is fetching its
   /// requests (§4.4).
-  mutating func unknownRequests(_ slot: Slot, at replica: Replica) -> Reason {
+  mutating func whyRequestsUnknown(_ slot: Slot, at replica: Replica) -> Reason {
     Reason(
       .requestsUnknown(replica.id, slot.sequence), [whyBatchMissing(slot.sequence, for: replica)])
   }
@@ -205,9 +208,9 @@ extension WaitAnalyser {
     }
     let fetchMessages: [Envelope] = inFlight.filter { $0.from == to && $0.message.kind == .fetch }
     let fetchMessage: Envelope? =
-      fetchMessages.first { copy in running.contains { copy.to == .replica($0.id) } }
+      fetchMessages.first { envelope in runningMembers.contains { envelope.to == .replica($0.id) } }
       ?? fetchMessages.first
-    return (dataMessage ?? fetchMessage).map(inFlightReason) ?? nextResend(for: replica)
+    return (dataMessage ?? fetchMessage).map(inFlightReason) ?? nextResendReason(for: replica)
   }
 
   // MARK: Votes
@@ -221,8 +224,9 @@ extension WaitAnalyser {
     }
     let isPrepare = kind == .prepare
     let settings = replica.settings
-    let have = isPrepare ? slot.matchingPrepares(in: settings) : slot.matchingCommits()
-    let need = isPrepare ? settings.needs.prepares : settings.needs.quorum
+    let voteCount = isPrepare ? slot.matchingPrepares(in: settings) : slot.matchingCommits()
+    let requiredCount =
+      isPrepare ? settings.voteThresholds.prepares : settings.voteThresholds.quorum
     var causes: [Reason] = []
     for sender in settings.members.replicas where sender != replica.id {
       if isPrepare, sender == replica.primary { continue }
@@ -232,7 +236,7 @@ extension WaitAnalyser {
       }
       causes.append(whyNoVote(kind, n, prePrepare, of: pbftReplica(sender), at: replica))
     }
-    return Reason(.votes(kind, n, at: replica.id, have: have, need: need), causes)
+    return Reason(.votes(kind, n, at: replica.id, have: voteCount, need: requiredCount), causes)
   }
 
   private func vote(
@@ -252,7 +256,7 @@ extension WaitAnalyser {
     let sentVote = isInSameView ? sender.log[n].flatMap { vote(of: sender.id, kind, in: $0) } : nil
     // If `n` is at or below the sender's low watermark, the sender has already voted and discarded
     // its vote (§4.3).
-    let isDiscarded = n <= sender.low
+    let isDiscarded = n <= sender.lowWatermark
     return whyMissing(
       kind, from: .replica(sender.id), to: .replica(replica.id),
       isSent: sentVote?.digest == prePrepare.digest || isDiscarded, sentVote?.message,
@@ -279,14 +283,15 @@ extension WaitAnalyser {
   mutating func whyNotStable(_ replica: Replica) -> [Reason] {
     guard answeredQuestions.insert(.checkpoint(replica.id)).inserted else { return [] }
     let interval = world.settings.checkpointInterval
-    guard let ownCheckpoint = replica.ownCheckpoints.last(where: { $0.sequence > replica.low })
+    guard
+      let ownCheckpoint = replica.ownCheckpoints.last(where: { $0.sequence > replica.lowWatermark })
     else {
-      let n = SequenceNumber((replica.low.number / interval + 1) * interval)
+      let n = SequenceNumber((replica.lowWatermark.number / interval + 1) * interval)
       let reason = whyNot(.executed, replica.lastExecuted.next, replica.id)
       return [Reason(.notYet(replica.id, .executed, n), reason.map { [$0] } ?? [])]
     }
     let receivedCheckpoints = replica.checkpoints.filter { $0.sequence == ownCheckpoint.sequence }
-    let have = receivedCheckpoints.count { $0.digest == ownCheckpoint.digest }
+    let matchingCount = receivedCheckpoints.count { $0.digest == ownCheckpoint.digest }
     var causes: [Reason] = []
     for sender in replica.members(at: ownCheckpoint.sequence).replicas.map(pbftReplica)
     where sender.id != replica.id
@@ -298,16 +303,16 @@ extension WaitAnalyser {
           isSent: sender.lastExecuted >= ownCheckpoint.sequence,
           where: { $0.sequence == ownCheckpoint.sequence },
           unsent: { analyser in
-            let next = sender.lastExecuted.next
-            let reason = analyser.whyNot(.executed, next, sender.id)
-            return Reason(.notYet(sender.id, .executed, next), reason.map { [$0] } ?? [])
+            let nextToExecute = sender.lastExecuted.next
+            let reason = analyser.whyNot(.executed, nextToExecute, sender.id)
+            return Reason(.notYet(sender.id, .executed, nextToExecute), reason.map { [$0] } ?? [])
           }))
     }
     return [
       Reason(
         .votes(
-          .checkpoint, ownCheckpoint.sequence, at: replica.id, have: have,
-          need: world.settings(at: ownCheckpoint.sequence).needs.stable),
+          .checkpoint, ownCheckpoint.sequence, at: replica.id, have: matchingCount,
+          need: world.settings(at: ownCheckpoint.sequence).voteThresholds.stableCheckpoint),
         causes)
     ]
   }
@@ -316,7 +321,7 @@ extension WaitAnalyser {
   /// response.
   mutating func whyTransferWaits(_ replica: Replica) -> Reason {
     guard let transfer = replica.transfer else {
-      return Reason(.notYet(replica.id, .executed, replica.low))
+      return Reason(.notYet(replica.id, .executed, replica.lowWatermark))
     }
     let (source, to) = (Principal.replica(transfer.source), Principal.replica(replica.id))
     let dataMessage = inFlight.first {
@@ -327,10 +332,10 @@ extension WaitAnalyser {
     let fetchMessage = inFlight.first {
       $0.from == to && fetchRecipients.contains($0.to) && $0.message.kind == .fetch
     }
-    let retryReason = nextResend(for: replica)
+    let retryReason = nextResendReason(for: replica)
     let causes: [Reason]
-    if let copy = dataMessage ?? fetchMessage {
-      causes = [inFlightReason(copy)]
+    if let envelope = dataMessage ?? fetchMessage {
+      causes = [inFlightReason(envelope)]
     } else if world.isCrashed(transfer.source) {
       causes = [crashReason(transfer.source), retryReason]
     } else if let faultBehaviour = behaviour(of: transfer.source, affecting: .data, to: to) {
@@ -356,31 +361,37 @@ extension WaitAnalyser {
   /// Explains why a replica has not fetched the state of a checkpoint at or above `n`; nil if it
   /// can still commit `n` by votes.
   mutating func whyBehind(_ n: SequenceNumber, _ replica: Replica) -> Reason? {
-    let holders = running.filter { $0.id != replica.id && !world.isFaulty($0.id) && $0.low >= n }
+    let checkpointHolders = runningMembers.filter {
+      $0.id != replica.id && !world.isFaulty($0.id) && $0.lowWatermark >= n
+    }
     let hasVoteInFlight = inFlight.contains {
       $0.to == .replica(replica.id) && $0.message.sequence == n
         && [.prePrepare, .prepare, .commit].contains($0.message.kind)
     }
-    guard let holder = holders.max(by: { $0.low < $1.low }), !hasVoteInFlight else { return nil }
+    guard let holder = checkpointHolders.max(by: { $0.lowWatermark < $1.lowWatermark }),
+      !hasVoteInFlight
+    else { return nil }
     if world.rulesOff.contains(.stateTransfer) {
       // No state transfer is needed while a quorum of replicas still have their votes for `n`.
-      let retainingCount = running.count { $0.low < n }
-      return retainingCount >= world.settings.needs.quorum
+      let retainingCount = runningMembers.count { $0.lowWatermark < n }
+      return retainingCount >= world.settings.voteThresholds.quorum
         ? nil
         : Reason(
-          .outdated(replica.id, n, checkpoint: holder.low, at: holder.id, isKnown: true),
+          .outdated(replica.id, n, checkpoint: holder.lowWatermark, at: holder.id, isKnown: true),
           [ruleOffReason(.stateTransfer)])
     }
     let knowsCheckpoint = replica.fetchableCheckpoint.map { $0 >= n } ?? false
     return Reason(
-      .outdated(replica.id, n, checkpoint: holder.low, at: holder.id, isKnown: knowsCheckpoint),
+      .outdated(
+        replica.id, n, checkpoint: holder.lowWatermark, at: holder.id, isKnown: knowsCheckpoint),
       knowsCheckpoint
-        ? [nextResend(for: replica)] : whyCheckpointUnknown(covering: n, replica, holders))
+        ? [nextResendReason(for: replica)]
+        : whyCheckpointUnknown(covering: n, replica, checkpointHolders))
   }
 
   /// Explains why a replica has not received the CHECKPOINTs that would show it to be behind.
   private func whyCheckpointUnknown(
-    covering n: SequenceNumber, _ replica: Replica, _ holders: [Replica]
+    covering n: SequenceNumber, _ replica: Replica, _ checkpointHolders: [Replica]
   ) -> [Reason] {
     let principal = Principal.replica(replica.id)
     let envelope = inFlight.first {
@@ -390,10 +401,10 @@ extension WaitAnalyser {
           || $0.from == principal && $0.message.kind == .status)
     }
     if let envelope { return [inFlightReason(envelope)] }
-    let faults = holders.compactMap { holder in
+    let faults = checkpointHolders.compactMap { holder in
       linkFault(.status, principal, .replica(holder.id))
         ?? linkFault(.checkpoint, .replica(holder.id), principal)
     }
-    return faults + [nextResend(for: replica)]
+    return faults + [nextResendReason(for: replica)]
   }
 }

@@ -6,20 +6,22 @@ internal import Simulation
 extension WaitAnalyser {
   /// Explains why no view has an active quorum, by examining the view that most correct replicas
   /// are in or changing to.
-  mutating func whyNoView() -> Reason {
+  mutating func whyNoActiveView() -> Reason {
     let firstView: View = View(0, in: world.members.epoch)
-    let running: [Replica] = running.filter { $0.view >= firstView }
-    var best: (view: View, count: Int) = (firstView, 0)
-    for replica in running where !world.isFaulty(replica.id) {
-      let count = running.count { $0.view == replica.view && !world.isFaulty($0.id) }
+    let runningInEpoch: [Replica] = runningMembers.filter { $0.view >= firstView }
+    var mostCommon: (view: View, count: Int) = (firstView, 0)
+    for replica in runningInEpoch where !world.isFaulty(replica.id) {
+      let count = runningInEpoch.count { $0.view == replica.view && !world.isFaulty($0.id) }
       // On a tie, prefer a view that some replica is still changing to.
       let weight = 2 * count + (replica.isActive ? 0 : 1)
-      if weight > best.count || (weight == best.count && replica.view > best.view) {
-        best = (replica.view, weight)
+      if weight > mostCommon.count || (weight == mostCommon.count && replica.view > mostCommon.view)
+      {
+        mostCommon = (replica.view, weight)
       }
     }
-    let targetViews = running.filter { !$0.isActive && !world.isFaulty($0.id) }.map(\.view)
-    let view = targetViews.contains(best.view) ? best.view : targetViews.max() ?? best.view
+    let targetViews = runningInEpoch.filter { !$0.isActive && !world.isFaulty($0.id) }.map(\.view)
+    let view =
+      targetViews.contains(mostCommon.view) ? mostCommon.view : targetViews.max() ?? mostCommon.view
     // The first view after a membership change starts without a view change.
     return view == firstView && firstView.epoch > 0
       ? whyFewActive(in: view) : whyViewChangeWaits(to: view)
@@ -57,12 +59,14 @@ extension WaitAnalyser {
     // The primary needs VIEW-CHANGEs for exactly this view; backups also count those for higher
     // views (§4.5.2).
     let isPrimary = replica.id == world.settings(of: view).primary(of: view)
-    let have = replica.viewChanges.count { isPrimary ? $0.view == view : $0.view >= view }
-    let needs = world.settings(of: view).needs
+    let viewChangeCount = replica.viewChanges.count {
+      isPrimary ? $0.view == view : $0.view >= view
+    }
+    let quorumSizes = world.settings(of: view).voteThresholds
     return Reason(
       .viewChanges(
-        replica.id, view, isPrimary: isPrimary, have: have,
-        need: isPrimary ? needs.newView : needs.quorum), causes)
+        replica.id, view, isPrimary: isPrimary, have: viewChangeCount,
+        need: isPrimary ? quorumSizes.newView : quorumSizes.quorum), causes)
   }
 
   /// Explains why a replica has too few VIEW-CHANGEs to start its timer for the NEW-VIEW.
@@ -110,22 +114,23 @@ extension WaitAnalyser {
 
   /// Explains why too few replicas are active in `view`, with a cause for each inactive member.
   private mutating func whyFewActive(in view: View) -> Reason {
-    let have = running.count { $0.view == view && $0.isActive }
+    let activeCount = runningMembers.count { $0.view == view && $0.isActive }
     var causes: [Reason] = []
     for replica in members
     where !(replica.view == view && replica.isActive) || world.isCrashed(replica.id) {
       causes.append(
         world.isCrashed(replica.id) ? crashReason(replica.id) : whyInOtherView(replica, from: view))
     }
-    return Reason(.fewActive(view, have: have, need: world.settings.needs.quorum), causes)
+    return Reason(
+      .fewActive(view, have: activeCount, need: world.settings.voteThresholds.quorum), causes)
   }
 
   /// Explains when the backups will give up waiting for a NEW-VIEW: it names their timer, or says
   /// why no timer is running.
   private mutating func whyNoNewViewTimeout(for view: View) -> Reason {
-    if let timer = earliestViewChangeTimer { return timer }
-    guard let replica = running.first(where: { $0.view == view && !$0.isActive }) else {
-      guard let first = running.first else {
+    if let timer = earliestViewChangeTimerReason { return timer }
+    guard let replica = runningMembers.first(where: { $0.view == view && !$0.isActive }) else {
+      guard let first = runningMembers.first else {
         return crashReason(world.settings(of: view).primary(of: view))
       }
       return viewChangeTimerReason(of: first.id)

@@ -13,7 +13,7 @@ struct WaitAnalyser {
   /// The PBFT replicas that are currently members.
   let members: [Replica]
   /// The members that are not down.
-  let running: [Replica]
+  let runningMembers: [Replica]
   var answeredQuestions: Set<Question> = []
   /// The request whose wait is being explained; nil when explaining a sequence number.
   var request: Request?
@@ -33,7 +33,7 @@ struct WaitAnalyser {
     inFlight = world.inFlight
     pendingTimers = world.pendingTimers
     members = world.pbftReplicas.filter { world.members.contains($0.id) }
-    running = members.filter { !world.isCrashed($0.id) }
+    runningMembers = members.filter { !world.isCrashed($0.id) }
   }
 
   /// Returns the PBFT replica with this ID, and traps if the cluster runs another protocol.
@@ -56,12 +56,12 @@ struct WaitAnalyser {
     where matches: (Message) -> Bool, unsent: (inout Self) -> Reason
   ) -> Reason {
     var macRejection: Reason?
-    for copy in inFlight
-    where copy.to == to && copy.message.kind == kind && copy.message.author == from
-      && matches(copy.message)
+    for envelope in inFlight
+    where envelope.to == to && envelope.message.kind == kind && envelope.message.author == from
+      && matches(envelope.message)
     {
-      guard let reason = whyMACRejected(copy.message, from: copy.from, to: to) else {
-        return inFlightReason(copy)
+      guard let reason = whyMACRejected(envelope.message, from: envelope.from, to: to) else {
+        return inFlightReason(envelope)
       }
       macRejection = macRejection ?? reason
     }
@@ -92,29 +92,32 @@ struct WaitAnalyser {
 
   /// Returns the first in-flight message that carries `request` to a replica, ignoring those with
   /// an invalid MAC.
-  func copy(of request: Request, to id: ReplicaID) -> Envelope? {
+  func inFlightMessage(of request: Request, to id: ReplicaID) -> Envelope? {
     inFlight.first {
-      guard $0.to == .replica(id), case .request(let sent) = $0.message else { return false }
-      return isSame(sent, request) && (sent.isAuthentic(for: id) || !world.settings.requestsUseMACs)
+      guard $0.to == .replica(id), case .request(let sentRequest) = $0.message else { return false }
+      return isSame(sentRequest, request)
+        && (sentRequest.isAuthentic(for: id) || !world.settings.requestsUseMACs)
     }
   }
 
   /// Returns a `Reason` that says a message is in flight or held back, with the command that gets
   /// it delivered.
-  func inFlightReason(_ copy: Envelope) -> Reason {
-    let link = LinkPattern(from: copy.from, to: copy.to)
+  func inFlightReason(_ envelope: Envelope) -> Reason {
+    let link = LinkPattern(from: envelope.from, to: envelope.to)
     func makeReason(_ status: DeliveryStatus, _ remedy: Command) -> Reason {
       Reason(
         .message(
-          copy.message.kind, from: copy.message.author, to: copy.to, .copy(status, id: copy.id)),
+          envelope.message.kind, from: envelope.message.author, to: envelope.to,
+          .copy(status, id: envelope.id)),
         remedy: remedy)
     }
-    if let due = copy.due { return makeReason(.onItsWay(arrives: due), run(until: due)) }
-    return copy.heldByLink
+    if let due = envelope.due { return makeReason(.onItsWay(arrives: due), runCommand(until: due)) }
+    return envelope.heldByLink
       ? Reason(
-        .message(copy.message.kind, from: copy.from, to: copy.to, .heldOnLink(id: copy.id)),
+        .message(
+          envelope.message.kind, from: envelope.from, to: envelope.to, .heldOnLink(id: envelope.id)),
         remedy: .heal(link))
-      : makeReason(.held, .release(.number(copy.id)))
+      : makeReason(.held, .release(.number(envelope.id)))
   }
 
   /// Returns the reason why the link currently blocks or loses messages of `kind`, or nil if it
@@ -122,16 +125,18 @@ struct WaitAnalyser {
   func linkFault(
     _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ message: Message? = nil
   ) -> Reason? {
-    let link =
-      message.map { world.links.treatment(of: $0, on: Link(from, to)) }
-      ?? world.links.treatment(of: kind, on: Link(from, to))
+    let linkTreatment =
+      message.map { world.links.faultEffects(for: $0, on: Link(from, to)) }
+      ?? world.links.faultEffects(for: kind, on: Link(from, to))
     if let separation = twinSeparation(from, to) { return separation }
     let linkState = world.links.state(of: Link(from, to))
     let problem: Reason.DeliveryProblem
-    if link.isCut {
+    if linkTreatment.isCut {
       problem = .cut(ofSome: !linkState.isCut)
-    } else if link.lossPercent > 0 {
-      problem = .lossy(percent: link.lossPercent, ofSome: linkState.lossPercent != link.lossPercent)
+    } else if linkTreatment.lossPercent > 0 {
+      problem = .lossy(
+        percent: linkTreatment.lossPercent,
+        ofSome: linkState.lossPercent != linkTreatment.lossPercent)
     } else {
       return nil
     }
@@ -159,9 +164,11 @@ struct WaitAnalyser {
   ///
   /// The message is delivered to a scratch copy of the recipient.
   private func rejection(of message: Message, _ from: Principal, _ to: Principal) -> RuleResult? {
-    guard case .replica(let recipient) = to, var copy = world.pbft(recipient) else { return nil }
+    guard case .replica(let recipient) = to, var scratchReplica = world.pbft(recipient) else {
+      return nil
+    }
     var effects: [Effect] = []
-    let result = copy.receive(message, over: from, into: &effects)
+    let result = scratchReplica.receive(message, over: from, into: &effects)
     return result.verdict == .refused ? result : nil
   }
 
@@ -170,7 +177,7 @@ struct WaitAnalyser {
   /// `requester` must first ask `responder` for it: a replica by sending STATUS, and a client by
   /// retrying its request.
   func whyNotResent(_ requester: Principal, _ responder: Principal) -> Reason {
-    let name: TimerName = if case .client = requester { .retry } else { .resend }
+    let timerName: TimerName = if case .client = requester { .retry } else { .resend }
     let kind: Message.Kind = if case .client = requester { .request } else { .status }
     if case .replica(let replica) = requester, world.isCrashed(replica) {
       return crashReason(replica)
@@ -186,13 +193,13 @@ struct WaitAnalyser {
     }) {
       return inFlightReason(envelope)
     }
-    return timer(requester, name)
-      ?? Reason(.noTimer(requester, name, .unaware), remedy: .fire(requester, name))
+    return timerReason(requester, timerName)
+      ?? Reason(.noTimer(requester, timerName, .unaware), remedy: .fire(requester, timerName))
   }
 
   // MARK: Timers
 
-  func timer(_ owner: Principal, _ name: TimerName) -> Reason? {
+  func timerReason(_ owner: Principal, _ name: TimerName) -> Reason? {
     guard
       let pendingTimer = pendingTimers.first(where: {
         $0.owner == owner && $0.name == name && !$0.isTwin
@@ -200,10 +207,11 @@ struct WaitAnalyser {
     else {
       return nil
     }
-    return Reason(.timer(owner, name, due: pendingTimer.due), remedy: run(until: pendingTimer.due))
+    return Reason(
+      .timer(owner, name, due: pendingTimer.due), remedy: runCommand(until: pendingTimer.due))
   }
 
-  func run(until instant: Instant) -> Command {
+  func runCommand(until instant: Instant) -> Command {
     .run(Duration(microseconds: max(0, instant.microseconds - world.now.microseconds)))
   }
 
@@ -215,7 +223,7 @@ struct WaitAnalyser {
     if world.isCrashed(id) { return crashReason(id) }
     if let reason = whyInEarlierEpoch(replica) { return reason }
     if world.rulesOff.contains(.timeout) { return ruleOffReason(.timeout) }
-    if let timer = timer(owner, .viewChange) { return timer }
+    if let timer = timerReason(owner, .viewChange) { return timer }
     var inactiveReason = TimerState.InactiveReason.unset
     if case .rests(let reportedReason) = replica.timerState { inactiveReason = reportedReason }
     let idleReason = Reason.TimerIdleReason.rests(inactiveReason)
@@ -223,7 +231,7 @@ struct WaitAnalyser {
       // Suggest resending the VIEW-CHANGE, because firing the view-change timer would only move the
       // replica further ahead.
       let resendReason =
-        timer(owner, .resend)
+        timerReason(owner, .resend)
         ?? Reason(.noTimer(owner, .resend, .unaware), remedy: .fire(owner, .resend))
       return Reason(
         .noTimer(owner, .viewChange, idleReason), whyFewViewChanges(replica) + [resendReason])
@@ -240,21 +248,23 @@ struct WaitAnalyser {
   /// broadcast by the client (§4.1).
   func whyNotReceived(_ request: Request, at id: ReplicaID) -> [Reason] {
     let (client, to) = (Principal.client(request.client), Principal.replica(id))
-    if let copy = copy(of: request, to: id) { return [inFlightReason(copy)] }
-    let timer = canReachAnyMember(client) ? timer(client, .retry).map { [$0] } ?? [] : []
-    return (linkFault(.request, client, to).map { [$0] } ?? []) + invalidMACs(of: request, at: [id])
-      + timer
+    if let envelope = inFlightMessage(of: request, to: id) { return [inFlightReason(envelope)] }
+    let retryTimerReasons =
+      canReachAnyMember(client) ? timerReason(client, .retry).map { [$0] } ?? [] : []
+    return (linkFault(.request, client, to).map { [$0] } ?? [])
+      + invalidMACCauses(of: request, at: [id])
+      + retryTimerReasons
   }
 
   /// Ensures that `reason` suggests a command to the user, normally by adding a cause that says to
   /// run until the next event.
   func withFallbackRemedy(_ reason: Reason) -> Reason {
     guard reason.remedies.isEmpty else { return reason }
-    if let due = world.next?.due {
-      let next = Reason(.next(due), remedy: run(until: due))
-      return Reason(reason.fact, remedy: reason.remedy, reason.causes + [next])
+    if let due = world.nextEvent?.due {
+      let nextEventReason = Reason(.next(due), remedy: runCommand(until: due))
+      return Reason(reason.fact, remedy: reason.remedy, reason.causes + [nextEventReason])
     }
-    let requester = running.first?.id ?? ReplicaID(0)
+    let requester = runningMembers.first?.id ?? ReplicaID(0)
     return Reason(
       reason.fact, remedy: reason.remedy,
       reason.causes + [

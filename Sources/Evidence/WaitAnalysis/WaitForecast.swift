@@ -8,10 +8,10 @@ package import Simulation
 /// an effect.
 package struct WaitForecast: Sendable {
   /// The first event that makes progress towards the awaited condition.
-  package private(set) var firstAdvance: PendingEvent?
+  package private(set) var firstProgressEvent: PendingEvent?
   /// The event that ends the wait by making the waiting replica leave its view; nil if that does
   /// not happen.
-  package private(set) var abandonment: PendingEvent?
+  package private(set) var viewExitEvent: PendingEvent?
   /// Whether the awaited condition becomes true within ``eventLimit(in:)`` events.
   package private(set) var isCompleted: Bool = false
 
@@ -19,22 +19,22 @@ package struct WaitForecast: Sendable {
   /// the cluster is stalled.
   package static func eventLimit(in world: World) -> Int { 400 + 100 * world.cluster.replicaCount }
 
-  package init(of awaited: Awaited, in world: World) {
+  package init(of awaited: AwaitedCondition, in world: World) {
     guard case .pending(var previousCount) = awaited.status(in: world, after: nil) else { return }
-    var future: World = world.trialCopy(for: .idle)
+    var futureWorld: World = world.trialCopy(for: .idle)
     let node: Principal? = awaited.node
     for _ in 0..<Self.eventLimit(in: world) {
-      guard let event = future.processOneEvent() else { return }
+      guard let event = futureWorld.processOneEvent() else { return }
       guard node == nil || event.node == node else { continue }
-      switch awaited.status(in: future, after: event) {
+      switch awaited.status(in: futureWorld, after: event) {
       case .pending(let count):
-        if count > previousCount, firstAdvance == nil { firstAdvance = event }
+        if count > previousCount, firstProgressEvent == nil { firstProgressEvent = event }
         previousCount = count
       case .done:
-        (firstAdvance, isCompleted) = (firstAdvance ?? event, true)
+        (firstProgressEvent, isCompleted) = (firstProgressEvent ?? event, true)
         return
       case .abandoned:
-        abandonment = event
+        viewExitEvent = event
         return
       }
     }
@@ -44,7 +44,7 @@ package struct WaitForecast: Sendable {
 extension PendingEvent {
   fileprivate var node: Principal? {
     switch self {
-    case .delivery(let copy): copy.to
+    case .delivery(let envelope): envelope.to
     case .alarm(let timer): timer.owner
     case .load: nil
     }

@@ -32,10 +32,10 @@ extension World {
   /// command that succeeded on a copy of the simulation, followed by the other commands that
   /// `reason` suggests.
   package func remedies(for reason: Reason, until goals: [Condition]) -> Remedies {
-    var copy = self
+    var scratchWorld = self
     // Real signatures dominate the running time and do not affect the outcome.
-    copy.use(.ideal)
-    for goal in goals where copy.reaches(goal) {
+    scratchWorld.use(.ideal)
+    for goal in goals where scratchWorld.reaches(goal) {
       return Remedies(commands: [.runUntil(goal, within: nil)], isFirstSufficient: true)
     }
     let commands = reason.remedies.filter { if case .run = $0 { false } else { true } }
@@ -46,7 +46,7 @@ extension World {
       // The cause may be a disabled rule that the reason does not mention.
       + Rule.allCases.filter(rulesOff.contains).prefix(4).map { .rule($0, isOn: true) }
     let sufficientCommand = candidates.first { command in
-      var trialWorld = copy
+      var trialWorld = scratchWorld
       guard (try? trialWorld.perform(command)) != nil else { return false }
       return goals.contains(where: trialWorld.reaches)
     }

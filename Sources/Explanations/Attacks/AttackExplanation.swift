@@ -27,42 +27,46 @@ package struct AttackExplanation: Sendable {
     var world: World = start
     world.use(.ideal)
     let steps: [ReplayedStep] = attack.commands.map { command in
-      let (startStep, isBusy): (Int, Bool) = (world.step, world.hasImminentMessage)
+      let (startStep, hadImminentMessage): (Int, Bool) = (world.step, world.hasImminentMessage)
       let events: [TraceEvent] = (try? world.perform(command)) ?? []
       return ReplayedStep(
-        command: command, startStep: startStep, events: events, hadImminentMessage: isBusy)
+        command: command, startStep: startStep, events: events,
+        hadImminentMessage: hadImminentMessage)
     }
-    let unreported: [Violation] = world.violations(of: .linearizable).filter {
+    let unreportedViolations: [Violation] = world.violations(of: .linearizable).filter {
       !world.violations.contains($0) && !start.violations(of: .linearizable).contains($0)
     }
-    let violation: Violation? = (unreported + world.violations.dropFirst(start.violations.count))
+    let violation: Violation? =
+      (unreportedViolations + world.violations.dropFirst(start.violations.count))
       .last(where: attack.goal.matches)
     let writer: AttackSentences = AttackSentences(
       world: world, attackedSequence: violation?.sequence ?? attack.goal.sequence,
       allEvents: steps.flatMap(\.events))
     var clauses: [(text: String, command: Int, offset: Int)] = []
-    let (last, lastOffset): (Int, Int) = (
+    let (lastIndex, lastOffset): (Int, Int) = (
       steps.count - 1, max(world.step - steps[steps.count - 1].startStep, 1)
     )
     for range in Self.ranges(of: attack.steps) {
-      let end: Int = range.upperBound - 1
-      let commands: [ReplayedStep] = range.filter { attack.steps[$0].moveID != nil }.map {
+      let rangeEndIndex: Int = range.upperBound - 1
+      let moveSteps: [ReplayedStep] = range.filter { attack.steps[$0].moveID != nil }.map {
         steps[$0]
       }
-      if commands.isEmpty {
-        clauses += writer.outcomes(of: steps[end].events).map {
-          ($0.text, end, $0.step - steps[end].startStep)
+      if moveSteps.isEmpty {
+        clauses += writer.outcomes(of: steps[rangeEndIndex].events).map {
+          ($0.text, rangeEndIndex, $0.step - steps[rangeEndIndex].startStep)
         }
       } else {
-        clauses.append((writer.describeMove(commands), end, 1))
+        clauses.append((writer.describeMove(moveSteps), rangeEndIndex, 1))
       }
     }
-    let ending: String =
+    let finalClause: String =
       violation.map { Self.clause($0, in: world) }
-      ?? Self.lastEvent(of: steps[last], in: world) + "`\(attack.goal.text)` is true"
-    sentences = (clauses + [(ending, last, lastOffset)]).enumerated().map { index, clause in
+      ?? Self.finalSentenceOpening(of: steps[lastIndex], in: world)
+      + "`\(attack.goal.text)` is true"
+    sentences = (clauses + [(finalClause, lastIndex, lastOffset)]).enumerated().map {
+      index, clause in
       BranchBuilder.StepNote(
-        "\(index + 1). \(world.asSentence(clause.text))", command: clause.command,
+        "\(index + 1). \(world.asSentence(clause.text))", commandIndex: clause.command,
         offset: clause.offset)
     }
     caveat = Self.caveat(in: world)
@@ -77,16 +81,16 @@ package struct AttackExplanation: Sendable {
 
   /// Returns the opening words of the final sentence, which name the event that achieved the
   /// attack's goal, if there was one.
-  private static func lastEvent(of step: ReplayedStep, in world: World) -> String {
+  private static func finalSentenceOpening(of step: ReplayedStep, in world: World) -> String {
     guard case .runUntil = step.command else { return "now " }
     return Narrator(world).clauses(step.events.filter { $0.step == world.step })[0] + ". Now "
   }
 
   private static func caveat(in world: World) -> String? {
     guard world.guarantee.exceedsTolerance else { return nil }
-    let byzantine: Int = world.members.replicas.count(where: world.isFaulty)
-    return world.settings.protocol.toleratesOnlyCrashes && byzantine > 0
-      ? "This run has \(pluralised(byzantine, "Byzantine replica")), but \(world.protocolName) tolerates only crashes."
+    let byzantineCount: Int = world.members.replicas.count(where: world.isFaulty)
+    return world.settings.protocol.toleratesOnlyCrashes && byzantineCount > 0
+      ? "This run has \(pluralised(byzantineCount, "Byzantine replica")), but \(world.protocolName) tolerates only crashes."
       : "This run has \(pluralised(world.faultCount, "faulty replica")), but the cluster tolerates "
         + "\(world.cluster.faultsTolerated)."
   }

@@ -18,21 +18,22 @@ extension AttackSentences {
 
   /// Returns a clause such as `R1 and R2 time out and ask for view 1` for each requested view.
   func timeouts(in events: [TraceEvent]) -> [Outcome] {
-    var expired: [(replica: ReplicaID, view: View?, step: Int)] = []
+    var expiredTimers: [(replica: ReplicaID, view: View?, step: Int)] = []
     for event in events {
       switch event.kind {
       case .timerFired(.replica(let replica), .viewChange):
-        expired.append((replica, nil, event.step))
-      case .observed(_, .view(let view, active: false, _)) where event.step == expired.last?.step:
-        expired[expired.count - 1].view = view
+        expiredTimers.append((replica, nil, event.step))
+      case .observed(_, .view(let view, active: false, _))
+      where event.step == expiredTimers.last?.step:
+        expiredTimers[expiredTimers.count - 1].view = view
       default: break
       }
     }
-    return grouped(expired, by: \.view).map { view, timers in
+    return grouped(expiredTimers, by: \.view).map { view, timers in
       let replicas: [ReplicaID] = timers.map(\.replica)
-      let request: String =
+      let viewRequestText: String =
         view.map { " and \(verb("ask", for: replicas)) for \(formatter.label($0))" } ?? ""
-      return ("\(clause(replicas, "time")) out\(request)", timers[timers.count - 1].step)
+      return ("\(clause(replicas, "time")) out\(viewRequestText)", timers[timers.count - 1].step)
     }
   }
 
@@ -43,7 +44,7 @@ extension AttackSentences {
       guard case .observed(.replica(let replica), .view(let view, active: true, _)) = event.kind,
         world.settings.primary(of: view) == replica
       else { return nil }
-      let proposed: Digest? = events.lazy.compactMap {
+      let proposedDigest: Digest? = events.lazy.compactMap {
         guard
           case .observed(.replica(replica), .phase(_, view, attackedSequence, let digest, _)) = $0
             .kind
@@ -51,10 +52,11 @@ extension AttackSentences {
         return digest
       }.first
       // Omit a Byzantine primary's proposal, because the logged one may differ from the one sent.
-      let proposal: String =
-        world.isFaulty(replica) ? "" : proposed.map { " and proposes \(request($0))" } ?? ""
+      let proposalText: String =
+        world.isFaulty(replica)
+        ? "" : proposedDigest.map { " and proposes \(requestPhrase($0))" } ?? ""
       return (
-        "\(replica) becomes the \(formatter.terms.primary) in \(formatter.label(view))\(proposal)",
+        "\(replica) becomes the \(formatter.terms.primary) in \(formatter.label(view))\(proposalText)",
         event.step
       )
     }
@@ -66,7 +68,7 @@ extension AttackSentences {
     let narrator: Narrator = Narrator(world)
     let candidates: [Outcome] = Dictionary(grouping: events, by: \.step).compactMap {
       step, events in
-      narrator.equivocation(in: events).map { ($0[0], step) }
+      narrator.equivocationDescriptions(in: events).map { ($0[0], step) }
     }
     return candidates.min { $0.step < $1.step }.map { [$0] } ?? []
   }
@@ -89,31 +91,32 @@ extension AttackSentences {
       default: break
       }
     }
-    return grouped(milestones, by: \.digest).map { digest, steps in
-      let executed: [ReplicaID] = steps.filter(\.isExecuted).map(\.replica)
-      let prepared: [ReplicaID] = steps.filter { !$0.isExecuted }.map(\.replica)
+    return grouped(milestones, by: \.digest).map { digest, digestMilestones in
+      let executedReplicas: [ReplicaID] = digestMilestones.filter(\.isExecuted).map(\.replica)
+      let preparedReplicas: [ReplicaID] = digestMilestones.filter { !$0.isExecuted }.map(\.replica)
       let text: String =
-        prepared.allSatisfy(executed.contains)
-        ? "\(clause(executed, "execute")) \(request(digest))"
-        : "\(clause(prepared, "prepare")) \(request(digest))"
-          + (executed.isEmpty ? "" : ", and \(clause(executed, "execute")) it")
-      let last: Int = steps[steps.count - 1].step
+        preparedReplicas.allSatisfy(executedReplicas.contains)
+        ? "\(clause(executedReplicas, "execute")) \(requestPhrase(digest))"
+        : "\(clause(preparedReplicas, "prepare")) \(requestPhrase(digest))"
+          + (executedReplicas.isEmpty ? "" : ", and \(clause(executedReplicas, "execute")) it")
+      let lastStep: Int = digestMilestones[digestMilestones.count - 1].step
       // An execution event has no view, so use the view of the request's latest phase change at
       // that replica.
       let view: View? = allEvents.reversed().lazy.compactMap {
-        guard $0.step <= steps[0].step,
+        guard $0.step <= digestMilestones[0].step,
           case .observed(
-            .replica(steps[0].replica), .phase(_, let view, attackedSequence, digest, _)) = $0
+            .replica(digestMilestones[0].replica), .phase(_, let view, attackedSequence, digest, _)) =
+            $0
             .kind
         else { return nil }
         return view
       }.first
-      return ((view.map { "in \(formatter.label($0)), " } ?? "") + text, last)
+      return ((view.map { "in \(formatter.label($0)), " } ?? "") + text, lastStep)
     }
   }
 
   /// Names a request with the attacked sequence number, as in `A at seq 1`.
-  private func request(_ digest: Digest) -> String {
+  private func requestPhrase(_ digest: Digest) -> String {
     (digest == Batch.null.digest ? "the null request" : formatter.name(of: digest))
       + (attackedSequence.map { " at \($0.label)" } ?? "")
   }

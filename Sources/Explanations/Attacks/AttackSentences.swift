@@ -20,25 +20,25 @@ struct AttackSentences {
   /// Describes the commands of one action of the attacker: a fault, a view change or a request.
   func describeMove(_ steps: [Step]) -> String {
     let commands: [Command] = steps.map(\.command)
-    if let clause = request(steps) ?? forgeries(commands) { return clause }
+    if let clause = requestClause(steps) ?? forgeryClause(commands) { return clause }
     let links: [LinkPattern] = commands.compactMap(\.affectedLinks)
     return switch commands[0] {
     case .fire(.replica, _):
       timeouts(in: steps.flatMap(\.events)).map(\.text).joined(separator: ", and ")
         + (steps[0].hadImminentMessage ? " while messages are still in flight" : "")
     case .cut(let first) where first.bothWays:
-      "\(endpointName(first.from)) is cut off from all messages\(scope(first.only))"
-    case .cut: "every \(messages(links)) is lost"
-    case .holdLink: "every \(messages(links)) is held back"
-    case .heal(let link?): "every held \(messages([link])) is released"
-    case .delay(_, let delay): "every \(messages(links)) takes \(delay.text) longer"
-    case .duplicateLink: "every \(messages(links)) arrives twice"
+      "\(endpointName(first.from)) is cut off from all messages\(scopeSuffix(first.filter))"
+    case .cut: "every \(messagesPhrase(links)) is lost"
+    case .holdLink: "every \(messagesPhrase(links)) is held back"
+    case .heal(let link?): "every held \(messagesPhrase([link])) is released"
+    case .delay(_, let delay): "every \(messagesPhrase(links)) takes \(delay.text) longer"
+    case .duplicateLink: "every \(messagesPhrase(links)) arrives twice"
     case .crash(let replica) where commands.count > 1:
       "\(replica) crashes and restarts "
         + (commands[1] == .restart(replica) ? "from its disk" : "with an empty disk")
     case .restart(let replica): "\(replica) restarts from its disk"
     case .misbehave(let replica, let fault):
-      "from now on, Byzantine \(replica) \(formatter.behaviour(fault))"
+      "from now on, Byzantine \(replica) \(formatter.behaviourPhrase(fault))"
     case .equivocate(let replica, _):
       "Byzantine \(replica) will propose different requests for one sequence number"
     case .load: "the automatic requests stop"
@@ -52,7 +52,7 @@ struct AttackSentences {
   ///
   /// An example is `bob sends request B to all replicas, but this and all later requests to R0 are
   /// lost`.
-  private func request(_ steps: [Step]) -> String? {
+  private func requestClause(_ steps: [Step]) -> String? {
     var (client, operations): (ClientID?, [Operation]) = (nil, [])
     var (isToAll, deliveryNote, lossNote): (Bool, String, String) = (false, "", "")
     for step in steps {
@@ -74,13 +74,13 @@ struct AttackSentences {
     let sentRequest: Request? = steps.flatMap(\.events).lazy.compactMap { event in
       if case .send(_, .request(let request), _, _, _) = event.kind { request } else { nil }
     }.first
-    let operation: String =
+    let operationText: String =
       (operations.first ?? sentRequest?.operation).map { " `\($0.text)`" } ?? ""
     let name: String =
-      sentRequest.flatMap(requestLabel).map { "request \($0)" } ?? "the request\(operation)"
-    let start: String =
+      sentRequest.flatMap(requestLabel).map { "request \($0)" } ?? "the request\(operationText)"
+    let mainClause: String =
       "\(client) \(operations.isEmpty ? "resends" : "sends") \(name)\(isToAll ? " to all replicas" : "")"
-    return start + deliveryNote + lossNote
+    return mainClause + deliveryNote + lossNote
   }
 
   /// Returns the label (A, B, …) of a request that was proposed in a batch of its own.
@@ -95,11 +95,11 @@ struct AttackSentences {
   ///
   /// An example is `Byzantine R0 sends a PRE-PREPARE for A to R1 and for B to R2 and R3 (view 0,
   /// seq 1)`.
-  private func forgeries(_ commands: [Command]) -> String? {
+  private func forgeryClause(_ commands: [Command]) -> String? {
     var forgedMessages: [(kind: Message.Kind, request: String, to: Principal)] = []
     var (sender, viewAndSequence): (ReplicaID?, String) = (nil, "")
     for case .forge(let forgery) in commands {
-      guard let (kind, view, sequence, digest) = forgery.content.vote else { return nil }
+      guard let (kind, view, sequence, digest) = forgery.content.voteFields else { return nil }
       forgedMessages.append((kind, name(digest), forgery.to))
       (sender, viewAndSequence) = (forgery.from, "\(formatter.label(view)), \(sequence.label)")
     }
@@ -110,9 +110,10 @@ struct AttackSentences {
       }
       return "a \(kind.rawValue) \(targets.listed())"
     }
-    let start: String =
+    let verbPhrase: String =
       forgedMessages.count < commands.count ? "withholds its own proposals and sends" : "sends"
-    return "Byzantine \(sender) \(start) \(parts.joined(separator: ", then ")) (\(viewAndSequence))"
+    return
+      "Byzantine \(sender) \(verbPhrase) \(parts.joined(separator: ", then ")) (\(viewAndSequence))"
   }
 
   private func name(_ digest: DigestName) -> String {
@@ -124,16 +125,16 @@ struct AttackSentences {
 
   /// Describes link patterns that differ only in their receiver, as in `COMMIT of view 0 to R0 and
   /// R1`.
-  private func messages(_ links: [LinkPattern]) -> String {
+  private func messagesPhrase(_ links: [LinkPattern]) -> String {
     let receivers: [String] = links.compactMap(\.to?.description)
-    return (links[0].only.kind?.rawValue ?? "message") + scope(links[0].only)
+    return (links[0].filter.kind?.rawValue ?? "message") + scopeSuffix(links[0].filter)
       + (links[0].from.map { " from \($0)" } ?? "")
       + (receivers.isEmpty ? "" : " to \(receivers.listed())")
   }
 
-  private func scope(_ filter: MessageFilter) -> String {
+  private func scopeSuffix(_ filter: MessageFilter) -> String {
     (filter.views.map { " of \(formatter.label($0.lowerBound))" } ?? "")
-      + (filter.numbers.map { " for \($0.lowerBound.label)" } ?? "")
+      + (filter.sequences.map { " for \($0.lowerBound.label)" } ?? "")
   }
 
   private func endpointName(_ principal: Principal?) -> String {
@@ -169,7 +170,7 @@ extension Command {
 
 extension Forgery.Content {
   /// The fields of a PRE-PREPARE, PREPARE or COMMIT.
-  fileprivate var vote: (Message.Kind, View, SequenceNumber, DigestName)? {
+  fileprivate var voteFields: (Message.Kind, View, SequenceNumber, DigestName)? {
     switch self {
     case .prePrepare(let view, let sequence, let digest): (.prePrepare, view, sequence, digest)
     case .prepare(let view, let sequence, let digest): (.prepare, view, sequence, digest)

@@ -7,8 +7,8 @@ extension SearchLimits {
   /// Creates the limits from the options of a `search` command.
   package init(_ options: [SearchCommand.Option: Int]) {
     self.init(
-      byzantine: options[.byzantine], moves: options[.moves], plans: options[.plans],
-      seconds: options[.seconds], seed: options[.seed].map(UInt64.init))
+      maxByzantine: options[.byzantine], moveLimit: options[.moves], planLimit: options[.plans],
+      maxSeconds: options[.seconds], seed: options[.seed].map(UInt64.init))
   }
 }
 
@@ -18,18 +18,20 @@ extension AttackSearch {
   /// If nothing was found, the sentence says only what was tried, because an attack may still
   /// exist.
   package func summary(from world: World, limits: SearchLimits) -> String {
-    let plans: String = "\(planCount.grouped) plan\(planCount == 1 ? "" : "s")"
+    let planCountText: String =
+      "\(planCount.withThousandsSeparators) plan\(planCount == 1 ? "" : "s")"
     guard planCount > 0 else {
       return "this shard has no plans, because they are dealt out in batches of \(Self.batchSize)"
     }
     guard let attack else {
-      let byzantine: String = pluralised(limits.byzantineReplicas(in: world), "Byzantine replica")
-      return "none among \(plans) reaches `\(goal.text)` "
-        + "(at most \(pluralised(limits.moves, "move")) and \(byzantine))"
+      let byzantineCountText: String = pluralised(
+        limits.maxByzantineCount(in: world), "Byzantine replica")
+      return "none among \(planCountText) reaches `\(goal.text)` "
+        + "(at most \(pluralised(limits.moveLimit, "move")) and \(byzantineCountText))"
     }
     return attack.moveCount == 0
       ? "`\(goal.text)` becomes true without any fault"
-      : "found `\(goal.text)` in \(pluralised(attack.moveCount, "move")), after trying \(plans)"
+      : "found `\(goal.text)` in \(pluralised(attack.moveCount, "move")), after trying \(planCountText)"
   }
 }
 
@@ -37,20 +39,20 @@ extension NeededFaults {
   /// One sentence, without a full stop, that says how many of the faults are needed to make the
   /// condition true.
   package var summary: String {
-    let (needed, total): (Int, Int) = (faults.count(where: \.isNeeded), faults.count)
-    guard total > 0 else {
+    let (neededCount, totalCount): (Int, Int) = (faults.count(where: \.isNeeded), faults.count)
+    guard totalCount > 0 else {
       return "`\(condition.text)` becomes true without any fault on this branch"
     }
-    let count: String =
-      switch (needed, total) {
+    let needsPhrase: String =
+      switch (neededCount, totalCount) {
       case (0, 1): "does not need the only fault"
       case (1, 1): "needs the only fault"
       case (2, 2): "needs both faults"
-      case (total, _): "needs all \(total) faults"
-      case (0, _): "needs none of the \(total) faults"
-      default: "needs \(needed) of the \(total) faults"
+      case (totalCount, _): "needs all \(totalCount) faults"
+      case (0, _): "needs none of the \(totalCount) faults"
+      default: "needs \(neededCount) of the \(totalCount) faults"
       }
-    return "`\(condition.text)` \(count) on this branch"
+    return "`\(condition.text)` \(needsPhrase) on this branch"
   }
 
   /// Lines that list the faults needed to make the condition true, then the unnecessary faults,

@@ -27,9 +27,9 @@ extension EventFormatter {
     }
     let names = world.machines.map { world.isCrashed($0) ? "\($0) (crashed)" : "\($0)" }
     let viewLabels = world.viewLabels(arrow: ">")
-    let clients = world.clients.compactMap { client -> String? in
-      if let request = client.outstanding { return "\(request) is waiting" }
-      return client.accepted.map {
+    let clientRemarks = world.clients.compactMap { client -> String? in
+      if let request = client.outstandingRequest { return "\(request) is waiting" }
+      return client.lastAcceptedReply.map {
         "\(client.id)/\($0.timestamp.number) returned \(quotedIfNeeded($0.result))"
       }
     }
@@ -46,10 +46,10 @@ extension EventFormatter {
       remarks.append(
         (.inapplicableCommand, "not in this cluster: \(inapplicableCommand.command.text)"))
     }
-    remarks += clients.map { (.client, $0) }
+    remarks += clientRemarks.map { (.client, $0) }
     remarks.append((.guarantee, brief(world.guarantee)))
     let table: TextTable = TextTable(
-      "\(world.protocolName), \(viewLabels.leader)", ["seq"] + names, rows: rows,
+      "\(world.protocolName), \(viewLabels.primaryLabel)", ["seq"] + names, rows: rows,
       remarks: remarks.map(\.text) + ["messages so far: \(world.copiesSent)"])
     return ComparedColumn(table: table, remarks: remarks)
   }
@@ -57,12 +57,12 @@ extension EventFormatter {
   /// Summarises the faults, as in `1 faulty, 1 tolerated` or `1 Byzantine, 0 tolerated: no
   /// guarantee`.
   private func brief(_ guarantee: Guarantee) -> String {
-    let tolerated = guarantee.faultsTolerated ?? 0
-    let count =
+    let toleratedCount = guarantee.faultsTolerated ?? 0
+    let countText =
       guarantee.countsByzantineSeparately && guarantee.byzantineCount > 0
       ? "\(guarantee.byzantineCount) Byzantine, 0 tolerated"
-      : "\(guarantee.count) faulty, \(tolerated) tolerated"
-    return count + (guarantee.exceedsTolerance ? ": " + phrase(guarantee.status) : "")
+      : "\(guarantee.count) faulty, \(toleratedCount) tolerated"
+    return countText + (guarantee.exceedsTolerance ? ": " + phrase(guarantee.status) : "")
   }
 
   /// Returns a table cell such as `A prepared`, or an empty string before the first phase.

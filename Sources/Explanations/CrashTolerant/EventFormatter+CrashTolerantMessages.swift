@@ -5,40 +5,41 @@ package import PBFT
 extension EventFormatter {
   /// Returns a message's short label without its sender, such as `PREPARE v0 seq 1 A` or `PROMISE
   /// b1.1 {seq 1 A}`.
-  func short(_ message: CrashTolerantMessage) -> String {
-    let start = "\(message.content.kind.rawValue) \(short(message.view))"
+  func shortLabel(_ message: CrashTolerantMessage) -> String {
+    let kindAndView = "\(message.content.kind.rawValue) \(shortLabel(message.view))"
     switch message.content {
     case .prepare(let batch, let n, _), .accept(let batch, let n, _):
-      return "\(start) \(label(n)) \(name(of: batch.digest))"
-    case .prepareOk(let n), .accepted(let n), .commit(let n): return "\(start) \(label(n))"
-    case .ask(let n), .catchUp(let n): return "\(start) from \(label(n))"
-    case .getState(let n): return "\(start) after \(label(n))"
-    case .startViewChange, .nack: return start
-    case .doViewChange(let log, let lastNormal):
-      return "\(start) \(short(log)) \(usesTraceNotation ? "normal" : "last normal") \(lastNormal)"
-    case .startView(let log), .newState(let log): return "\(start) \(short(log))"
-    case .recovery(let nonce): return "\(start) \(nonce)"
+      return "\(kindAndView) \(label(n)) \(name(of: batch.digest))"
+    case .prepareOk(let n), .accepted(let n), .commit(let n): return "\(kindAndView) \(label(n))"
+    case .ask(let n), .catchUp(let n): return "\(kindAndView) from \(label(n))"
+    case .getState(let n): return "\(kindAndView) after \(label(n))"
+    case .startViewChange, .nack: return kindAndView
+    case .doViewChange(let log, let lastNormalView):
+      return
+        "\(kindAndView) \(shortLabel(log)) \(usesTraceNotation ? "normal" : "last normal") \(lastNormalView)"
+    case .startView(let log), .newState(let log): return "\(kindAndView) \(shortLabel(log))"
+    case .recovery(let nonce): return "\(kindAndView) \(nonce)"
     case .recoveryResponse(let nonce, let log):
-      return "\(start) \(nonce)\(log.map { " " + short($0) } ?? "")"
-    case .promise(let entries), .learn(let entries): return "\(start) \(short(entries))"
+      return "\(kindAndView) \(nonce)\(log.map { " " + shortLabel($0) } ?? "")"
+    case .promise(let entries), .learn(let entries): return "\(kindAndView) \(shortLabel(entries))"
     }
   }
 
   /// Returns a view's short label, such as `v1`, or `b1.1` for a Multi-Paxos ballot.
-  package func short(_ view: View) -> String { "\(terms.viewLetter)\(view.name)" }
+  package func shortLabel(_ view: View) -> String { "\(terms.viewLetter)\(view.name)" }
 
   /// Returns a phrase such as `in view 1` or, for Multi-Paxos, `in ballot 1.1`.
   package func phrase(in view: View) -> String { "in \(terms.view) \(view.name)" }
 
   /// Formats a log that a message carries, as in `{seq 1 A, seq 2 B}`.
-  func short(_ log: ViewLog) -> String {
+  func shortLabel(_ log: ViewLog) -> String {
     let entries = log.batches.enumerated().map {
       "\(label(log.start + $0.offset + 1)) \(name(of: $0.element.digest))"
     }
     return "{\(entries.joined(separator: ", "))}"
   }
 
-  private func short(_ entries: [AcceptedEntry]) -> String {
+  private func shortLabel(_ entries: [AcceptedEntry]) -> String {
     "{\(entries.map { "\(label($0.sequence)) \(name(of: $0.batch.digest))" }.joined(separator: ", "))}"
   }
 
@@ -52,7 +53,7 @@ extension EventFormatter {
     switch content {
     case .prepare(let batch, let n, let committed), .accept(let batch, let n, let committed):
       [
-        MessageField(.sequence, "\(n.number)"), MessageField(.requests, requests(batch)),
+        MessageField(.sequence, "\(n.number)"), MessageField(.requests, requestsText(batch)),
         field(.requestDigest, batch.digest),
         MessageField(.other("k", "executed"), "\(committed.number)"),
       ]
@@ -61,8 +62,8 @@ extension EventFormatter {
     case .ask(let n), .catchUp(let n): [MessageField(.other(nil, "from"), "\(n.number)")]
     case .getState(let n): [MessageField(.other(nil, "after"), "\(n.number)")]
     case .startViewChange, .nack: []
-    case .doViewChange(let log, let lastNormal):
-      [MessageField(.other(nil, "v' last normal"), lastNormal.name)] + fields(log)
+    case .doViewChange(let log, let lastNormalView):
+      [MessageField(.other(nil, "v' last normal"), lastNormalView.name)] + fields(log)
     case .startView(let log), .newState(let log): fields(log)
     case .recovery(let nonce): [MessageField(.other("x", "nonce"), "\(nonce)")]
     case .recoveryResponse(let nonce, let log):
@@ -75,7 +76,7 @@ extension EventFormatter {
 
   private func fields(_ log: ViewLog) -> [MessageField] {
     [
-      MessageField(.other("l", "log"), short(log)),
+      MessageField(.other("l", "log"), shortLabel(log)),
       MessageField(.other("n", "end"), "\(log.end.number)"),
       MessageField(.other("k", "executed"), "\(log.committed.number)"),
     ]

@@ -9,13 +9,15 @@ extension EventFormatter {
   /// leader re-proposes.
   package func leaderChangeTables(in world: World) -> [TextTable] {
     let acceptors: [PaxosReplica] = world.machines.compactMap(world.paxos)
-    guard acceptors.isEmpty else { return elections(among: acceptors, in: world) }
-    return viewChanges(among: world.machines.compactMap(world.viewstamped), in: world)
+    guard acceptors.isEmpty else { return electionTables(among: acceptors, in: world) }
+    return viewChangeTables(among: world.machines.compactMap(world.viewstamped), in: world)
   }
 
   // MARK: Viewstamped Replication
 
-  private func viewChanges(among replicas: [ViewstampedReplica], in world: World) -> [TextTable] {
+  private func viewChangeTables(among replicas: [ViewstampedReplica], in world: World)
+    -> [TextTable]
+  {
     let rows = replicas.map { replica in
       [
         "\(replica.id)", replica.view.name,
@@ -30,7 +32,7 @@ extension EventFormatter {
       rows: rows,
       remarks: [
         "One timeout starts a view change. A replica sends its log to the new primary once it has heard from "
-          + "\(pluralised(cluster.prepares, "other replica")) in the new view (VR Revisited, section 4.2)."
+          + "\(pluralised(cluster.prepareQuorum, "other replica")) in the new view (VR Revisited, section 4.2)."
       ])
     return [statusTable] + replicas.filter { !$0.doViewChanges.isEmpty }.map(receivedLogsTable)
   }
@@ -41,33 +43,34 @@ extension EventFormatter {
 
   /// Returns a table of the logs that a new primary has received, marking the one that it selects.
   private func receivedLogsTable(at replica: ViewstampedReplica) -> TextTable {
-    let choice = replica.bestDoViewChange
-    let rows = replica.doViewChanges.map { offer in
+    let chosenDoViewChange = replica.bestDoViewChange
+    let rows = replica.doViewChanges.map { doViewChange in
       [
-        "\(offer.replica)", offer.lastNormalView.name, "\(offer.log.end.number)",
-        "\(offer.log.committed.number)", short(offer.log),
-        offer.replica == choice?.replica ? "selected" : "",
+        "\(doViewChange.replica)", doViewChange.lastNormalView.name,
+        "\(doViewChange.log.end.number)",
+        "\(doViewChange.log.committed.number)", shortLabel(doViewChange.log),
+        doViewChange.replica == chosenDoViewChange?.replica ? "selected" : "",
       ]
     }
-    let need = cluster.quorum
-    let hasQuorum = replica.doViewChanges.count >= need
+    let quorumSize = cluster.quorum
+    let hasQuorum = replica.doViewChanges.count >= quorumSize
     return TextTable(
-      "Logs received by \(replica.id) for view \(replica.view.name) (\(replica.doViewChanges.count) of \(need) needed)",
+      "Logs received by \(replica.id) for view \(replica.view.name) (\(replica.doViewChanges.count) of \(quorumSize) needed)",
       ["from", "last normal", "log end", "executed", "log", ""], rows: rows,
       remarks: [
         hasQuorum
           ? "The new primary selects the log with the latest normal view, and the longest if several tie (VR Revisited, section 4.2)."
-          : "The new primary waits for \(need) logs, so that at least one contains every committed request."
+          : "The new primary waits for \(quorumSize) logs, so that at least one contains every committed request."
       ])
   }
 
   // MARK: Multi-Paxos
 
-  private func elections(among replicas: [PaxosReplica], in world: World) -> [TextTable] {
+  private func electionTables(among replicas: [PaxosReplica], in world: World) -> [TextTable] {
     let rows = replicas.map { replica in
       [
-        "\(replica.id)", world.isCrashed(replica.id) ? "crashed" : replica.role.word,
-        replica.promised.name,
+        "\(replica.id)", world.isCrashed(replica.id) ? "crashed" : replica.role.name,
+        replica.promisedBallot.name,
         "\(replica.leader)", "\(replica.executed.number)",
       ]
     }
@@ -78,15 +81,15 @@ extension EventFormatter {
         "Multi-Paxos has no shared view. Each replica follows the owner of the highest ballot "
           + "it has promised (Paxos Made Simple, section 2.2)."
       ])
-    return [statusTable] + replicas.filter { !$0.promises.isEmpty }.flatMap(promises)
+    return [statusTable] + replicas.filter { !$0.promises.isEmpty }.flatMap(promiseTables)
   }
 
   /// Returns tables of the promises that a candidate has received and, once it leads, the values
   /// that it re-proposes.
-  private func promises(at replica: PaxosReplica) -> [TextTable] {
-    let need = cluster.quorum
+  private func promiseTables(at replica: PaxosReplica) -> [TextTable] {
+    let quorumSize = cluster.quorum
     let rows = replica.promises.map { promise in
-      let acceptedValues = promise.accepted.map {
+      let acceptedValues = promise.acceptedEntries.map {
         "\($0.sequence.label) \(name(of: $0.batch.digest)) in ballot \($0.ballot.name)\($0.isChosen ? ", chosen" : "")"
       }
       return [
@@ -95,19 +98,19 @@ extension EventFormatter {
       ]
     }
     let promisesTable = TextTable(
-      "Promises received by \(replica.id) for ballot \(replica.promised.name) (\(replica.promises.count) of \(need) needed)",
+      "Promises received by \(replica.id) for ballot \(replica.promisedBallot.name) (\(replica.promises.count) of \(quorumSize) needed)",
       ["from", "accepted values"], rows: rows)
-    let sequences = replica.promises.flatMap(\.accepted).map(\.sequence)
+    let sequences = replica.promises.flatMap(\.acceptedEntries).map(\.sequence)
     guard replica.role == .leader, let first = sequences.min(), let last = sequences.max() else {
       return [promisesTable]
     }
-    let rank = replica.settings.rulesOff.contains(.highestBallotValue) ? "lowest" : "highest"
+    let rankWord = replica.settings.rulesOff.contains(.highestBallotValue) ? "lowest" : "highest"
     let reproposalRows = (first.number...last.number).map { number in
-      let best = replica.entryFromPromises(at: SequenceNumber(number))
+      let selectedEntry = replica.entryFromPromises(at: SequenceNumber(number))
       return [
-        "\(number)", best.map { name(of: $0.batch.digest) } ?? "no-op",
-        best.map {
-          $0.isChosen ? "already chosen" : "from ballot \($0.ballot.name), the \(rank) reported"
+        "\(number)", selectedEntry.map { name(of: $0.batch.digest) } ?? "no-op",
+        selectedEntry.map {
+          $0.isChosen ? "already chosen" : "from ballot \($0.ballot.name), the \(rankWord) reported"
         } ?? "no promise reports a value",
       ]
     }

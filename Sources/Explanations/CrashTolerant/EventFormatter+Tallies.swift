@@ -7,32 +7,33 @@ package import Simulation
 /// Formats the votes for a sequence number in VR and Multi-Paxos, where only the leader counts
 /// votes.
 extension EventFormatter {
-  package func tallies(of n: SequenceNumber, in world: World) -> [TextTable] {
+  package func voteTables(of n: SequenceNumber, in world: World) -> [TextTable] {
     // The vote messages of a custom protocol are unknown, so show only message counts.
     guard world.protocol != nil else { return [messageCountTable(in: world)] }
     let rows: [[String]] = world.machines.map { replica in
       let entry: LogEntry = entry(at: n, of: replica, in: world)
       return [
         "\(replica)", world.isCrashed(replica) ? "crashed" : world.summary(of: replica).role,
-        entry.value, world.leads(replica) ? entry.votes : "", entry.isDecided ? "yes" : "",
+        entry.valueText, world.isLeading(replica) ? entry.votesText : "",
+        entry.isDecided ? "yes" : "",
         n <= world.lastExecuted(of: replica) ? "yes" : "",
       ]
     }
     let phases: [String] = Milestone.all(in: `protocol`).map(\.name)
     let headings: [String] =
       ["replica", "role", phases[0], `protocol`.voteKind.rawValue] + phases.dropFirst()
-    let need = VoteRequirement(.prepares, in: cluster, now: nil)
-    let rule =
+    let requirement = VoteRequirement(.prepares, in: cluster, now: nil)
+    let ruleSentence =
       `protocol` == .paxos
       ? "A value is chosen when \(cluster.quorum) replicas have accepted it in the same ballot "
         + "(Paxos Made Simple, section 2.2)."
-      : "A request is committed when the primary has \(pluralised(need.standardCount, "PREPARE-OK")) from the backups "
+      : "A request is committed when the primary has \(pluralised(requirement.standardCount, "PREPARE-OK")) from the backups "
         + "(VR Revisited, section 4.1)."
     return [
       TextTable(
         "Votes for \(n.label)", headings, rows: rows,
         remarks: [
-          rule,
+          ruleSentence,
           "Only the \(terms.primary) counts votes. The other replicas trust its result.",
         ]),
       messageCountTable(in: world),
@@ -43,25 +44,29 @@ extension EventFormatter {
   private struct LogEntry {
     /// The letter that labels the request, such as `A`; in Multi-Paxos the ballot follows, as in `A
     /// in 1.1`.
-    var value: String = ""
+    var valueText: String = ""
     /// The vote count, such as `1 of 1`; empty if the replica is not counting votes.
-    var votes: String = ""
+    var votesText: String = ""
     var isDecided: Bool
   }
 
   private func entry(at n: SequenceNumber, of replica: ReplicaID, in world: World) -> LogEntry {
-    func tally(_ have: Int, of need: Int) -> String { "\(min(have, need)) of \(need)" }
+    func tallyText(_ have: Int, of need: Int) -> String { "\(min(have, need)) of \(need)" }
     if let paxosReplica = world.paxos(replica) {
       return LogEntry(
-        value: paxosReplica[n].map { "\(name(of: $0.batch.digest)) in \($0.ballot.name)" } ?? "",
-        votes: paxosReplica.votes(for: n).map { tally($0.count, of: world.settings.needs.quorum) }
+        valueText: paxosReplica[n].map { "\(name(of: $0.batch.digest)) in \($0.ballot.name)" }
+          ?? "",
+        votesText: paxosReplica.votes(for: n).map {
+          tallyText($0.count, of: world.settings.voteThresholds.quorum)
+        }
           ?? "",
         isDecided: paxosReplica[n]?.isChosen ?? false)
     }
     var entry: LogEntry = LogEntry(isDecided: n <= world.lastExecuted(of: replica))
     if let vrReplica = world.viewstamped(replica), n <= vrReplica.logEnd {
-      if n > .zero { entry.value = name(of: vrReplica.entries[n.number - 1].digest) }
-      entry.votes = tally(vrReplica.acknowledgementCount(for: n), of: world.settings.needs.prepares)
+      if n > .zero { entry.valueText = name(of: vrReplica.entries[n.number - 1].digest) }
+      entry.votesText = tallyText(
+        vrReplica.acknowledgementCount(for: n), of: world.settings.voteThresholds.prepares)
     }
     return entry
   }

@@ -20,8 +20,10 @@ package struct TextTable: Hashable, Sendable {
   package var plainLines: [String] {
     [title]
       + rows.map { row in
-        let rest = zip(headings, row).dropFirst().filter { !$0.1.isEmpty }.map { "\($0) \($1)" }
-        return ([row.first ?? ""] + rest).joined(separator: ", ")
+        let labelledCells = zip(headings, row).dropFirst().filter { !$0.1.isEmpty }.map {
+          "\($0) \($1)"
+        }
+        return ([row.first ?? ""] + labelledCells).joined(separator: ", ")
       } + remarks
   }
 }

@@ -6,14 +6,14 @@ package import Simulation
 extension EventFormatter {
   /// Returns lines that state the rule or invariant behind an event, and the values that it was
   /// applied to.
-  package func rules(
+  package func ruleLines(
     behind traceEvent: TraceEvent, among stepEvents: [TraceEvent] = []
   ) -> [String] {
     var lines: [String] = []
     if case .violation(let violation) = traceEvent.kind {
       let invariant = violation.invariant
       lines.append(
-        "invariant \(invariant.name) (\(invariant.source.phrase)): "
+        "invariant \(invariant.name) (\(invariant.source.inlineText)): "
           + "\(cluster.replacingFormulas(in: invariant.statement))"
       )
     }
@@ -25,11 +25,11 @@ extension EventFormatter {
         result
         ?? stepEvents.lazy.filter { node == nil || $0.kind.participant == node }
         .compactMap { self.ruleResult(of: $0.kind) }.first { $0.rule == rule }
-      let section: String = rule.source(in: `protocol`).phrase
+      let section: String = rule.source(in: `protocol`).inlineText
       let sentence: String =
         settings.usesMACs ? rule.sentence(under: settings) : rule.sentence(in: `protocol`)
       lines.append(
-        "rule \(rule.name) (\(section)): \(cluster.replacingFormulas(in: sentence)) \(rule.protects.sentence)"
+        "rule \(rule.name) (\(section)): \(cluster.replacingFormulas(in: sentence)) \(rule.protectedProperty.sentence)"
       )
       // Add how the rule applied at this node, unless the event's description already says so.
       if let reason = matchingResult.map(reason), !self.sentence(traceEvent).contains(reason) {
@@ -133,9 +133,9 @@ extension EventFormatter {
   /// When a timer event is being explained, `timerName` is its timer, and the result is nil unless
   /// that is the view-change timer.
   private func firstAppliedRule(
-    _ rules: [Rule], among stepEvents: [TraceEvent], for name: TimerName = .viewChange
+    _ rules: [Rule], among stepEvents: [TraceEvent], for timerName: TimerName = .viewChange
   ) -> Rule? {
-    guard name == .viewChange else { return nil }
+    guard timerName == .viewChange else { return nil }
     return rules.first { rule in
       stepEvents.contains { ruleResult(of: $0.kind)?.rule == rule }
     }

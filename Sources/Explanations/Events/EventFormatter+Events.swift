@@ -43,15 +43,17 @@ extension EventFormatter {
   private func timerOrFaultSentence(_ kind: TraceEvent.Kind) -> String {
     switch kind {
     case .timerSet(let principal, let timer, let due):
-      return "\(principal) sets its \(timer.word) timer to expire at \(seconds(due))"
-    case .timerFired(let principal, let timer): return "\(principal)'s \(timer.word) timer expires"
+      return "\(principal) sets its \(timer.keyword) timer to expire at \(seconds(due))"
+    case .timerFired(let principal, let timer):
+      return "\(principal)'s \(timer.keyword) timer expires"
     case .timerStopped(let principal, let timer):
-      return "\(principal) stops its \(timer.word) timer"
+      return "\(principal) stops its \(timer.keyword) timer"
     case .crash(let replica): return "\(replica) crashes"
     case .restart(let replica): return "\(replica) restarts from stable storage"
     case .fault(.forge(let forgery)):
-      let name = forgery.claim.map { " in the name of \($0)" } ?? ""
-      return "\(forgery.from) forges \(label(forgery.content)) for \(forgery.to)\(name)"
+      let impersonationNote = forgery.claim.map { " in the name of \($0)" } ?? ""
+      return
+        "\(forgery.from) forges \(label(forgery.content)) for \(forgery.to)\(impersonationNote)"
     case .fault(.restartEmpty(let replica)) where `protocol`.hasRecovery:
       return "\(replica) restarts with an empty disk and must recover from the other replicas"
     case .fault(.restartEmpty(let replica)):
@@ -64,10 +66,10 @@ extension EventFormatter {
       return sentence(replica, fault)
     case .fault(.twin(let replica, let groups)): return twinSentence(replica, groups)
     case .fault(.partition(let groups)):
-      let first = Self.list(groups.first?.map(\.description) ?? [])
+      let firstGroupText = Self.list(groups.first?.map(\.description) ?? [])
       return
         "the network splits (\(Command.partition(groups).text)); unlisted replicas are grouped "
-        + "with \(first), and unlisted clients can reach every replica"
+        + "with \(firstGroupText), and unlisted clients can reach every replica"
     case .fault(.spreadTimers(by: .seconds(0))):
       return "all running view-change timers now expire together, at the latest of their deadlines"
     case .fault(.spreadTimers(let interval)):
@@ -84,19 +86,19 @@ extension EventFormatter {
   }
 
   private func twinSentence(_ replica: ReplicaID, _ groups: [[Principal]]) -> String {
-    let start =
+    let mainClause =
       "from now on \(replica) runs as two copies that share one key and follow the protocol"
-    guard groups.count == 2 else { return "\(start); both talk to every node" }
+    guard groups.count == 2 else { return "\(mainClause); both talk to every node" }
     let names = groups.map { Self.list($0.map(\.description)) }
     return
-      "\(start); the first talks to \(names[0]), the second to \(names[1]), and all other nodes "
+      "\(mainClause); the first talks to \(names[0]), the second to \(names[1]), and all other nodes "
       + "talk to both"
   }
 
   /// Returns a message's short label, prefixed with the original author's name if `sender` is only
   /// forwarding it.
   private func messageLabel(_ message: Message, sentBy sender: Principal) -> String {
-    message.author == sender ? short(message) : "\(message.author)'s \(short(message))"
+    message.author == sender ? shortLabel(message) : "\(message.author)'s \(shortLabel(message))"
   }
 
   /// The verb for what a node does with a message that arrives.

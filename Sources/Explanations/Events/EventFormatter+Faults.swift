@@ -6,22 +6,22 @@ extension EventFormatter {
   /// Announces a new fault, as in `from now on R0 withholds every COMMIT (withhold), towards R1 and
   /// R2`.
   func sentence(_ replica: ReplicaID, _ fault: FaultSpecification) -> String {
-    "from now on \(replica) \(behaviour(fault))"
+    "from now on \(replica) \(behaviourPhrase(fault))"
   }
 
   /// Describes a fault and the messages that it affects, without naming the faulty replica, as in
   /// `withholds every COMMIT (withhold)`.
-  func behaviour(_ fault: FaultSpecification) -> String {
+  func behaviourPhrase(_ fault: FaultSpecification) -> String {
     var sentence: String = "\(faultDescription(fault)) (\(fault.kind.keyword))"
     let target = fault.target
     if let recipients = target.recipients {
       sentence += ", towards \(Self.list(recipients.map(\.description)))"
     }
-    if let sequences = target.numbers {
-      sentence += ", at " + Self.span(sequences.lowerBound.label, sequences.upperBound.label)
+    if let sequences = target.sequences {
+      sentence += ", at " + Self.rangeText(sequences.lowerBound.label, sequences.upperBound.label)
     }
     if let views = target.views {
-      sentence += ", in " + Self.span(label(views.lowerBound), label(views.upperBound))
+      sentence += ", in " + Self.rangeText(label(views.lowerBound), label(views.upperBound))
     }
     return sentence
   }
@@ -38,8 +38,8 @@ extension EventFormatter {
       "sends each PREPARE and COMMIT \(count) times"
     case (.askForView, .view(let view)):
       "requests \(label(view)) and repeats the request after each resend period"
-    case (.forgeSender, .replica(let name)):
-      "sends a copy of each of its messages in the name of \(name), "
+    case (.forgeSender, .replica(let impersonatedReplica)):
+      "sends a copy of each of its messages in the name of \(impersonatedReplica), "
         + (settings.usesMACs ? "with MACs made with its own keys" : "signed with its own key")
     case (.badMAC, _): "sends invalid MACs"
     case (.wrongVotes, let part):
@@ -52,13 +52,13 @@ extension EventFormatter {
     case (.thinNewView, .word("other")):
       "sends a NEW-VIEW that includes a VIEW-CHANGE for a different view"
     case (.thinNewView, _):
-      "sends a NEW-VIEW with only \(cluster.hasMinimumSize ? "2f = " : "")\(cluster.prepares) "
+      "sends a NEW-VIEW with only \(cluster.hasMinimumSize ? "2f = " : "")\(cluster.prepareQuorum) "
         + "VIEW-CHANGEs"
     default: fault.kind.explanation(under: settings)
     }
   }
 
-  private static func span<Bound: Equatable>(_ low: Bound, _ high: Bound) -> String {
+  private static func rangeText<Bound: Equatable>(_ low: Bound, _ high: Bound) -> String {
     low == high ? "\(low)" : "\(low) to \(high)"
   }
 }

@@ -33,12 +33,12 @@ extension EventFormatter {
       let digest = firstWitness?.digest.map { " \(name(of: $0))" } ?? ""
       let holders = violation.witnesses.dropFirst().map(\.replica)
       let replica: String = firstWitness.map(\.replica.description) ?? "a replica"
-      let others: String =
+      let otherHoldersClause: String =
         holders.isEmpty
         ? "no other correct replica took it" : "only \(Self.list(holders)) also took it"
       return
         "\(headline) at \(n.label): \(replica) treats the checkpoint\(digest) as stable, but "
-        + "\(others) (f + 1 = \(cluster.weakQuorum) correct replicas needed)"
+        + "\(otherHoldersClause) (f + 1 = \(cluster.weakQuorum) correct replicas needed)"
     case .oneResult:
       let results: String = violation.witnesses.map(executionClause).joined(separator: ", ")
       return "\(headline) for \(request): \(problem) (\(results))"
@@ -56,22 +56,23 @@ extension EventFormatter {
         + "request"
     case .withinWindow:
       let replica = firstWitness.map(\.replica.description) ?? "a replica"
-      let window = violation.window.map { " (h = \($0.low.number), H = \($0.high.number))" } ?? ""
+      let watermarksText =
+        violation.window.map { " (h = \($0.low.number), H = \($0.high.number))" } ?? ""
       return
-        "\(headline): \(replica) accepted or executed \(n.label) outside its watermarks\(window)"
+        "\(headline): \(replica) accepted or executed \(n.label) outside its watermarks\(watermarksText)"
     case .clientAgrees:
       let client = violation.request?.client.description ?? "a client"
-      let accepted = violation.accepted.map(quotedIfNeeded) ?? "a result"
+      let acceptedResultText = violation.acceptedResult.map(quotedIfNeeded) ?? "a result"
       return
-        "\(headline): \(client) accepted \(accepted) for \(request), but \(executions(against: violation))"
+        "\(headline): \(client) accepted \(acceptedResultText) for \(request), but \(executionsClause(against: violation))"
     case .linearizable:
       let client: String = violation.request?.client.description ?? "a client"
-      let accepted: String = violation.accepted.map(quotedIfNeeded) ?? "a result"
+      let acceptedResultText: String = violation.acceptedResult.map(quotedIfNeeded) ?? "a result"
       let operation: String = violation.operation.map { " (\($0))" } ?? ""
       let predecessorNote: String =
-        violation.predecessor.map { ", sent after \(completion(of: $0))" } ?? ""
+        violation.predecessor.map { ", sent after \(completionClause(of: $0))" } ?? ""
       return
-        "\(headline): \(client) accepted \(accepted) for \(request)\(operation)\(predecessorNote); "
+        "\(headline): \(client) accepted \(acceptedResultText) for \(request)\(operation)\(predecessorNote); "
         + "no order of the operations explains this"
     }
   }
@@ -79,7 +80,7 @@ extension EventFormatter {
   /// Describes a completed client operation, as in `alice/1 (get x) had returned a`.
   ///
   /// The result of a put or delete is omitted, because it is only the key's previous value.
-  private func completion(of call: Violation.Call) -> String {
+  private func completionClause(of call: Violation.Call) -> String {
     switch call.operation {
     case .put, .delete: "\(call.request) (\(call.operation)) had completed"
     default: "\(call.request) (\(call.operation)) had returned \(quotedIfNeeded(call.result))"
@@ -88,9 +89,9 @@ extension EventFormatter {
 
   /// Describes how correct replicas executed a request for which the client accepted a wrong
   /// result.
-  private func executions(against violation: Violation) -> String {
+  private func executionsClause(against violation: Violation) -> String {
     guard let first = violation.witnesses.first else { return "no correct replica has executed it" }
-    guard first.isTentative, first.result == violation.accepted else {
+    guard first.isTentative, first.result == violation.acceptedResult else {
       return Self.list(violation.witnesses.map(executionClause))
     }
     let sequenceLabels: [String] = Set(violation.witnesses.compactMap(\.sequence)).sorted().map(
@@ -108,8 +109,8 @@ extension EventFormatter {
       parts.append(
         "\(count == 1 ? "key \(quotedIfNeeded(key)) is" : "\(count) keys are") no longer checked")
     }
-    if backlog.deferredResults > 0 {
-      let count: Int = backlog.deferredResults
+    if backlog.uncheckedResultCount > 0 {
+      let count: Int = backlog.uncheckedResultCount
       parts.append("\(count) \(count == 1 ? "result is" : "results are") not checked yet")
     }
     return parts.isEmpty ? nil : Self.list(parts)
@@ -127,15 +128,16 @@ extension EventFormatter {
   /// (R0 equivocates, R3 is silent)`.
   package func sentence(_ guarantee: Guarantee) -> String {
     let faultList = guarantee.faults.map(clause).joined(separator: ", ")
-    guard let tolerated = guarantee.faultsTolerated else {
+    guard let toleratedCount = guarantee.faultsTolerated else {
       return "\(guarantee.count) faulty" + (faultList.isEmpty ? "" : " (\(faultList))")
     }
-    let count =
+    let countText =
       guarantee.countsByzantineSeparately
-      ? "\(guarantee.crashCount) crashed (\(tolerated) tolerated), \(guarantee.byzantineCount) "
+      ? "\(guarantee.crashCount) crashed (\(toleratedCount) tolerated), \(guarantee.byzantineCount) "
         + "Byzantine (0 tolerated)"
-      : "\(guarantee.count) faulty, \(tolerated) tolerated"
-    return guarantee.faults.isEmpty ? count : "\(count): \(phrase(guarantee.status)) (\(faultList))"
+      : "\(guarantee.count) faulty, \(toleratedCount) tolerated"
+    return guarantee.faults.isEmpty
+      ? countText : "\(countText): \(phrase(guarantee.status)) (\(faultList))"
   }
 
   func phrase(_ status: Guarantee.Status) -> String {
@@ -153,7 +155,7 @@ extension EventFormatter {
       fault.behaviours.map(verb) + (fault.hasTwin ? ["runs as two copies"] : [])
     let pastFaultPhrase =
       fault.isPermanent && behaviourPhrases.isEmpty
-      ? fault.hasForgotten ? "has lost its state" : "misbehaved earlier" : nil
+      ? fault.hasLostState ? "has lost its state" : "misbehaved earlier" : nil
     let words = behaviourPhrases + [pastFaultPhrase, crashPhrase].compactMap { $0 }
     return "\(fault.replica) \(words.joined(separator: " and "))"
   }

@@ -28,11 +28,11 @@ extension EventFormatter {
   /// trace.
   func plainFields(_ observation: Observation, of owner: Principal) -> [String] {
     switch observation {
-    case .judged(let ruleResult), .held(let ruleResult): plain(ruleResult)
+    case .judged(let ruleResult), .held(let ruleResult): traceFields(ruleResult)
     case .judgedLater(let message, let ruleResult):
-      ["\(traceLabel(message)) of \(message.author)"] + plain(ruleResult)
+      ["\(traceLabel(message)) of \(message.author)"] + traceFields(ruleResult)
     case .phase(let phase, let view, let n, let digest, let ruleResult):
-      ["\(phase.word) \(view) \(n) \(name(of: digest))"] + plain(ruleResult)
+      ["\(phase.name) \(view) \(n) \(name(of: digest))"] + traceFields(ruleResult)
     case .executed(let n, let index, let request, let result, let skipped):
       [
         "\(n) \(index)", "\(request) \(request.operation.text)",
@@ -46,7 +46,7 @@ extension EventFormatter {
         "H \(high.number)",
       ]
     case .view(let view, let active, let entrance):
-      ["\(view) \(active ? "active" : "changing")"] + plain(entrance?.selection)
+      ["\(view) \(active ? "active" : "changing")"] + traceFields(entrance?.selection)
     case .accepted(let timestamp, let result, let replicas):
       [
         "\(owner)/\(timestamp.number)", "= \(quotedIfNeeded(result))",
@@ -56,7 +56,7 @@ extension EventFormatter {
     case .epoch(let members):
       [
         "\(members.epoch) \(members.since)",
-        members.leaders.map(\.description).joined(separator: " "),
+        members.primaryOrder.map(\.description).joined(separator: " "),
       ]
     case .executedTentatively(let execution), .rolledBack(let execution):
       ["\(execution.view) \(execution.sequence) \(name(of: execution.batch.digest))"]
@@ -68,13 +68,13 @@ extension EventFormatter {
     }
   }
 
-  private func plain(_ selection: Selection?) -> [String] {
+  private func traceFields(_ selection: Selection?) -> [String] {
     guard let selection else { return [] }
-    let rows = selection.rows.map { "\($0.sequence) \(name(of: $0.digest))" }
+    let expectedRows = selection.rows.map { "\($0.sequence) \(name(of: $0.digest))" }
     let adoptedRows = selection.reproposals.map { "\($0.sequence) \(name(of: $0.digest))" }
     return ["min-s \(selection.minS.number)", "max-s \(selection.maxS.number)"] + adoptedRows
       + (selection.unverifiedPrePrepares == nil
-        ? [] : ["O should be {\(rows.joined(separator: ", "))}"])
+        ? [] : ["O should be {\(expectedRows.joined(separator: ", "))}"])
   }
 
   /// Describes an observation of a replica or client in a sentence.
@@ -85,10 +85,10 @@ extension EventFormatter {
     case .judgedLater(let message, let ruleResult):
       return
         "\(owner) processes \(message.author)'s buffered "
-        + "\(short(message))\(verdictNote(ruleResult)): \(sentence(ruleResult))"
+        + "\(shortLabel(message))\(verdictNote(ruleResult)): \(sentence(ruleResult))"
     case .phase(let phase, let view, let n, let digest, let ruleResult):
       let headline =
-        "\(owner) has \(phase.word) \(name(of: digest)) at \(n.label) in \(label(view))"
+        "\(owner) has \(phase.name) \(name(of: digest)) at \(n.label) in \(label(view))"
       return "\(headline): \(reason(for: phase, ruleResult))"
     case .executed(let n, _, let request, let result, false) where settings.executesTentatively:
       // Say "is final" rather than "executes", because the request may already have been executed
@@ -111,8 +111,8 @@ extension EventFormatter {
       return "\(owner) installs the state of the checkpoint at \(n.label)"
     case .view(let view, let active, let entrance):
       return active
-        ? "\(owner) \(terms.enters) \(label(view))\(reproposalClause(entrance?.selection))"
-        : "\(owner) \(terms.startsViewChange) \(label(view))"
+        ? "\(owner) \(terms.enterViewVerb) \(label(view))\(reproposalClause(entrance?.selection))"
+        : "\(owner) \(terms.startViewChangePhrase) \(label(view))"
     case .accepted(let timestamp, let result, let replicas):
       return
         "\(owner) accepts the result \(quoted(result)) for \(owner)/\(timestamp.number) from "
@@ -124,9 +124,10 @@ extension EventFormatter {
     case .requested(let request):
       return "\(owner) requests \(request.operation.text) as \(request)"
     case .executedTentatively(let execution):
-      return "\(owner) tentatively executes \(subject(of: execution))\(results(of: execution))"
+      return
+        "\(owner) tentatively executes \(batchPhrase(of: execution))\(resultsSuffix(of: execution))"
     case .rolledBack(let execution):
-      return "\(owner) rolls back its tentative execution of \(subject(of: execution))"
+      return "\(owner) rolls back its tentative execution of \(batchPhrase(of: execution))"
     case .answeredRead(let request, let result, let n):
       let state: String = n == .zero ? "its initial state" : "its state after \(n.label)"
       return
@@ -136,13 +137,13 @@ extension EventFormatter {
   }
 
   /// Names a tentatively executed batch and its sequence number, as in `A at seq 1`.
-  private func subject(of execution: TentativeExecution) -> String {
+  private func batchPhrase(of execution: TentativeExecution) -> String {
     "\(name(of: execution.batch.digest)) at \(execution.sequence.label)"
   }
 
   /// Returns a suffix that lists the results, such as `: get x returns "1"`; empty if no request of
   /// the batch ran.
-  private func results(of execution: TentativeExecution) -> String {
+  private func resultsSuffix(of execution: TentativeExecution) -> String {
     let results: [String] = execution.outcomes.filter { !$0.isSkipped }.compactMap { outcome in
       outcome.result.map { "\(outcome.request.operation.text) returns \(quoted($0))" }
     }
@@ -153,9 +154,11 @@ extension EventFormatter {
   /// request is prepared".
   private func reason(for phase: Phase, _ ruleResult: RuleResult) -> String {
     let sentence: String = sentence(ruleResult)
-    let endings: [String] = [", so the request is \(phase.word)", ": \(phase.word)"]
-    guard let end = endings.first(where: { sentence.hasSuffix($0) }) else { return sentence }
-    return String(sentence.dropLast(end.count))
+    let endings: [String] = [", so the request is \(phase.name)", ": \(phase.name)"]
+    guard let redundantEnding = endings.first(where: { sentence.hasSuffix($0) }) else {
+      return sentence
+    }
+    return String(sentence.dropLast(redundantEnding.count))
   }
 
   /// Returns a clause that lists the requests that a new view re-proposes; empty if `selection` is
@@ -167,18 +170,19 @@ extension EventFormatter {
     }
     let unlistedCount = selection.reproposals.count + selection.omittedRowCount - rows.count
     if unlistedCount > 0 { rows.append("and \(unlistedCount) more") }
-    let reproposed: String = rows.isEmpty ? "nothing" : rows.joined(separator: ", ")
-    let omitted: String =
+    let reproposedText: String = rows.isEmpty ? "nothing" : rows.joined(separator: ", ")
+    let omissionNote: String =
       selection.omittedRowCount > 0
       ? "; the NEW-VIEW omits \(selection.omittedRowCount) of them" : ""
     let expectedRows = selection.rows.prefix(20).map {
       "\($0.sequence.label) \(name(of: $0.digest))"
     }
-    let expected: String = expectedRows.isEmpty ? "nothing" : expectedRows.joined(separator: ", ")
+    let expectedText: String =
+      expectedRows.isEmpty ? "nothing" : expectedRows.joined(separator: ", ")
     let mismatchNote: String =
       selection.unverifiedPrePrepares == nil
-      ? "" : ". A correct NEW-VIEW would re-propose \(expected)"
-    let span: String = "min-s = \(selection.minS.number), max-s = \(selection.maxS.number)"
-    return ", which re-proposes \(reproposed) (\(span))\(omitted)\(mismatchNote)"
+      ? "" : ". A correct NEW-VIEW would re-propose \(expectedText)"
+    let rangeText: String = "min-s = \(selection.minS.number), max-s = \(selection.maxS.number)"
+    return ", which re-proposes \(reproposedText) (\(rangeText))\(omissionNote)\(mismatchNote)"
   }
 }

@@ -5,16 +5,17 @@ package import Simulation
 extension EventFormatter {
   /// Formats a trace event as a line with stable columns: step, time in seconds, kind, nodes and
   /// details.
-  package func plain(_ traceEvent: TraceEvent) -> String {
+  package func traceLine(_ traceEvent: TraceEvent) -> String {
     let kind = plainKind(traceEvent.kind)
     let (nodes, details) = plainFields(traceEvent.kind)
-    let time = Self.decimal(traceEvent.time.microseconds, atLeast: 3)
-    let decimals = time.split(separator: ".").last?.count ?? 3
-    let line = [
-      "\(traceEvent.step)".leftPadded(5), time.leftPadded(decimals + 5) + "".padded(6 - decimals),
+    let time = Self.decimalSeconds(traceEvent.time.microseconds, atLeast: 3)
+    let decimalCount = time.split(separator: ".").last?.count ?? 3
+    let fixedColumns = [
+      "\(traceEvent.step)".leftPadded(5),
+      time.leftPadded(decimalCount + 5) + "".padded(6 - decimalCount),
       kind.padded(9), nodes.padded(11),
     ]
-    let text = (line + details).joined(separator: "  ")
+    let text = (fixedColumns + details).joined(separator: "  ")
     return String(text.reversed().drop { $0 == " " }.reversed())
   }
 
@@ -44,35 +45,35 @@ extension EventFormatter {
   private func plainFields(_ kind: TraceEvent.Kind) -> (nodes: String, details: [String]) {
     switch kind {
     case .command(let command), .fault(let command): ("-", [command.text])
-    case .send(let id, let message, let from, let to, let arrives):
+    case .send(let id, let message, let from, let to, let arrivalTime):
       (
         "\(from) -> \(to)",
-        [traceLabelWithID(id, message, from)] + (arrives.map { [Self.due($0)] } ?? [])
+        [traceLabelWithID(id, message, from)] + (arrivalTime.map { [Self.dueTimeText($0)] } ?? [])
       )
     case .receive(let id, let message, let from, let to, let result):
-      ("\(to) <- \(from)", [traceLabelWithID(id, message, from)] + plain(result))
+      ("\(to) <- \(from)", [traceLabelWithID(id, message, from)] + traceFields(result))
     case .drop(let id, let message, let from, let to, let loss):
       ("\(from) -> \(to)", [traceLabelWithID(id, message, from), loss.rawValue])
-    case .duplicate(let id, let original, let message, let from, let to, let arrives):
+    case .duplicate(let id, let original, let message, let from, let to, let arrivalTime):
       (
         "\(from) -> \(to)",
-        [traceLabelWithID(id, message, from), "of #\(original)", Self.due(arrives)]
+        [traceLabelWithID(id, message, from), "of #\(original)", Self.dueTimeText(arrivalTime)]
       )
     case .hold(let id, let message, let from, let to):
       ("\(from) -> \(to)", [traceLabelWithID(id, message, from)])
-    case .release(let id, let message, let from, let to, let arrives):
-      ("\(from) -> \(to)", [traceLabelWithID(id, message, from), Self.due(arrives)])
+    case .release(let id, let message, let from, let to, let arrivalTime):
+      ("\(from) -> \(to)", [traceLabelWithID(id, message, from), Self.dueTimeText(arrivalTime)])
     case .alter(let id, let message, let from, let to, let alteration):
       ("\(from) -> \(to)", [traceLabelWithID(id, message, from), alteration.text])
     case .ofTwin(let kind): markedAsTwin(plainFields(kind))
     case .observed(let principal, let observation):
       ("\(principal)", plainFields(observation, of: principal))
     case .timerSet(let principal, let timer, let due):
-      ("\(principal)", ["\(timer.word) set", Self.due(due)])
-    case .timerFired(let principal, let timer): ("\(principal)", ["\(timer.word) fired"])
-    case .timerStopped(let principal, let timer): ("\(principal)", ["\(timer.word) stopped"])
+      ("\(principal)", ["\(timer.keyword) set", Self.dueTimeText(due)])
+    case .timerFired(let principal, let timer): ("\(principal)", ["\(timer.keyword) fired"])
+    case .timerStopped(let principal, let timer): ("\(principal)", ["\(timer.keyword) stopped"])
     case .crash(let replica), .restart(let replica): ("\(replica)", [])
-    case .write(let replica, let record): ("\(replica)", [short(record, of: replica)])
+    case .write(let replica, let record): ("\(replica)", [shortLabel(record, of: replica)])
     case .violation(let violation):
       (
         "-",
@@ -95,7 +96,7 @@ extension EventFormatter {
   /// Returns a label such as `#31 PREPARE v0 seq 1 A`, which also names the author if another node
   /// sends the message.
   package func labelWithID(_ id: Int, _ message: Message, _ from: Principal) -> String {
-    "#\(id) " + (message.author == from ? "" : "\(message.author)'s ") + short(message)
+    "#\(id) " + (message.author == from ? "" : "\(message.author)'s ") + shortLabel(message)
   }
 
   /// A message as the trace prints it: `#31 PREPARE v0 n1 A`.
@@ -107,32 +108,36 @@ extension EventFormatter {
   func traceLabel(_ message: Message) -> String {
     var formatter: EventFormatter = self
     formatter.usesTraceNotation = true
-    return formatter.short(message)
+    return formatter.shortLabel(message)
   }
 
-  private static func due(_ instant: Instant) -> String {
-    "at " + decimal(instant.microseconds, atLeast: 3)
+  private static func dueTimeText(_ instant: Instant) -> String {
+    "at " + decimalSeconds(instant.microseconds, atLeast: 3)
   }
 
   /// Returns two trace fields: the verdict, such as `accepted`, and the rule with its values, such
   /// as `prepare-counts 2 of 2`.
-  func plain(_ result: RuleResult) -> [String] {
-    [result.verdict.word, ([result.rule.name] + plain(result.values)).joined(separator: " ")]
+  func traceFields(_ result: RuleResult) -> [String] {
+    [
+      result.verdict.keyword,
+      ([result.rule.name] + traceWords(result.values)).joined(separator: " "),
+    ]
   }
 
-  private func plain(_ values: Values) -> [String] {
+  private func traceWords(_ values: Values) -> [String] {
     let hasTally = values[.have] != nil && values[.need] != nil
     var words: [String] = []
     if hasTally, let have = values[.have], let need = values[.need] {
       words.append("\(have) of \(need)")
     }
-    for (name, number) in values.all where !(hasTally && [.have, .need, .n].contains(name)) {
-      words.append(plain(name, number))
+    for (name, number) in values.namedNumbers
+    where !(hasTally && [.have, .need, .n].contains(name)) {
+      words.append(traceWord(name, number))
     }
     return words
   }
 
-  private func plain(_ name: Quantity, _ number: Int) -> String {
+  private func traceWord(_ name: Quantity, _ number: Int) -> String {
     switch name {
     case .none: ""
     case .n: "n=\(number)"

@@ -7,12 +7,12 @@ extension World {
   ///
   /// The text warns if the change would be rejected or would leave too many faulty members.
   package func describeEffect(of change: MembershipChange) -> String {
-    if let next = pendingMembers {
+    if let pendingMembership = pendingMembers {
       return
-        "will be rejected: epoch \(next.epoch) is pending until \(next.since.label) is executed"
+        "will be rejected: epoch \(pendingMembership.epoch) is pending until \(pendingMembership.since.label) is executed"
     }
-    let staying = members.replicas.filter { !change.leaving.contains($0) }
-    let nextMembers = staying + change.joining.filter { !staying.contains($0) }
+    let remainingMembers = members.replicas.filter { !change.leaving.contains($0) }
+    let nextMembers = remainingMembers + change.joining.filter { !remainingMembers.contains($0) }
     guard let cluster = Cluster(replicaCount: nextMembers.count) else {
       if nextMembers.count > 16 { return "will be rejected: the maximum is 16 members" }
       return "will be rejected: the minimum is 4 members, and \(nextMembers.count) would remain"
@@ -27,9 +27,9 @@ extension World {
     guard faultyCount > cluster.toleratedFaults(byzantineCount: byzantineCount) else {
       return sizeChanges
     }
-    let risk: String =
+    let riskText: String =
       byzantineCount > cluster.byzantineFaultsTolerated ? "no guarantee" : "may stall"
-    return "\(sizeChanges); \(risk) with \(faultyCount) faulty"
+    return "\(sizeChanges); \(riskText) with \(faultyCount) faulty"
   }
 
   /// Returns a membership change that swaps `replica` for another replica.
@@ -39,21 +39,21 @@ extension World {
   package func replacement(of replica: ReplicaID) -> MembershipChange? {
     let isMember = members.contains(replica)
     guard
-      let other = isMember
+      let counterpart = isMember
         ? machines.first(where: { !members.contains($0) && !isCrashed($0) })
-        : members.leaders.first
+        : members.primaryOrder.first
     else { return nil }
     return MembershipChange(
-      for: members.epoch, joining: [isMember ? other : replica],
-      leaving: [isMember ? replica : other])
+      for: members.epoch, joining: [isMember ? counterpart : replica],
+      leaving: [isMember ? replica : counterpart])
   }
 
   /// Returns the membership change to suggest when the user selects a replica.
   ///
   /// A non-member joins, and a member leaves. If the cluster has only four members, the member is
   /// replaced by a non-member where possible.
-  package func likelyChange(of replica: ReplicaID) -> MembershipChange {
-    let change = change(of: replica)
+  package func suggestedChange(of replica: ReplicaID) -> MembershipChange {
+    let change = membershipChange(toggling: replica)
     let isTooSmall = !change.leaving.isEmpty && members.cluster.replicaCount <= 4
     return isTooSmall ? replacement(of: replica) ?? change : change
   }

@@ -27,38 +27,38 @@ extension DeliveryFormatter {
   }
 
   /// Whether the message has MACs instead of a signature.
-  package var hasMACs: Bool { !copy.message.authenticator.isEmpty }
+  package var hasMACs: Bool { !sentCopy.message.authenticator.isEmpty }
 
   /// The key number and validity of the MAC for this recipient; nil if the message has no MAC for
   /// it.
   package var recipientMAC: (keyNumber: Int, status: MACEntry.Status)? {
-    entries(of: copy.message, computesTags: false).first { $0.receiver == copy.to }
+    entries(of: sentCopy.message, computesTags: false).first { $0.receiver == sentCopy.to }
       .map { ($0.keyNumber, $0.status) }
   }
 
   /// A description of the message's authenticator, including whether this recipient can verify its
   /// MAC.
-  package var authenticator: AuthenticatorText {
-    let message: Message = copy.message
+  package var authenticatorText: AuthenticatorText {
+    let message: Message = sentCopy.message
     let entries: [MACEntry] = entries(of: message, computesTags: true)
-    let status: MACEntry.Status? = entries.first { $0.receiver == copy.to }?.status
+    let status: MACEntry.Status? = entries.first { $0.receiver == sentCopy.to }?.status
     let rule: Rule = status == .oldKey ? .keyCurrent : .authentic
-    let outcome: String =
+    let rejectionSentence: String =
       world.rulesOff.contains(rule)
       ? "Rule \(rule.name) would reject the message, but is disabled. "
       : "Rule \(rule.name) rejects the message. "
     let headline: String =
       switch status {
-      case .valid: "The MAC for \(copy.to) shows that the message is from \(message.author). "
-      case .oldKey: "The MAC for \(copy.to) uses a key that \(copy.to) has replaced. "
-      case nil: "The authenticator has no MAC for \(copy.to). "
+      case .valid: "The MAC for \(sentCopy.to) shows that the message is from \(message.author). "
+      case .oldKey: "The MAC for \(sentCopy.to) uses a key that \(sentCopy.to) has replaced. "
+      case nil: "The authenticator has no MAC for \(sentCopy.to). "
       case .invalid:
         message.signedBy.flatMap { $0 == message.author ? nil : $0 }.map {
           "The message claims to come from \(message.author), but its MACs use \($0)'s keys. "
-        } ?? "The MAC for \(copy.to) is invalid. "
+        } ?? "The MAC for \(sentCopy.to) is invalid. "
       }
     let detail: String =
-      status == .valid ? "It proves nothing to anybody else (section 5.2). " : outcome
+      status == .valid ? "It proves nothing to anybody else (section 5.2). " : rejectionSentence
     return AuthenticatorText(
       heading: SignatureText(isValid: status == .valid, headline: headline, detail: detail),
       entries: entries)
@@ -66,12 +66,12 @@ extension DeliveryFormatter {
 
   /// The clients' authenticators of the requests inside a PRE-PREPARE.
   package var embeddedAuthenticators: [AuthenticatorText] {
-    guard case .prePrepare(_, let batch?) = copy.message else { return [] }
+    guard case .prePrepare(_, let batch?) = sentCopy.message else { return [] }
     return batch.requests.filter { !$0.signature.authenticator.isEmpty }.map { request in
       let entries: [MACEntry] = entries(of: .request(request), computesTags: true)
-      let isValid: Bool = entries.contains { $0.receiver == copy.to && $0.status == .valid }
+      let isValid: Bool = entries.contains { $0.receiver == sentCopy.to && $0.status == .valid }
       let headline: String =
-        "The embedded REQUEST \(request) has \(isValid ? "a valid" : "no valid") MAC for \(copy.to). "
+        "The embedded REQUEST \(request) has \(isValid ? "a valid" : "no valid") MAC for \(sentCopy.to). "
       return AuthenticatorText(
         heading: SignatureText(
           isValid: isValid, headline: headline, detail: "The authenticator of \(request.client):"),
@@ -80,16 +80,17 @@ extension DeliveryFormatter {
   }
 
   /// Which VIEW-CHANGEs in a NEW-VIEW the recipient can verify by their MACs; nil for other messages.
-  var embeddedViewChanges: SignatureText? {
-    guard case .newView(let newView) = copy.message, case .replica(let id) = copy.to else {
+  var embeddedViewChangesText: SignatureText? {
+    guard case .newView(let newView) = sentCopy.message, case .replica(let id) = sentCopy.to else {
       return nil
     }
     // Skip the recipient's own VIEW-CHANGE, and the primary's, which is authenticated by the
     // NEW-VIEW's MAC.
-    let others: [ViewChange] = newView.viewChanges.filter {
+    let otherViewChanges: [ViewChange] = newView.viewChanges.filter {
       $0.replica != id && $0.replica != newView.replica
     }
-    let unverifiedSenders: [ReplicaID] = others.filter { !$0.isAuthentic(for: id) }.map(\.replica)
+    let unverifiedSenders: [ReplicaID] = otherViewChanges.filter { !$0.isAuthentic(for: id) }.map(
+      \.replica)
     let headline: String =
       unverifiedSenders.isEmpty
       ? "Each embedded VIEW-CHANGE of another backup has a valid MAC for \(id)."
@@ -108,8 +109,8 @@ extension DeliveryFormatter {
       return [entry(message, .client(reply.client), 0, isValid: reply.isFromClaimedSender)]
     }
     return message.authenticator.receivers.map { id in
-      let key: Int = message.authenticator.keyNumber(for: id) ?? 0
-      return entry(message, .replica(id), key, isValid: message.isAuthentic(for: id))
+      let keyNumber: Int = message.authenticator.keyNumber(for: id) ?? 0
+      return entry(message, .replica(id), keyNumber, isValid: message.isAuthentic(for: id))
     }
   }
 
@@ -128,7 +129,7 @@ extension DeliveryFormatter {
     // The keys of clients never change.
     guard case .replica = message.author, case .replica(let id) = receiver else { return false }
     let receiverCopy: SentCopy? =
-      receiver == copy.to ? copy : sentMessage.copies.first { $0.to == receiver }
+      receiver == sentCopy.to ? sentCopy : sentMessage.copies.first { $0.to == receiver }
     if case .judged(let result)? = receiverCopy?.status {
       return result.rule == .keyCurrent && result.verdict == .refused
     }

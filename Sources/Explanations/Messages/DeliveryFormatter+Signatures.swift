@@ -13,8 +13,8 @@ extension DeliveryFormatter {
   }
 
   /// A description of the message's claimed author, its actual signer and the consequence.
-  package var signature: SignatureText {
-    let message = copy.message
+  package var signatureText: SignatureText {
+    let message = sentCopy.message
     let author = message.author
     if isUnsigned {
       return SignatureText(
@@ -33,14 +33,14 @@ extension DeliveryFormatter {
     let consequence =
       world.rulesOff.contains(.authentic)
       ? ", but rule authentic is disabled" : ", so rule authentic rejects the message"
-    let signer =
+    let signerClause =
       message.signedBy.map { "it is signed with \($0)'s key" }
       ?? message.signature.keyOfWrongEpoch.map {
         "\($0.owner) erased its key for that epoch and used a later one"
       }
       ?? "it was corrupted and no key verifies it"
     return SignatureText(
-      isValid: false, headline: "The message claims to come from \(author), but \(signer). ",
+      isValid: false, headline: "The message claims to come from \(author), but \(signerClause). ",
       detail: "The signature is not valid for \(author)\(consequence). ")
   }
 
@@ -53,11 +53,11 @@ extension DeliveryFormatter {
   /// A sentence saying that the sender relays another node's message; nil if the message is not
   /// relayed.
   package var relayNote: String? {
-    let author = copy.message.author
-    guard author != sentMessage.from, copy.message.isFromClaimedSender else { return nil }
+    let author = sentCopy.message.author
+    guard author != sentMessage.from, sentCopy.message.isFromClaimedSender else { return nil }
     if isUnsigned { return "\(sentMessage.from) relays the message." }
     guard !hasMACs else {
-      return copy.message.kind == .request
+      return sentCopy.message.kind == .request
         ? "\(sentMessage.from) relays the request with \(author)'s original authenticator."
         : "\(sentMessage.from) relays the message, but under rule own-words a MAC counts only when "
           + "\(author) itself delivers it."
@@ -66,14 +66,14 @@ extension DeliveryFormatter {
   }
 
   /// A note on the message's signature or MAC scheme; empty if the message is unsigned.
-  package var scheme: String {
+  package var schemeNote: String {
     if isUnsigned { return "" }
     if hasMACs {
       return world.configuration.scheme == .ed25519
         ? "(HMAC-SHA-512-256, with a key for each sender and receiver)"
         : "(Simulated MACs, which only the owners of a key can produce.)"
     }
-    return switch check == nil ? Scheme.ideal : .ed25519 {
+    return switch signatureCheck == nil ? Scheme.ideal : .ed25519 {
     case .ed25519: "(Ed25519, over the canonical encoding of all fields)"
     case .ideal: "(Simulated signature, which only the key's owner can produce.)"
     }
@@ -81,21 +81,26 @@ extension DeliveryFormatter {
 
   /// Labelled rows for the verification result, the public key and the signature's bytes; empty if
   /// signatures are only simulated.
-  package var verification: [(label: String, value: String)] {
-    guard let check else { return [] }
-    let key: String =
-      copy.message.keyEpoch.map { world.settings.isReconfigurable ? "key for epoch \($0)" : "key" }
+  package var verificationRows: [(label: String, value: String)] {
+    guard let signatureCheck else { return [] }
+    let keyLabel: String =
+      sentCopy.message.keyEpoch.map {
+        world.settings.isReconfigurable ? "key for epoch \($0)" : "key"
+      }
       ?? "long-term key"
     return [
-      ("result", "\(check.isValid ? "valid" : "invalid") under \(copy.message.author)'s \(key)"),
-      ("public key", Self.hexadecimal(check.publicKey)),
-      ("signature", Self.hexadecimal(check.signature)),
+      (
+        "result",
+        "\(signatureCheck.isValid ? "valid" : "invalid") under \(sentCopy.message.author)'s \(keyLabel)"
+      ),
+      ("public key", Self.hexadecimal(signatureCheck.publicKey)),
+      ("signature", Self.hexadecimal(signatureCheck.signature)),
     ]
   }
 
-  private var check: SignatureCheck? {
+  private var signatureCheck: SignatureCheck? {
     guard !isUnsigned, world.configuration.scheme == .ed25519 else { return nil }
-    return copy.message.signatureCheck(in: KeyDirectory(seed: world.configuration.seed))
+    return sentCopy.message.signatureCheck(in: KeyDirectory(seed: world.configuration.seed))
   }
 
   /// Formats bytes as hexadecimal in groups of eight bytes, so that a line can break between
@@ -107,11 +112,11 @@ extension DeliveryFormatter {
   }
 
   /// A description of the signatures of the embedded messages; nil if there are none.
-  package var embeddedSignatures: SignatureText? {
-    if world.settings.usesMACs, copy.message.kind == .newView { return embeddedViewChanges }
-    let embedded = Self.embeddedMessages(in: copy.message)
+  package var embeddedSignaturesText: SignatureText? {
+    if world.settings.usesMACs, sentCopy.message.kind == .newView { return embeddedViewChangesText }
+    let embedded = Self.embeddedMessages(in: sentCopy.message)
     guard !embedded.isEmpty else { return nil }
-    let invalidNames = embedded.filter { !$0.isOfAuthor }.map(\.name)
+    let invalidNames = embedded.filter { !$0.isAuthentic }.map(\.name)
     guard invalidNames.isEmpty else {
       let list = invalidNames.joined(separator: ", ")
       return SignatureText(
@@ -127,7 +132,7 @@ extension DeliveryFormatter {
       isValid: true, headline: headline, detail: "")
   }
 
-  private typealias EmbeddedMessage = (name: String, isOfAuthor: Bool)
+  private typealias EmbeddedMessage = (name: String, isAuthentic: Bool)
 
   private static func embeddedMessages(in message: Message) -> [EmbeddedMessage] {
     switch message {

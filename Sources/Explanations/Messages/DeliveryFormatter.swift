@@ -7,16 +7,16 @@ package struct DeliveryFormatter: Sendable {
   let formatter: EventFormatter
   let world: World
   let sentMessage: SentMessage
-  let copy: SentCopy
+  let sentCopy: SentCopy
   /// The recipient of the message; for a replica that runs twice, this also says which of its two
   /// copies.
   let recipient: LinkEndpoint
 
   package init(
-    _ copy: SentCopy, of sentMessage: SentMessage, to recipient: LinkEndpoint, in world: World,
+    _ sentCopy: SentCopy, of sentMessage: SentMessage, to recipient: LinkEndpoint, in world: World,
     _ formatter: EventFormatter
   ) {
-    (self.copy, self.sentMessage, self.recipient) = (copy, sentMessage, recipient)
+    (self.sentCopy, self.sentMessage, self.recipient) = (sentCopy, sentMessage, recipient)
     (self.world, self.formatter) = (world, formatter)
   }
 
@@ -33,16 +33,16 @@ package struct DeliveryFormatter: Sendable {
   /// A sentence saying that the message is in flight, held, lost or buffered for a later view;
   /// otherwise nil.
   package var statusSentence: String? {
-    switch copy.status {
+    switch sentCopy.status {
     case .onItsWay(let due):
-      "The message is in flight from \(sentMessage.from) and arrives at \(due.rounded) s."
+      "The message is in flight from \(sentMessage.from) and arrives at \(due.roundedSecondsText) s."
     case .held: "The message from \(sentMessage.from) is held back. Press w to release it."
     case .lost(let loss):
-      "\(recipient) never receives the message, which was lost at \(copy.finalStatusTime?.rounded ?? "") s "
-        + "(\(formatter.reason(loss, sentMessage.from, copy.to)))."
+      "\(recipient) never receives the message, which was lost at \(sentCopy.finalStatusTime?.roundedSecondsText ?? "") s "
+        + "(\(formatter.reason(loss, sentMessage.from, sentCopy.to)))."
     case .judged(let result):
-      result.rule == .higherViewKept && copy.judgedLater == nil
-        ? copy.message.view.map {
+      result.rule == .higherViewKept && sentCopy.judgedLater == nil
+        ? sentCopy.message.view.map {
           "\(recipient) will process the message when it enters view \($0.name)."
         } : nil
     case .unsent, .own, .gone, .unknown: nil
@@ -52,11 +52,11 @@ package struct DeliveryFormatter: Sendable {
   /// Descriptions of how the recipient handled the message: on arrival and, if it buffered the
   /// message, again later.
   package var verdicts: [VerdictText] {
-    guard case .judged(let result) = copy.status else { return [] }
-    let first = verdictText(result, Self.verb(result.verdict), at: copy.finalStatusTime)
-    guard let later = copy.judgedLater else { return [first] }
-    let verb = "later \(Self.verb(later.finding.verdict))"
-    return [first, verdictText(later.finding, verb, at: later.time)]
+    guard case .judged(let result) = sentCopy.status else { return [] }
+    let arrivalText = verdictText(result, Self.verb(result.verdict), at: sentCopy.finalStatusTime)
+    guard let laterVerdict = sentCopy.judgedLater else { return [arrivalText] }
+    let verb = "later \(Self.verb(laterVerdict.finding.verdict))"
+    return [arrivalText, verdictText(laterVerdict.finding, verb, at: laterVerdict.time)]
   }
 
   /// What would happen if the message were delivered now, found by trying it in a copy of the
@@ -67,15 +67,15 @@ package struct DeliveryFormatter: Sendable {
   }
 
   package var prediction: Prediction? {
-    guard copy.status.isPending else { return nil }
-    var future = world
-    guard let events = try? future.perform(.deliver(.number(copy.id))) else { return nil }
+    guard sentCopy.status.isPending else { return nil }
+    var futureWorld = world
+    guard let events = try? futureWorld.perform(.deliver(.number(sentCopy.id))) else { return nil }
     for traceEvent in events {
       switch traceEvent.kind.unwrappingTwin {
-      case .receive(copy.id, _, _, _, let result):
+      case .receive(sentCopy.id, _, _, _, let result):
         let verb = "would \(Self.infinitive(result.verdict)) if it arrived now,"
         return .judged(verdictText(result, verb, at: nil))
-      case .drop(copy.id, _, let from, let to, let loss):
+      case .drop(sentCopy.id, _, let from, let to, let loss):
         return .lost("If it arrived now, it would be lost (\(formatter.reason(loss, from, to))).")
       default: continue
       }
@@ -86,7 +86,7 @@ package struct DeliveryFormatter: Sendable {
   private func verdictText(_ result: RuleResult, _ verb: String, at instant: Instant?)
     -> VerdictText
   {
-    let timeSuffix = instant.map { " at \($0.rounded) s" } ?? ""
+    let timeSuffix = instant.map { " at \($0.roundedSecondsText) s" } ?? ""
     return VerdictText(
       ruleResult: result, prefix: "\(recipient) \(verb)\(timeSuffix) under rule ",
       reason: formatter.verdictExplanation(of: result))
@@ -131,7 +131,7 @@ extension EventFormatter {
   /// Explains how a rule decided on a message, without a leading verdict such as "rejected: ".
   fileprivate func verdictExplanation(of result: RuleResult) -> String {
     var reason: String = sentence(result)
-    for word in [result.verdict.word, result.verdict.label] where reason.hasPrefix(word + ": ") {
+    for word in [result.verdict.keyword, result.verdict.label] where reason.hasPrefix(word + ": ") {
       reason.removeFirst(word.count + 2)
     }
     return reason + (result.isSurplusVote ? " (quorum already reached)" : "")

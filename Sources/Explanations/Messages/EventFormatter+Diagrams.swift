@@ -44,19 +44,22 @@ extension EventFormatter {
     case .fault(let command): return [command.text]
     case .timerFired(_, let timer):
       return [
-        "\(name) \(timer.word) timer expires", "\(name) \(timer.word) timer", "\(name) timer",
+        "\(name) \(timer.keyword) timer expires", "\(name) \(timer.keyword) timer", "\(name) timer",
       ]
     case .observed(_, .view(let view, let active, _)):
       return [
         "\(name) \(active ? "enters" : "requests") \(terms.view) \(view.name)",
-        "\(active ? "enters" : "requests") \(short(view))",
+        "\(active ? "enters" : "requests") \(shortLabel(view))",
       ]
     case .observed(.client(let client), .accepted(let timestamp, let result, _)):
       let request: String = "\(client)/\(timestamp.number)"
       return ["\(request) accepted: \(result)", "\(request) accepted", request]
-    case .observed(_, .rolledBack(let undone)):
-      let action: String = "rolls back \(undone.sequence.label)"
-      return ["\(name) \(action) \(self.name(of: undone.batch.digest))", action, "rolls back"]
+    case .observed(_, .rolledBack(let rolledBackExecution)):
+      let action: String = "rolls back \(rolledBackExecution.sequence.label)"
+      return [
+        "\(name) \(action) \(self.name(of: rolledBackExecution.batch.digest))", action,
+        "rolls back",
+      ]
     case .violation(let violation):
       return ["violated: \(sentence(violation))", "\(violation.invariant.name) violated"]
     default: return [""]

@@ -5,18 +5,22 @@ package import PBFT
 extension EventFormatter {
   /// Describes the purpose of a kind of message, with a citation of the protocol's paper.
   package func purpose(of kind: Message.Kind) -> String {
-    func vr(_ section: String) -> String { " (VR Revisited, section \(section))" }
-    func pms(_ section: String) -> String { " (Paxos Made Simple, section \(section))" }
+    func vrCitation(_ section: String) -> String { " (VR Revisited, section \(section))" }
+    func paxosCitation(_ section: String) -> String { " (Paxos Made Simple, section \(section))" }
     return switch kind {
-    case .request where `protocol` == .vr: "a client requests an operation" + vr("4.1")
-    case .request where `protocol` == .paxos: "a client requests an operation" + pms("3")
+    case .request where `protocol` == .vr: "a client requests an operation" + vrCitation("4.1")
+    case .request where `protocol` == .paxos: "a client requests an operation" + paxosCitation("3")
     case .prepare where `protocol` == .vr:
-      "the primary assigns a sequence number to a request" + vr("4.1")
+      "the primary assigns a sequence number to a request" + vrCitation("4.1")
     case .prepare where `protocol` == .paxos:
-      "a candidate requests promises for one sequence number and all later ones" + pms("2.2")
-    case .commit where `protocol` == .vr: "the primary announces the committed requests" + vr("4.1")
-    case .commit where `protocol` == .paxos: "the leader announces the chosen values" + pms("2.3")
-    case .reply where `protocol` == .vr: "the primary sends the result to the client" + vr("4.1")
+      "a candidate requests promises for one sequence number and all later ones"
+        + paxosCitation("2.2")
+    case .commit where `protocol` == .vr:
+      "the primary announces the committed requests" + vrCitation("4.1")
+    case .commit where `protocol` == .paxos:
+      "the leader announces the chosen values" + paxosCitation("2.3")
+    case .reply where `protocol` == .vr:
+      "the primary sends the result to the client" + vrCitation("4.1")
     case .reply where `protocol` == .paxos: "the leader sends the result to the client"
     case .request: "a client requests an operation (section 4.1)"
     case .prePrepare: "the primary assigns a sequence number to requests (section 4.2)"
@@ -38,20 +42,20 @@ extension EventFormatter {
     case .newKey:
       "a replica announces new keys for the MACs that others send to it (2002 paper, section 5.2.2)"
     case .decided: "a replica reports an executed batch to a replica that lags"
-    case .prepareOk: "a backup has logged every request up to a sequence number" + vr("4.1")
-    case .startViewChange: "a replica announces a view change" + vr("4.2")
-    case .doViewChange: "a replica sends its log to the new primary" + vr("4.2")
-    case .startView: "the new primary starts its view with the most recent log" + vr("4.2")
-    case .getState: "a replica requests the log entries it has missed" + vr("5.2")
-    case .newState: "the answer to a GET-STATE" + vr("5.2")
-    case .recovery: "a replica that lost its state starts recovery" + vr("4.3")
-    case .recoveryResponse: "the answer to a RECOVERY" + vr("4.3")
-    case .promise: "an acceptor promises to reject lower ballots" + pms("2.2")
-    case .accept: "the leader proposes a value for a sequence number" + pms("2.2")
-    case .accepted: "an acceptor has accepted the value of a ballot" + pms("2.2")
-    case .nack: "the acceptor has promised a higher ballot" + pms("2.2")
-    case .catchUp: "a replica requests the chosen values it has missed" + pms("2.3")
-    case .learn: "the answer to a CATCH-UP" + pms("2.3")
+    case .prepareOk: "a backup has logged every request up to a sequence number" + vrCitation("4.1")
+    case .startViewChange: "a replica announces a view change" + vrCitation("4.2")
+    case .doViewChange: "a replica sends its log to the new primary" + vrCitation("4.2")
+    case .startView: "the new primary starts its view with the most recent log" + vrCitation("4.2")
+    case .getState: "a replica requests the log entries it has missed" + vrCitation("5.2")
+    case .newState: "the answer to a GET-STATE" + vrCitation("5.2")
+    case .recovery: "a replica that lost its state starts recovery" + vrCitation("4.3")
+    case .recoveryResponse: "the answer to a RECOVERY" + vrCitation("4.3")
+    case .promise: "an acceptor promises to reject lower ballots" + paxosCitation("2.2")
+    case .accept: "the leader proposes a value for a sequence number" + paxosCitation("2.2")
+    case .accepted: "an acceptor has accepted the value of a ballot" + paxosCitation("2.2")
+    case .nack: "the acceptor has promised a higher ballot" + paxosCitation("2.2")
+    case .catchUp: "a replica requests the chosen values it has missed" + paxosCitation("2.3")
+    case .learn: "the answer to a CATCH-UP" + paxosCitation("2.3")
     }
   }
 
@@ -61,7 +65,7 @@ extension EventFormatter {
   ) -> String? {
     guard !field.isNested else { return nil }
     if case .benign = message { return field.kind == .type ? purpose(of: message.kind) : nil }
-    if let meaning = optimisedMeaning(of: field, in: message) { return meaning }
+    if let meaning = meaningUnderOptimisations(of: field, in: message) { return meaning }
     return switch field.kind {
     case .type: purpose(of: message.kind)
     case .view, .ballot:
@@ -116,9 +120,9 @@ extension EventFormatter {
       }
       let counterpart = index.map { unmatchedFields.remove(at: $0) }
       if counterpart?.value != field.value {
-        rows.append((field.kind, field.brief, counterpart?.brief ?? "nothing"))
+        rows.append((field.kind, field.briefValue, counterpart?.briefValue ?? "nothing"))
       }
     }
-    return rows + unmatchedFields.map { ($0.kind, "nothing", $0.brief) }
+    return rows + unmatchedFields.map { ($0.kind, "nothing", $0.briefValue) }
   }
 }

@@ -3,7 +3,7 @@ package import PBFT
 
 extension EventFormatter {
   /// Summarises a message without its sender, as in `PREPARE v0 seq 1 A`.
-  package func short(_ message: Message) -> String {
+  package func shortLabel(_ message: Message) -> String {
     let kind = message.kind.rawValue
     switch message {
     case .request(let request): return "\(kind) \(request) \(request.operation.text)"
@@ -12,23 +12,23 @@ extension EventFormatter {
     case .prepare(let m): return "\(kind) \(m.view) \(label(m.sequence)) \(name(of: m.digest))"
     case .commit(let m): return "\(kind) \(m.view) \(label(m.sequence)) \(name(of: m.digest))"
     case .reply(let m):
-      return "\(kind) \(short(m.view)) \(m.client)/\(m.timestamp.number) \(outcome(of: m))"
+      return "\(kind) \(shortLabel(m.view)) \(m.client)/\(m.timestamp.number) \(resultText(of: m))"
     case .checkpoint(let m): return "\(kind) \(label(m.sequence)) \(name(of: m.digest))"
     case .viewChange(let m):
-      if let claims = m.claims { return "\(kind) \(m.view) \(short(claims))" }
+      if let claims = m.claims { return "\(kind) \(m.view) \(shortLabel(claims))" }
       let proofs = m.prepared.map { "\(label($0.sequence)) \($0.view) \(name(of: $0.digest))" }
       return "\(kind) \(m.view) C \(label(m.stable.sequence)) P {\(proofs.joined(separator: ", "))}"
     case .newView(let m):
       let senders = m.viewChanges.map(\.replica.description).joined(separator: " ")
-      return "\(kind) \(m.view) V {\(senders)} O {\(short(m.prePrepares))}"
+      return "\(kind) \(m.view) V {\(senders)} O {\(shortLabel(m.prePrepares))}"
     case .status(let m):
       return "\(kind) \(m.view) h \(m.lowWatermark.number) executed \(m.lastExecuted.number)"
-    case .fetch(let m): return "\(kind) \(short(m.item))"
-    case .data(let m): return "\(kind) \(short(m.item))"
+    case .fetch(let m): return "\(kind) \(shortLabel(m.item))"
+    case .data(let m): return "\(kind) \(shortLabel(m.item))"
     case .epoch(let m):
-      let members = m.proofs.last.map { " {\(names($0.members.leaders))}" } ?? ""
+      let members = m.proofs.last.map { " {\(names($0.members.primaryOrder))}" } ?? ""
       return "\(kind) \(m.number)\(members)"
-    case .benign(let m): return short(m)
+    case .benign(let m): return shortLabel(m)
     case .read(let m):
       return "\(kind) \(m.request) \(m.request.operation.text)"
         + (m.wantsFullReplies ? " (full replies)" : "")
@@ -38,11 +38,11 @@ extension EventFormatter {
     }
   }
 
-  private func short(_ prePrepares: [PrePrepare]) -> String {
+  private func shortLabel(_ prePrepares: [PrePrepare]) -> String {
     prePrepares.map { "\(label($0.sequence)) \(name(of: $0.digest))" }.joined(separator: ", ")
   }
 
-  private func short(_ item: FetchItem) -> String {
+  private func shortLabel(_ item: FetchItem) -> String {
     switch item {
     case .batch(let n, let digest): "\(label(n)) \(name(of: digest))"
     case .state(let n, let digest): "state \(label(n)) \(name(of: digest))"
@@ -74,7 +74,7 @@ extension EventFormatter {
         MessageField(.client, "\(m.client)"), field(.requestDigest, m.digest),
       ]
     case .prePrepare(let m, let batch):
-      voteFields(m.view, m.sequence, m.digest) + [MessageField(.requests, requests(batch))]
+      voteFields(m.view, m.sequence, m.digest) + [MessageField(.requests, requestsText(batch))]
     case .prepare(let m): voteFields(m.view, m.sequence, m.digest)
     case .commit(let m): voteFields(m.view, m.sequence, m.digest)
     case .reply(let m):
@@ -89,10 +89,10 @@ extension EventFormatter {
     case .newView(let m): newViewFields(m)
     case .status(let m): statusFields(m)
     case .fetch(let m):
-      [MessageField(.other(nil, "asks for"), short(m.item)), field(.digest, m.item.digest)]
+      [MessageField(.other(nil, "asks for"), shortLabel(m.item)), field(.digest, m.item.digest)]
     case .data(let m):
       [
-        MessageField(.other(nil, "answers"), short(m.item)),
+        MessageField(.other(nil, "answers"), shortLabel(m.item)),
         field(.other("d", "requested"), m.item.digest),
       ] + dataFields(m)
     case .epoch(let m):
@@ -111,7 +111,7 @@ extension EventFormatter {
     case .decided(let m):
       [
         MessageField(.sequence, "\(m.sequence.number)"), field(.digest, m.digest),
-        MessageField(.requests, requests(m.batch)),
+        MessageField(.requests, requestsText(m.batch)),
       ]
     }
   }
@@ -124,7 +124,7 @@ extension EventFormatter {
     let members = proof.members
     let digest = Snapshot.digest(of: proof.service, [members])
     return [
-      MessageField(.other(nil, "epoch \(members.epoch) members"), names(members.leaders)),
+      MessageField(.other(nil, "epoch \(members.epoch) members"), names(members.primaryOrder)),
       MessageField(.other(nil, "starts after"), members.since.label),
       MessageField(.checkpoints, names(proof.checkpoints.map(\.replica))),
       field(.stateDigest, proof.checkpoints.first?.digest ?? digest),
@@ -145,7 +145,7 @@ extension EventFormatter {
   private func dataFields(_ message: DataMessage) -> [MessageField] {
     switch message.content {
     case .batch(let batch):
-      [MessageField(.requests, requests(batch)), field(.requestDigest, batch.digest)]
+      [MessageField(.requests, requestsText(batch)), field(.requestDigest, batch.digest)]
     case .state(let snapshot):
       [
         MessageField(.other(nil, "keys"), "\(snapshot.store.entries.count)"),
@@ -155,16 +155,16 @@ extension EventFormatter {
   }
 
   /// Lists the requests of a batch; `batch` is nil if the message has no requests attached.
-  func requests(_ batch: Batch?) -> String {
+  func requestsText(_ batch: Batch?) -> String {
     guard let batch else { return "not attached" }
-    if batch.isNull { return null }
+    if batch.isNull { return nullRequestName }
     return batch.requests.map { "\($0) \($0.operation.text)" }.joined(separator: ", ")
   }
 
   /// Returns a field with a digest's short name and all its digits, in groups of sixteen.
   func field(_ kind: MessageField.Kind, _ digest: Digest) -> MessageField {
     let name: String = name(of: digest)
-    return MessageField(kind, "\(name) = \(Self.grouped(digest.description))", brief: name)
+    return MessageField(kind, "\(name) = \(Self.grouped(digest.description))", briefValue: name)
   }
 
   /// Separates the digits into groups of sixteen.

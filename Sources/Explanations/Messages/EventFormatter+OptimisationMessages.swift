@@ -4,7 +4,7 @@ internal import PBFT
 /// The labels and fields of the messages that MACs and the optimisations of section 5 add or change.
 extension EventFormatter {
   /// Formats a reply's result, as in `a`, `digest 3fa2 (tentative)` or `a (read, version 3)`.
-  func outcome(of reply: Reply) -> String {
+  func resultText(of reply: Reply) -> String {
     let result: String =
       reply.isDigest ? "digest \(reply.result.prefix(4))" : quotedIfNeeded(reply.result)
     return switch reply.kind {
@@ -20,7 +20,7 @@ extension EventFormatter {
     let result: MessageField =
       reply.isDigest
       ? MessageField(
-        .resultDigest, Self.grouped(reply.result), brief: String(reply.result.prefix(4)))
+        .resultDigest, Self.grouped(reply.result), briefValue: String(reply.result.prefix(4)))
       : MessageField(.result, reply.result)
     return switch reply.kind {
     case .committed: [result]
@@ -35,7 +35,7 @@ extension EventFormatter {
 
   /// Summarises the sets of a MAC-authenticated VIEW-CHANGE, as in `C {seq 0} P {seq 1 v0 A} Q {seq
   /// 1 v0 A}`.
-  func short(_ claims: Claims) -> String {
+  func shortLabel(_ claims: Claims) -> String {
     func list(_ entries: [Claims.Entry]) -> String {
       entries.map { "\(label($0.sequence)) \($0.view) \(name(of: $0.digest))" }
         .joined(separator: ", ")
@@ -72,37 +72,40 @@ extension EventFormatter {
         }
       }.map(\.replica).sorted()
     }
-    let (prepared, prePrepared): ([ReplicaID], [ReplicaID]) = (
+    let (preparedClaimants, prePreparedClaimants): ([ReplicaID], [ReplicaID]) = (
       claimants(\.prepared), claimants(\.prePrepared)
     )
-    guard !prepared.isEmpty else {
+    guard !preparedClaimants.isEmpty else {
       return proposal.digest == Batch.null.digest
         ? "the null request fills \(proposal.sequence.label)"
         : "no replica in V claims to have prepared this request"
     }
-    let prePreparedBy: String = prePrepared.isEmpty ? "nobody" : Self.list(prePrepared)
-    return "claimed as prepared by \(Self.list(prepared)), and as pre-prepared by \(prePreparedBy)"
+    let prePreparedBy: String =
+      prePreparedClaimants.isEmpty ? "nobody" : Self.list(prePreparedClaimants)
+    return
+      "claimed as prepared by \(Self.list(preparedClaimants)), and as pre-prepared by \(prePreparedBy)"
   }
 
   /// Returns a field that says which node computed a message's MACs, and for which replicas they
   /// are invalid.
   func authenticationField(of message: Message) -> MessageField {
-    let maker: String = message.signedBy.map(\.description) ?? "nobody"
-    let failing: [ReplicaID] = message.authenticator.receivers.filter {
+    let macAuthorName: String = message.signedBy.map(\.description) ?? "nobody"
+    let receiversWithInvalidMAC: [ReplicaID] = message.authenticator.receivers.filter {
       !message.isAuthentic(for: $0)
     }
     let note: String =
       !message.isFromClaimedSender
       ? ", but the message names \(message.author) as its sender"
-      : failing.isEmpty ? "" : ", with invalid MACs for \(Self.list(failing))"
-    return MessageField(.authenticator, maker + note)
+      : receiversWithInvalidMAC.isEmpty
+        ? "" : ", with invalid MACs for \(Self.list(receiversWithInvalidMAC))"
+    return MessageField(.authenticator, macAuthorName + note)
   }
 
   /// Explains a field that MACs or an optimisation add or redefine; nil for any other field.
-  func optimisedMeaning(of field: MessageField, in message: Message) -> String? {
+  func meaningUnderOptimisations(of field: MessageField, in message: Message) -> String? {
     switch (message, field.kind) {
     case (.viewChange(let viewChange), _) where viewChange.claims != nil:
-      Self.claimMeanings[field.kind]
+      Self.macViewChangeFieldMeanings[field.kind]
     case (.prePrepare(let proposal, _), .requests) where !proposal.isSigned:
       "not covered by the MACs; their digest must equal d"
     case (.reply(let reply), .execution):
@@ -121,7 +124,7 @@ extension EventFormatter {
     }
   }
 
-  private static let claimMeanings: [MessageField.Kind: String] = [
+  private static let macViewChangeFieldMeanings: [MessageField.Kind: String] = [
     .type:
       "a replica requests a new view and reports its log, without proofs (2002 paper, section 4.5)",
     .checkpoints: "the digest of each checkpoint that the sender holds",

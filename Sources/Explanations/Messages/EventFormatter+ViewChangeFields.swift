@@ -6,23 +6,23 @@ extension EventFormatter {
     if let claims = message.claims {
       return [MessageField(.view, message.view.name)] + self.fields(of: claims)
     }
-    let stable: StableProof = message.stable
-    let signers = stable.checkpoints.map(\.replica.description).joined(separator: " ")
+    let stableProof: StableProof = message.stable
+    let signers = stableProof.checkpoints.map(\.replica.description).joined(separator: " ")
     var fields = [
       MessageField(.view, "\(message.view.name)"),
-      MessageField(.checkpoint, "\(stable.sequence.number)"),
+      MessageField(.checkpoint, "\(stableProof.sequence.number)"),
       MessageField(
         .checkpoints, signers.isEmpty ? "none (the initial state needs no proof)" : signers),
     ]
     if message.prepared.isEmpty { fields.append(MessageField(.prepared, "nothing")) }
     for proof in message.prepared {
       let senders = proof.prepares.map(\.replica.description).joined(separator: " ")
-      let prepares: String = senders.isEmpty ? "no PREPAREs" : "PREPAREs from \(senders)"
+      let preparesText: String = senders.isEmpty ? "no PREPAREs" : "PREPAREs from \(senders)"
       fields.append(
         MessageField(
           .other("P", "\(proof.sequence.label)"),
           "\(name(of: proof.digest)) in \(label(proof.view)): PRE-PREPARE from "
-            + "\(proof.prePrepare.replica), \(prepares)"
+            + "\(proof.prePrepare.replica), \(preparesText)"
         ))
     }
     return fields
@@ -68,17 +68,20 @@ extension EventFormatter {
     let proofs = message.viewChanges.flatMap { change in
       change.prepared.filter { $0.sequence == prePrepare.sequence }.map { (change.replica, $0) }
     }
-    guard let highest = proofs.map(\.1.view).max() else {
+    guard let highestView = proofs.map(\.1.view).max() else {
       return prePrepare.digest == Batch.null.digest
         ? "V has no prepared certificate for \(prePrepare.sequence.label), so the null request "
           + "fills it"
         : "V has no prepared certificate for this request"
     }
-    let holders = proofs.filter { $0.1.view == highest && $0.1.digest == prePrepare.digest }
-    guard !holders.isEmpty else {
-      return "V's latest prepared certificate (\(label(highest))) is for a different request"
+    let matchingProofs = proofs.filter {
+      $0.1.view == highestView && $0.1.digest == prePrepare.digest
     }
-    return "prepared in \(label(highest)), with a certificate from \(Self.list(holders.map(\.0)))"
+    guard !matchingProofs.isEmpty else {
+      return "V's latest prepared certificate (\(label(highestView))) is for a different request"
+    }
+    return
+      "prepared in \(label(highestView)), with a certificate from \(Self.list(matchingProofs.map(\.0)))"
   }
 
   func statusFields(_ message: Status) -> [MessageField] {
@@ -103,9 +106,9 @@ extension EventFormatter {
   private static func describeIncompleteSlot(
     _ n: SequenceNumber, hasPrePrepare: Bool, prepares: Int, commits: Int
   ) -> String {
-    let proposal: String = hasPrePrepare ? "" : "no PRE-PREPARE, "
-    let prepared: String = pluralised(prepares, "PREPARE")
-    let committed: String = pluralised(commits, "COMMIT")
-    return "\(n.label) (has \(proposal)\(prepared), \(committed))"
+    let prePrepareText: String = hasPrePrepare ? "" : "no PRE-PREPARE, "
+    let preparesText: String = pluralised(prepares, "PREPARE")
+    let commitsText: String = pluralised(commits, "COMMIT")
+    return "\(n.label) (has \(prePrepareText)\(preparesText), \(commitsText))"
   }
 }

@@ -3,12 +3,14 @@ package struct MessageField: Hashable, Sendable {
   package let kind: Kind
   package let value: String
   /// A short form of the value for narrow layouts, such as a digest's name without its digits.
-  package let brief: String
+  package let briefValue: String
   /// Whether the field belongs to a VIEW-CHANGE inside a NEW-VIEW.
   package let isNested: Bool
 
-  init(_ kind: Kind, _ value: String, brief: String? = nil, isNested: Bool = false) {
-    (self.kind, self.value, self.brief, self.isNested) = (kind, value, brief ?? value, isNested)
+  init(_ kind: Kind, _ value: String, briefValue: String? = nil, isNested: Bool = false) {
+    (self.kind, self.value, self.briefValue, self.isNested) = (
+      kind, value, briefValue ?? value, isNested
+    )
   }
 
   package var name: String { (isNested ? "  " : "") + kind.name }

@@ -18,7 +18,7 @@ extension EventFormatter {
     }
   }
 
-  package func remark(_ progress: SequenceProgress) -> String? {
+  package func remarkText(_ progress: SequenceProgress) -> String? {
     switch progress.remark {
     case .earlyVotes(let count): pluralised(count, "early vote")
     case .preparedIn(let view): "in view \(view.name)"
@@ -36,7 +36,8 @@ extension EventFormatter {
   /// Describes a sequence number's progress, as in `seq 1 A prepared (2 of 3 COMMITs)`.
   package func sentence(_ progress: SequenceProgress) -> String {
     let detail: String? =
-      progress.votes.map { "\($0.have) of \($0.need) \($0.kind.plural)" } ?? remark(progress)
+      progress.votes.map { "\($0.have) of \($0.need) \($0.kind.pluralName)" }
+      ?? remarkText(progress)
     return [
       "seq \(progress.sequence.number)", progress.digest.map(name), phaseWord(progress),
       detail.map { "(\($0))" }, progress.earlierView.map(phrase(in:)),
@@ -46,7 +47,7 @@ extension EventFormatter {
 }
 
 extension Message.Kind {
-  package var plural: String {
+  package var pluralName: String {
     self == .reply ? "replies" : self == .decided ? rawValue : rawValue + "s"
   }
 }

@@ -9,32 +9,38 @@ extension Narrator {
   /// Returns alternative endings for the "Waiting for" line, from longest to shortest, so that the
   /// caller can pick one that fits.
   func endings(of wait: Wait) -> [String] {
-    let forecast: WaitForecast = WaitForecast(of: wait.subject, in: world)
-    if forecast.isCompleted, let event = forecast.firstAdvance { return endings(naming: event) }
+    let forecast: WaitForecast = WaitForecast(of: wait.condition, in: world)
+    if forecast.isCompleted, let event = forecast.firstProgressEvent {
+      return endings(naming: event)
+    }
     let remedy: Command? = wait.reason?.remedies.first { if case .run = $0 { false } else { true } }
-    let advice: [String] = suggestsCommands ? remedy.map { ["; type :\($0.text)"] } ?? [] : []
+    let commandHints: [String] = suggestsCommands ? remedy.map { ["; type :\($0.text)"] } ?? [] : []
     if case .heal? = remedy {
       let cause: String =
-        NetworkSummary(world).groups.isEmpty ? ", blocked by a link" : ", blocked by the partition"
-      return advice.map { cause + $0 } + [cause] + advice
+        NetworkSummary(world).partitionSides.isEmpty
+        ? ", blocked by a link" : ", blocked by the partition"
+      return commandHints.map { cause + $0 } + [cause] + commandHints
     }
-    if case .votes(_, world.sequenceInConflict, _, _) = wait.subject {
+    if case .votes(_, world.sequenceInConflict, _, _) = wait.condition {
       return [", but too few correct replicas agree", ", but too few agree"]
     }
-    if let event = forecast.firstAdvance { return endings(naming: event) }
-    guard let due = forecast.abandonment?.due, let node = wait.subject.node else { return advice }
-    let leaving: String = "\(node) leaves the \(formatter.terms.view) at \(formatter.seconds(due))"
-    return [", but \(leaving)", "; \(leaving)"]
+    if let event = forecast.firstProgressEvent { return endings(naming: event) }
+    guard let due = forecast.viewExitEvent?.due, let node = wait.condition.node else {
+      return commandHints
+    }
+    let leavesViewClause: String =
+      "\(node) leaves the \(formatter.terms.view) at \(formatter.seconds(due))"
+    return [", but \(leavesViewClause)", "; \(leavesViewClause)"]
   }
 
   private func endings(naming event: PendingEvent) -> [String] {
     guard let time = event.due.map(formatter.seconds) else { return [] }
     switch event {
-    case .delivery(let copy):
-      let kind: String = copy.message.kind.rawValue
+    case .delivery(let envelope):
+      let kind: String = envelope.message.kind.rawValue
       return [
-        "; \(kind) from \(copy.from) reaches \(copy.to) at \(time)",
-        "; \(kind) reaches \(copy.to) at \(time)",
+        "; \(kind) from \(envelope.from) reaches \(envelope.to) at \(time)",
+        "; \(kind) reaches \(envelope.to) at \(time)",
       ]
     case .alarm(let timer):
       let verb: String =

@@ -7,19 +7,19 @@ internal import Simulation
 /// earlier message.
 extension Narrator {
   /// Why a replica answers a STATUS or NEW-KEY with messages that it has sent before.
-  func reasonForResending(in event: [TraceEvent]) -> String? {
-    guard let cause = event.first?.kind,
+  func reasonForResending(in stepEvents: [TraceEvent]) -> String? {
+    guard let cause = stepEvents.first?.kind,
       case .receive(_, let message, let from, _, _) = cause.unwrappingTwin
     else { return nil }
-    let resent: [Message] = event.filter { $0.kind.isResend(after: cause) }.compactMap(
+    let resentMessages: [Message] = stepEvents.filter { $0.kind.isResend(after: cause) }.compactMap(
       \.kind.messageWithID?.message)
-    guard let first = resent.first else { return nil }
+    guard let first = resentMessages.first else { return nil }
     guard case .status = message else { return "\(from) now rejects MACs under its old key" }
     let viewChangeKinds: [Message.Kind] = [.viewChange, .viewChangeAck, .newView]
-    if let view = resent.first(where: { viewChangeKinds.contains($0.kind) })?.view {
+    if let view = resentMessages.first(where: { viewChangeKinds.contains($0.kind) })?.view {
       return "\(from) reports that it has not entered view \(view.name)"
     }
-    if let n = resent.first(where: { $0.kind != .checkpoint })?.sequence {
+    if let n = resentMessages.first(where: { $0.kind != .checkpoint })?.sequence {
       return "\(from) reports that it has not committed seq \(n.number)"
     }
     return first.sequence.map { "\(from) reports that checkpoint \($0.number) is not stable there" }
@@ -27,39 +27,44 @@ extension Narrator {
 
   /// Describes how a newly received REPLY or CHECKPOINT conflicts with one that the recipient
   /// already holds; nil if it does not.
-  func mismatch(in cause: TraceEvent) -> String? {
+  func mismatchClause(in cause: TraceEvent) -> String? {
     // The recipient's state is available only for the simulation's current step.
     guard cause.step == world.step,
       case .receive(_, let message, _, let to, let result) = cause.kind,
       result.verdict == .accepted || result.verdict == .notYet || result.verdict == .kept,
-      let have = result.values[.have], let need = result.values[.need], have < need
+      let matchingCount = result.values[.have], let requiredCount = result.values[.need],
+      matchingCount < requiredCount
     else { return nil }
-    let tally: String = have == 1 ? "so no two match yet" : "so \(have) of the \(need) needed match"
+    let tallyClause: String =
+      matchingCount == 1
+      ? "so no two match yet" : "so \(matchingCount) of the \(requiredCount) needed match"
     switch (message, to) {
     case (.reply(let reply), .client(let id)):
       let receivedReplies: [Reply] = world.clients[id.index].replies.filter {
         $0.timestamp == reply.timestamp
       }
-      guard let other = receivedReplies.first(where: { !$0.hasSameResult(as: reply) }) else {
+      guard let conflictingReply = receivedReplies.first(where: { !$0.hasSameResult(as: reply) })
+      else {
         return nil
       }
       let isOutlier: Bool =
-        have == 1
+        matchingCount == 1
         && receivedReplies.contains { candidate in
           receivedReplies.count(where: candidate.hasSameResult) > 1
         }
-      let ending: String = isOutlier ? "so this reply matches no other" : tally
-      if reply.isDigest || other.isDigest || reply.result == other.result {
-        return "the replies of \(other.replica) and \(reply.replica) differ, \(ending)"
+      let ending: String = isOutlier ? "so this reply matches no other" : tallyClause
+      if reply.isDigest || conflictingReply.isDigest || reply.result == conflictingReply.result {
+        return "the replies of \(conflictingReply.replica) and \(reply.replica) differ, \(ending)"
       }
-      return "\(other.replica) said \(quoted(other.result)) and \(reply.replica) says "
+      return
+        "\(conflictingReply.replica) said \(quoted(conflictingReply.result)) and \(reply.replica) says "
         + "\(quoted(reply.result)), \(ending)"
     case (.checkpoint(let checkpoint), .replica(let id)):
-      let other: Checkpoint? = world.pbft(id)?.checkpoints.first {
+      let conflictingCheckpoint: Checkpoint? = world.pbft(id)?.checkpoints.first {
         $0.sequence == checkpoint.sequence && $0.digest != checkpoint.digest
       }
-      return other.map {
-        "\($0.replica) reported another state, so \(have) of the \(need) needed match"
+      return conflictingCheckpoint.map {
+        "\($0.replica) reported another state, so \(matchingCount) of the \(requiredCount) needed match"
       }
     default: return nil
     }

@@ -8,7 +8,7 @@ extension Narrator {
   /// A condition that the cluster is waiting for, with alternative descriptions of it from longest
   /// to shortest.
   package struct Wait {
-    package let subject: Awaited
+    package let condition: AwaitedCondition
     let phrases: [String]
     /// The chain of reasons why the condition is not met yet.
     let reason: Reason?
@@ -18,38 +18,40 @@ extension Narrator {
   /// nothing is awaited.
   package var awaitedDescriptions: [String] {
     guard world.supports(.inspection) else {
-      return world.clients.compactMap(\.outstanding).prefix(1).map { "a reply to \($0.client)" }
+      return world.clients.compactMap(\.outstandingRequest).prefix(1).map {
+        "a reply to \($0.client)"
+      }
     }
-    let variantsByRequest: [[String]] = waitingRequests.prefix(2).map(variants)
-    guard let first = variantsByRequest.first else { return awaitedByReplicas }
-    return variantsByRequest.dropFirst().filter { $0 != first }.map {
-      "\(first[0]). Also for \($0[0])"
-    } + first
+    let variantsByRequest: [[String]] = waitingRequests.prefix(2).map(descriptionVariants)
+    guard let firstVariants = variantsByRequest.first else { return replicaWaitDescriptions }
+    return variantsByRequest.dropFirst().filter { $0 != firstVariants }.map {
+      "\(firstVariants[0]). Also for \($0[0])"
+    } + firstVariants
   }
 
   /// The unanswered requests, lowest sequence number first, because that is the order of execution.
   package var waitingRequests: [WaitingRequest] {
-    func order(_ waiting: WaitingRequest) -> Int {
+    func sortKey(_ waiting: WaitingRequest) -> Int {
       switch waiting.reason.fact {
       case .replies, .fullResult: 0
       case .votes(_, let n, _, _, _), .notYet(_, _, let n): n.number
       default: .max
       }
     }
-    return world.progress().sorted { order($0) < order($1) }
+    return world.waitingRequests().sorted { sortKey($0) < sortKey($1) }
   }
 
-  private func variants(_ waiting: WaitingRequest) -> [String] {
-    if let copy = world.twinProgress(with: waiting.request).first {
+  private func descriptionVariants(_ waiting: WaitingRequest) -> [String] {
+    if let twinProgress = world.twinProgress(with: waiting.request).first {
       return [
-        "a reply to \(waiting.request.client); \(formatter.sentence(copy))",
+        "a reply to \(waiting.request.client); \(formatter.sentence(twinProgress))",
         "a reply to \(waiting.request.client)",
       ]
     }
-    return variants(wait(of: waiting))
+    return descriptionVariants(wait(of: waiting))
   }
 
-  private func variants(_ wait: Wait) -> [String] {
+  private func descriptionVariants(_ wait: Wait) -> [String] {
     let endings: [String] = endings(of: wait)
     return wait.phrases.flatMap { phrase in endings.map { phrase + $0 } } + wait.phrases
   }
@@ -60,44 +62,53 @@ extension Narrator {
     guard world.supports(.inspection) else {
       return awaitedDescriptions.first ?? "no client is waiting for a result"
     }
-    let chains: [String] = world.progress().map { waiting in
-      let copies: [String] = world.twinProgress(with: waiting.request).map(formatter.sentence)
+    let requestExplanations: [String] = world.waitingRequests().map { waiting in
+      let twinSentences: [String] = world.twinProgress(with: waiting.request).map(
+        formatter.sentence)
       return "\(waiting.request): "
-        + EventFormatter.joinedAsSentences(copies + [formatter.sentence(waiting.reason)])
+        + EventFormatter.joinedAsSentences(twinSentences + [formatter.sentence(waiting.reason)])
     }
-    let clauses: [String] = chains.isEmpty ? ["no client is waiting for a result"] : chains
+    let clauses: [String] =
+      requestExplanations.isEmpty ? ["no client is waiting for a result"] : requestExplanations
     return EventFormatter.joinedAsSentences(
       (suggestsCommands ? clauses : clauses.withoutRemedies) + NetworkSummary(world).sentences)
   }
 
   /// Descriptions of what the replicas still wait for once every client has its result.
-  private var awaitedByReplicas: [String] {
-    let replicas: [ReplicaID] = world.correct
-    let changing: [ReplicaID] = replicas.filter { world.viewStatus(of: $0)?.isActive == false }
-    if let view = changing.compactMap({ world.viewStatus(of: $0)?.view }).max() {
-      let name: String = "\(formatter.terms.view) \(view.name)"
+  private var replicaWaitDescriptions: [String] {
+    let replicas: [ReplicaID] = world.correctReplicas
+    let replicasChangingView: [ReplicaID] = replicas.filter {
+      world.viewStatus(of: $0)?.isActive == false
+    }
+    if let view = replicasChangingView.compactMap({ world.viewStatus(of: $0)?.view }).max() {
+      let viewLabel: String = "\(formatter.terms.view) \(view.name)"
       guard world.summaries.contains(where: { $0.view == view && $0.isActive }) else {
-        return ["the change to \(name)"]
+        return ["the change to \(viewLabel)"]
       }
       return [
-        "\(EventFormatter.list(changing)) to enter \(name)", "more replicas to enter \(name)",
+        "\(EventFormatter.list(replicasChangingView)) to enter \(viewLabel)",
+        "more replicas to enter \(viewLabel)",
       ]
     }
-    let executed: SequenceNumber = replicas.map(world.lastExecuted).max() ?? .zero
-    if let id = replicas.first(where: { world.lastExecuted(of: $0) < executed }) {
+    let highestExecuted: SequenceNumber = replicas.map(world.lastExecuted).max() ?? .zero
+    if let id = replicas.first(where: { world.lastExecuted(of: $0) < highestExecuted }) {
       let n: SequenceNumber = world.lastExecuted(of: id).next
       let reason: Reason? = world.whyNot(.executed, n, at: id)
       let phrases: [String] =
-        reason.flatMap { missingState($0.fact) }?.phrases ?? ["\(id) to execute seq \(n.number)"]
-      return variants(
-        Wait(subject: .milestone(.executed, n, at: id), phrases: phrases, reason: reason))
+        reason.flatMap { awaitedStateTransfer($0.fact) }?.phrases ?? [
+          "\(id) to execute seq \(n.number)"
+        ]
+      return descriptionVariants(
+        Wait(condition: .milestone(.executed, n, at: id), phrases: phrases, reason: reason))
     }
     for id in replicas {
-      guard let next = world.pbft(id).flatMap(world.nextCheckpoint), !next.tally.isReached else {
+      guard let nextCheckpoint = world.pbft(id).flatMap(world.nextCheckpointTally),
+        !nextCheckpoint.tally.isReached
+      else {
         continue
       }
       return [
-        "\(missingCountPhrase(.checkpoint, next.tally.have, next.tally.need)) for seq \(next.sequence.number) "
+        "\(missingCountPhrase(.checkpoint, nextCheckpoint.tally.have, nextCheckpoint.tally.need)) for seq \(nextCheckpoint.sequence.number) "
           + "at \(id)"
       ]
     }
@@ -113,25 +124,25 @@ extension Narrator {
       reason = reason.causes[0]
     }
     let name: RequestName = RequestName(waiting.request)
-    let goal: String = "a reply to \(name.client)"
-    let (subject, phrases): Missing =
-      missing(reason, for: name)
-      ?? (.replies(name), ["\(goal): \(formatter.brief(reason.fact))", goal])
-    return Wait(subject: subject, phrases: phrases, reason: reason)
+    let replyPhrase: String = "a reply to \(name.client)"
+    let (condition, phrases): DescribedCondition =
+      awaitedCondition(reason, for: name)
+      ?? (.replies(name), ["\(replyPhrase): \(formatter.brief(reason.fact))", replyPhrase])
+    return Wait(condition: condition, phrases: phrases, reason: reason)
   }
 
-  private typealias Missing = (subject: Awaited, phrases: [String])
+  private typealias DescribedCondition = (subject: AwaitedCondition, phrases: [String])
 
   /// Returns the condition that would resolve `reason`, with alternative descriptions; nil if there
   /// is no specific condition.
-  private func missing(_ reason: Reason, for name: RequestName) -> Missing? {
-    let primary: String = formatter.terms.primary
+  private func awaitedCondition(_ reason: Reason, for name: RequestName) -> DescribedCondition? {
+    let primaryTerm: String = formatter.terms.primary
     switch reason.fact {
     case .votes(let kind, let n, let id, let have, let need):
-      let votes: String = missingCountPhrase(kind, have, need)
+      let missingVotesText: String = missingCountPhrase(kind, have, need)
       return (
         .votes(kind, n, world.viewStatus(of: id)?.view ?? View(0), at: id),
-        ["\(votes) for seq \(n.number) at \(id)", "\(votes) at \(id)"]
+        ["\(missingVotesText) for seq \(n.number) at \(id)", "\(missingVotesText) at \(id)"]
       )
     case .replies(let client, let have, let need):
       return (.replies(name), ["\(missingCountPhrase(.reply, have, need)) at \(client)"])
@@ -147,17 +158,17 @@ extension Narrator {
     case .requestMissing(let request, let id, let view):
       return (
         .request(request, view, at: id),
-        ["\(request.client)'s request at the \(primary) \(id)", "the request at \(id)"]
+        ["\(request.client)'s request at the \(primaryTerm) \(id)", "the request at \(id)"]
       )
     case .primary(let id, _, .crashed):
       guard hasPendingEvent(reason) else {
-        return reason.causes.first.flatMap { missing($0, for: name) }
+        return reason.causes.first.flatMap { awaitedCondition($0, for: name) }
       }
-      return (.timeout, ["a timeout, as the \(primary) \(id) has crashed", "a timeout"])
+      return (.timeout, ["a timeout, as the \(primaryTerm) \(id) has crashed", "a timeout"])
     case .primary(let id, let view, .misbehaves):
       return (
         .primaryOrTimeout(id, view),
-        ["the faulty \(primary) \(id), or a timeout", "\(id) or a timeout"]
+        ["the faulty \(primaryTerm) \(id), or a timeout", "\(id) or a timeout"]
       )
     case .fewActive(let view, _, let need):
       return (
@@ -169,24 +180,24 @@ extension Narrator {
     case .notProposed(let id, let view, let n):
       return (.proposal(n, view, at: id), ["\(id) to propose seq \(n.number)"])
     case .notYet(let id, let phase, let n):
-      return reason.causes.first.flatMap { missing($0, for: name) }
+      return reason.causes.first.flatMap { awaitedCondition($0, for: name) }
         ?? (.milestone(phase, n, at: id), ["seq \(n.number) to be \(phase.name) at \(id)"])
     case .tentative, .rolledBack:
-      return reason.causes.first { $0.fact != .split }.flatMap { missing($0, for: name) }
+      return reason.causes.first { $0.fact != .split }.flatMap { awaitedCondition($0, for: name) }
     case .fullResult(let client, _, _): return (.result(name), ["the full result at \(client)"])
     case .decisions(let id, let n, let have, let need):
       return (
         .decisions(n, at: id),
         ["\(missingCountPhrase(.decided, have, need)) for seq \(n.number) at \(id)"]
       )
-    default: return missingState(reason.fact) ?? missingWithMACs(reason.fact)
+    default: return awaitedStateTransfer(reason.fact) ?? awaitedConditionWithMACs(reason.fact)
     }
   }
 
   /// Describes the wait of a replica that needs a checkpoint's state; nil for other facts.
   ///
   /// Such a replica never executes the skipped sequence numbers itself.
-  private func missingState(_ fact: Reason.Fact) -> Missing? {
+  private func awaitedStateTransfer(_ fact: Reason.Fact) -> DescribedCondition? {
     switch fact {
     case .outdated(let id, _, let n, _, _), .transfer(let id, let n, _, _):
       guard !world.rulesOff.contains(.stateTransfer), world.lastExecuted(of: id) < n else {
@@ -200,7 +211,7 @@ extension Narrator {
     }
   }
 
-  private func missingWithMACs(_ fact: Reason.Fact) -> Missing? {
+  private func awaitedConditionWithMACs(_ fact: Reason.Fact) -> DescribedCondition? {
     switch fact {
     case .unverifiedRequest(let id, let n, _, _):
       return (
@@ -213,7 +224,7 @@ extension Narrator {
         ["\(missingCountPhrase(.viewChangeAck, have, need)) for \(author)'s VIEW-CHANGE at \(id)"]
       )
     case .newViewWaits(let id, let view, let obstacle):
-      let newView: Awaited = .newView(view, at: id)
+      let newView: AwaitedCondition = .newView(view, at: id)
       return switch obstacle {
       case .acknowledgements:
         (.acknowledgements(view, of: nil, at: id), ["VIEW-CHANGE-ACKs at \(id)"])
@@ -232,11 +243,11 @@ extension Narrator {
 
   private func missingCountPhrase(_ kind: Message.Kind, _ have: Int, _ need: Int) -> String {
     let count: Int = max(need - have, 1)
-    return "\(count) \(have > 0 ? "more " : "")\(count == 1 ? kind.rawValue : kind.plural)"
+    return "\(count) \(have > 0 ? "more " : "")\(count == 1 ? kind.rawValue : kind.pluralName)"
   }
 
   /// Whether a chain of reasons contains a message in flight or a running timer.
   private func hasPendingEvent(_ reason: Reason) -> Bool {
-    reason.fact.due != nil || reason.causes.contains(where: hasPendingEvent)
+    reason.fact.dueTime != nil || reason.causes.contains(where: hasPendingEvent)
   }
 }

@@ -19,51 +19,59 @@ package struct Narrator {
     self.suggestsCommands = suggestsCommands
   }
 
-  package func sentences(_ event: [TraceEvent]) -> [String] {
-    clauses(event).map(world.asSentence)
+  package func sentences(_ stepEvents: [TraceEvent]) -> [String] {
+    clauses(stepEvents).map(world.asSentence)
   }
 
-  func clauses(_ event: [TraceEvent]) -> [String] {
-    guard var cause = event.first else { return ["time passes"] }
-    if case .command = cause.kind, let descriptions = actionOnCopies(Array(event.dropFirst())) {
+  func clauses(_ stepEvents: [TraceEvent]) -> [String] {
+    guard var cause = stepEvents.first else { return ["time passes"] }
+    if case .command = cause.kind,
+      let descriptions = describeBulkMessageAction(Array(stepEvents.dropFirst()))
+    {
       return descriptions
     }
     // For a command, describe its first effect, which is the next trace event.
-    if case .command = cause.kind, event.count > 1 { cause = event[1] }
-    if let equivocation = equivocation(in: event) { return equivocation }
+    if case .command = cause.kind, stepEvents.count > 1 { cause = stepEvents[1] }
+    if let equivocation = equivocationDescriptions(in: stepEvents) { return equivocation }
     guard let actor = cause.kind.participant else { return describeExternalEvent(cause) }
     let isFaulty: Bool = world.isFaultySender(actor)
-    let results: [String] = outcomes(of: event, at: actor, isFaulty: isFaulty)
-    guard let action = action(cause.kind.unwrappingTwin, hasOutcome: !results.isEmpty) else {
+    let outcomeClauses: [String] = outcomes(of: stepEvents, at: actor, isFaulty: isFaulty)
+    guard let action = triggerClause(cause.kind.unwrappingTwin, hasOutcome: !outcomeClauses.isEmpty)
+    else {
       return describeExternalEvent(cause)
     }
     let name: String = if case .ofTwin = cause.kind { "\(actor)'s second copy" } else { "\(actor)" }
     func sentence(_ parts: [String]) -> String { "\(name) \(EventFormatter.list(parts))" }
-    let sendClauses: [String] = sending(in: event, after: cause.kind.unwrappingTwin)
+    let sendClauses: [String] = sendingClauses(in: stepEvents, after: cause.kind.unwrappingTwin)
     let reason: String =
-      (mismatch(in: cause) ?? reasonForResending(in: event)
-      ?? reason(for: cause.kind.unwrappingTwin, hasOutcome: !results.isEmpty)).map { ": \($0)" }
+      (mismatchClause(in: cause) ?? reasonForResending(in: stepEvents)
+      ?? reason(for: cause.kind.unwrappingTwin, hasOutcome: !outcomeClauses.isEmpty)).map {
+        ": \($0)"
+      }
       ?? ""
-    let short: [String] = [sentence(results.isEmpty ? [action] : Array(results.suffix(1)))]
-    let faultySends: [String] = isFaulty ? faultySendClauses(in: event) : []
+    let shortestVariants: [String] = [
+      sentence(outcomeClauses.isEmpty ? [action] : Array(outcomeClauses.suffix(1)))
+    ]
+    let faultySends: [String] = isFaulty ? faultySendClauses(in: stepEvents) : []
     guard faultySends.isEmpty else {
       return [
-        sentence([action] + results + faultySends), sentence(faultySends),
+        sentence([action] + outcomeClauses + faultySends), sentence(faultySends),
         sentence([faultySends[0]]),
       ]
-        + short
+        + shortestVariants
     }
-    let fullSentence: String = sentence([action] + results + sendClauses)
-    let resending: [String] =
-      event.contains { $0.kind.isResend(after: cause.kind) }
+    let fullSentence: String = sentence([action] + outcomeClauses + sendClauses)
+    let resendVariants: [String] =
+      stepEvents.contains { $0.kind.isResend(after: cause.kind) }
       ? [sentence(sendClauses) + reason, sentence(sendClauses)] : []
-    return [fullSentence + reason] + resending.prefix(1) + [fullSentence] + resending.dropFirst()
-      + (results.isEmpty ? [] : [sentence(results + sendClauses)]) + short
+    return [fullSentence + reason] + resendVariants.prefix(1) + [fullSentence]
+      + resendVariants.dropFirst()
+      + (outcomeClauses.isEmpty ? [] : [sentence(outcomeClauses + sendClauses)]) + shortestVariants
   }
 
   /// Describes what triggered a step at a node, such as "times out"; nil if `cause` is not a
   /// received message, a timer or a request.
-  private func action(_ cause: TraceEvent.Kind, hasOutcome: Bool) -> String? {
+  private func triggerClause(_ cause: TraceEvent.Kind, hasOutcome: Bool) -> String? {
     switch cause {
     case .receive(_, let message, let from, _, let ruleResult):
       let verb: String =
@@ -102,43 +110,45 @@ package struct Narrator {
   ///
   /// They say whether it joined a view change or rolled back an execution, and then give its most
   /// important state change.
-  private func outcomes(of event: [TraceEvent], at actor: Principal, isFaulty: Bool) -> [String] {
-    var best: (rank: Int, text: String)?
-    var joining: [String] = []
-    var undoing: [String] = []
-    let proposes: Bool = event.contains {
+  private func outcomes(of stepEvents: [TraceEvent], at actor: Principal, isFaulty: Bool)
+    -> [String]
+  {
+    var mostImportant: (rank: Int, text: String)?
+    var joinClauses: [String] = []
+    var rollbackClauses: [String] = []
+    let isProposing: Bool = stepEvents.contains {
       $0.kind.messageWithID?.message.author == actor
         && $0.kind.messageWithID?.message.kind.role(in: formatter.protocol) == .propose
     }
-    for traceEvent in event {
+    for traceEvent in stepEvents {
       var candidate: (rank: Int, text: String)?
       switch traceEvent.kind.unwrappingTwin {
       case .observed(actor, .held(let ruleResult))
       where ruleResult.rule == .join && ruleResult.verdict == .accepted:
-        joining = [
+        joinClauses = [
           "joins \(ruleResult.values[.have] ?? 0) \(ruleResult.values[.have] == 1 ? "other" : "others") "
             + "in the view change"
         ]
-      case .observed(actor, .rolledBack(let undone)):
-        undoing = ["rolls back seq \(undone.sequence.number)"]
+      case .observed(actor, .rolledBack(let rolledBackExecution)):
+        rollbackClauses = ["rolls back seq \(rolledBackExecution.sequence.number)"]
       case .observed(actor, .executedBatch(let n, _))
-      where event.contains(where: { Self.confirmsTentative(n, $0) }):
+      where stepEvents.contains(where: { Self.confirmsTentative(n, $0) }):
         candidate = (3, "commits its tentative execution of seq \(n.number)")
-      case .observed(actor, .phase(_, _, let n, let digest, _)) where proposes:
+      case .observed(actor, .phase(_, _, let n, let digest, _)) where isProposing:
         // A faulty primary may send a different proposal from the one that it logs, so do not
         // report the logged one.
         if !isFaulty {
           candidate = (2, "proposes \(formatter.name(of: digest)) as seq \(n.number)")
         }
-      case .observed(actor, let observation): candidate = outcome(observation)
+      case .observed(actor, let observation): candidate = rankedOutcome(observation)
       case .timerSet(actor, .viewChange, _)
-      where event[0].kind.messageWithID?.message.kind == .request:
+      where stepEvents[0].kind.messageWithID?.message.kind == .request:
         candidate = (1, "starts its timer")
       default: break
       }
-      if let candidate, candidate.rank >= best?.rank ?? 0 { best = candidate }
+      if let candidate, candidate.rank >= mostImportant?.rank ?? 0 { mostImportant = candidate }
     }
-    return joining + undoing + (best.map { [$0.text] } ?? [])
+    return joinClauses + rollbackClauses + (mostImportant.map { [$0.text] } ?? [])
   }
 
   /// Whether an event reports that a tentative execution has become final.
@@ -147,17 +157,17 @@ package struct Narrator {
     return result.rule == .rollBack && result.verdict == .notYet && result.values[.n] == n.number
   }
 
-  private func outcome(_ observation: Observation) -> (rank: Int, text: String)? {
+  private func rankedOutcome(_ observation: Observation) -> (rank: Int, text: String)? {
     switch observation {
     case .phase(.prePrepared, _, let n, _, _): (2, "pre-prepares seq \(n.number)")
-    case .phase(let phase, _, let n, _, _): (2, "has \(phase.word) seq \(n.number)")
+    case .phase(let phase, _, let n, _, _): (2, "has \(phase.name) seq \(n.number)")
     case .executedBatch(let n, _): (3, "executes seq \(n.number)")
     case .stable(let proof, _, _): (4, "makes checkpoint \(proof.sequence.number) stable")
     case .transferred(let n, _): (5, "installs the state of checkpoint \(n.number)")
     case .view(let view, let isActive, _):
       (
         6,
-        "\(isActive ? "enters" : formatter.terms.requests) "
+        "\(isActive ? "enters" : formatter.terms.requestViewVerb) "
           + "\(formatter.terms.view) \(view.name)"
       )
     case .epoch(let members): (7, "enters epoch \(members.epoch)")
@@ -177,23 +187,24 @@ package struct Narrator {
 
   /// Describes the messages that a correct node sends: one clause for resent messages and one for
   /// new ones.
-  private func sending(in event: [TraceEvent], after cause: TraceEvent.Kind) -> [String] {
-    let copies: [TraceEvent.Kind] = event.map(\.kind).filter {
+  private func sendingClauses(in stepEvents: [TraceEvent], after cause: TraceEvent.Kind) -> [String]
+  {
+    let allSends: [TraceEvent.Kind] = stepEvents.map(\.kind).filter {
       if case .send = $0 { true } else { false }
     }
     return [true, false].compactMap { isResend in
-      let sends: [TraceEvent.Kind] = copies.filter { $0.isResend(after: cause) == isResend }
+      let sends: [TraceEvent.Kind] = allSends.filter { $0.isResend(after: cause) == isResend }
       let kinds: [Message.Kind] = sends.compactMap(\.messageWithID?.message.kind).uniqued()
       let recipients: [Principal] = sends.compactMap(\.recipient).uniqued()
       guard let first = recipients.first else { return nil }
-      let target: String =
+      let recipientSuffix: String =
         recipients.count == 1
         ? " to \(first)" : kinds == [.request] || kinds == [.read] ? " to all replicas" : ""
       if kinds == [.request], cause.messageWithID?.message.kind == .request {
-        return "forwards it" + target
+        return "forwards it" + recipientSuffix
       }
       return (isResend ? "resends " : "sends ") + EventFormatter.list(kinds.map(\.rawValue))
-        + target
+        + recipientSuffix
     }
   }
 
@@ -208,17 +219,18 @@ package struct Narrator {
     if hasOutcome, ruleResult.verdict != .refused { return nil }
     guard ruleResult.verdict == .accepted else { return formatter.sentence(ruleResult) }
     if ruleResult.rule == .relayRequest { return nil }
-    guard let have = ruleResult.values[.have], let need = ruleResult.values[.need],
+    guard let voteCount = ruleResult.values[.have], let requiredCount = ruleResult.values[.need],
       message.kind != .status
     else {
       return formatter.sentence(ruleResult)
     }
-    return have > need ? "quorum already reached" : "it has \(have) of the \(need) needed"
+    return voteCount > requiredCount
+      ? "quorum already reached" : "it has \(voteCount) of the \(requiredCount) needed"
   }
 
   /// Describes how the `each` command dropped, held or released several messages in one step; nil
   /// for any other events.
-  private func actionOnCopies(_ events: [TraceEvent]) -> [String]? {
+  private func describeBulkMessageAction(_ events: [TraceEvent]) -> [String]? {
     let outcomes: [String] = events.compactMap { event in
       switch event.kind {
       case .drop(_, _, _, _, .dropped): "lost"
@@ -232,10 +244,10 @@ package struct Narrator {
     else { return nil }
     let recipients: [String] = events.compactMap(\.kind.recipient).uniqued().sorted().map(
       \.description)
-    let copies: String = "\(events.count) \(kind.plural)"
+    let countedMessagesText: String = "\(events.count) \(kind.pluralName)"
     return [
-      "\(copies) to \(EventFormatter.list(recipients)) are \(outcomes[0])",
-      "\(copies) are \(outcomes[0])",
+      "\(countedMessagesText) to \(EventFormatter.list(recipients)) are \(outcomes[0])",
+      "\(countedMessagesText) are \(outcomes[0])",
     ]
   }
 
@@ -243,8 +255,8 @@ package struct Narrator {
   private func describeExternalEvent(_ cause: TraceEvent) -> [String] {
     switch cause.kind {
     case .drop(_, let message, let from, let to, let loss):
-      let lost: String = "\(name(message, sentBy: from)) from \(from) to \(to) is lost"
-      return ["\(lost): \(formatter.reason(loss, from, to))", lost]
+      let lossClause: String = "\(name(message, sentBy: from)) from \(from) to \(to) is lost"
+      return ["\(lossClause): \(formatter.reason(loss, from, to))", lossClause]
     case .hold(_, let message, let from, let to):
       return ["\(name(message, sentBy: from)) from \(from) to \(to) is held back"]
     case .release(_, let message, let from, let to, _):
@@ -268,7 +280,8 @@ package struct Narrator {
     case .fault(.cut(let links)): return ["new \(describeTraffic(links)) will be lost"]
     case .fault(.delay(let links, let delay)):
       return ["new \(describeTraffic(links)) will take \(delay.text) longer"]
-    case .fault(.partition) where !NetworkSummary(world).groups.isEmpty && cause.step == world.step:
+    case .fault(.partition)
+    where !NetworkSummary(world).partitionSides.isEmpty && cause.step == world.step:
       return ["the network splits: " + NetworkSummary(world).sentences[0], "the network splits"]
     case .fault(let command): return [formatter.sentence(cause), "now in effect: \(command.text)"]
     default: return [formatter.sentence(cause)]
@@ -276,19 +289,20 @@ package struct Narrator {
   }
 
   private func describeTraffic(_ links: LinkPattern) -> String {
-    guard links.only == .everything, !links.fromTwin, !links.toTwin else {
+    guard links.filter == .everything, !links.fromTwin, !links.toTwin else {
       return "messages \(links.text)"
     }
-    let ends: [String] = [links.from, links.to].map { $0?.description ?? "any node" }
+    let endpointNames: [String] = [links.from, links.to].map { $0?.description ?? "any node" }
     return links.bothWays
-      ? "messages between \(ends[0]) and \(ends[1])" : "messages from \(ends[0]) to \(ends[1])"
+      ? "messages between \(endpointNames[0]) and \(endpointNames[1])"
+      : "messages from \(endpointNames[0]) to \(endpointNames[1])"
   }
 }
 
 extension World {
   /// Capitalises a clause and adds a full stop; a leading client name stays in lower case.
   func asSentence(_ clause: String) -> String {
-    let isName: Bool = clients.contains { clause.hasPrefix($0.id.description) }
-    return (isName ? clause : clause.sentenceCased) + "."
+    let startsWithClientName: Bool = clients.contains { clause.hasPrefix($0.id.description) }
+    return (startsWithClientName ? clause : clause.sentenceCased) + "."
   }
 }

@@ -68,7 +68,7 @@ extension Command {
     func effectLabel(_ effect: String, _ links: LinkPattern, hasNoEffect: Bool = false)
       -> LinkEffect
     {
-      let words = LinkPattern(from: nil, to: nil, only: links.only).text.split(separator: " ")
+      let words = LinkPattern(from: nil, to: nil, only: links.filter).text.split(separator: " ")
       // A delay or percentage of zero exempts the messages from a broader fault, so it is labelled
       // "normal".
       return .other(
@@ -76,7 +76,7 @@ extension Command {
           .joined(separator: " "))
     }
     return switch self {
-    case .cut(let links) where links.only == .everything: .cut
+    case .cut(let links) where links.filter == .everything: .cut
     case .cut(let links): effectLabel("cut", links)
     case .holdLink(let links): effectLabel("held", links)
     case .delay(let links, let duration):

@@ -20,21 +20,21 @@ package struct LinkCondition: Hashable, Sendable {
   /// The fault's effect, for matching against ``ActiveLinkFault/effect``.
   let effect: LinkEffect
   /// The messages that the fault applies to.
-  let messages: MessageFilter
+  let messageFilter: MessageFilter
   let outcome: Outcome
 
   package var kindName: String { "\(kind)" }
 
   /// A plural noun for the affected messages, such as `COMMITs`; `links` if all messages are
   /// affected.
-  var subject: String {
-    messages.kind?.plural ?? (messages == .everything ? "links" : "some messages")
+  var affectedMessagesNoun: String {
+    messageFilter.kind?.pluralName ?? (messageFilter == .everything ? "links" : "some messages")
   }
 
   /// Returns whether both faults have the same outcome for the same kind of message.
   func hasSameOutcome(as other: LinkCondition) -> Bool {
-    outcome == other.outcome && messages.kind == other.messages.kind
-      && (messages == .everything) == (other.messages == .everything)
+    outcome == other.outcome && messageFilter.kind == other.messageFilter.kind
+      && (messageFilter == .everything) == (other.messageFilter == .everything)
   }
 }
 
@@ -52,10 +52,10 @@ extension [LinkCondition] {
   /// A label such as `COMMITs cut`, if all the faults have the same outcome for one kind of
   /// message; otherwise nil.
   package var messagesLabel: String? {
-    guard let first, first.messages.kind != nil, allSatisfy(first.hasSameOutcome) else {
+    guard let first, first.messageFilter.kind != nil, allSatisfy(first.hasSameOutcome) else {
       return nil
     }
-    return "\(first.subject) \(first.outcome.rawValue)"
+    return "\(first.affectedMessagesNoun) \(first.outcome.rawValue)"
   }
 }
 
@@ -70,7 +70,7 @@ extension World {
       ) -> LinkCondition {
         LinkCondition(
           kind: kind, text: text, links: fault.links, effect: effect,
-          messages: pattern?.only ?? .everything, outcome: outcome)
+          messageFilter: pattern?.filter ?? .everything, outcome: outcome)
       }
       switch fault.command {
       case .delay(let pattern, let time) where time > .seconds(0),
@@ -79,7 +79,7 @@ extension World {
       case .lose(let pattern, let percent) where percent > 0:
         return condition(
           .lossy, effect.description,
-          percent == 100 && pattern.only != .everything ? .lost : .lossy, pattern)
+          percent == 100 && pattern.filter != .everything ? .lost : .lossy, pattern)
       case .duplicateLink(let pattern, 1...):
         return condition(.duplicating, effect.description, .duplicated, pattern)
       case .holdLink(let pattern): return condition(.held, effect.description, .held, pattern)

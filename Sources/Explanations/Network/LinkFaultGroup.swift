@@ -29,7 +29,7 @@ struct LinkFaultGroup {
   }
 
   /// A description that omits the endpoints, such as `COMMITs lost`.
-  var shortText: String { "\(subject) \(condition.outcome.rawValue)" }
+  var shortText: String { "\(affectedMessagesNoun) \(condition.outcome.rawValue)" }
 
   /// Describes the group, as in `COMMITs to R3 lost`.
   ///
@@ -41,35 +41,40 @@ struct LinkFaultGroup {
       ends.filter { $0.principal != from.principal && ($0.isReplica || from.isReplica) }
         .map { Ends(from: from, to: $0) }
     }
-    let faulty: [Ends] = allLinks.filter(links.contains)
-    guard faulty != allLinks else {
-      return condition.messages == .everything ? "all " + shortText : shortText
+    let faultyLinks: [Ends] = allLinks.filter(links.contains)
+    guard faultyLinks != allLinks else {
+      return condition.messageFilter == .everything ? "all " + shortText : shortText
     }
-    let senders: [LinkEndpoint] = ends.filter { end in faulty.contains { $0.from == end } }
-    let receivers: [LinkEndpoint] = ends.filter { end in faulty.contains { $0.to == end } }
-    let isolated: [LinkEndpoint] = ends.filter { end in
+    let senders: [LinkEndpoint] = ends.filter { end in faultyLinks.contains { $0.from == end } }
+    let receivers: [LinkEndpoint] = ends.filter { end in faultyLinks.contains { $0.to == end } }
+    let isolatedEndpoints: [LinkEndpoint] = ends.filter { end in
       allLinks.allSatisfy { ($0.from != end && $0.to != end) || links.contains($0) }
     }
-    let direction: String
-    if faulty == allLinks.filter({ receivers.contains($0.to) }) {
-      direction = "to \(names(receivers))"
-    } else if faulty == allLinks.filter({ senders.contains($0.from) }) {
-      direction = "from \(names(senders))"
-    } else if faulty == allLinks.filter({ isolated.contains($0.from) || isolated.contains($0.to) })
+    let directionPhrase: String
+    if faultyLinks == allLinks.filter({ receivers.contains($0.to) }) {
+      directionPhrase = "to \(names(receivers))"
+    } else if faultyLinks == allLinks.filter({ senders.contains($0.from) }) {
+      directionPhrase = "from \(names(senders))"
+    } else if faultyLinks
+      == allLinks.filter({
+        isolatedEndpoints.contains($0.from) || isolatedEndpoints.contains($0.to)
+      })
     {
-      direction = "of \(names(isolated))"
-    } else if faulty == allLinks.filter({ senders.contains($0.from) && receivers.contains($0.to) })
+      directionPhrase = "of \(names(isolatedEndpoints))"
+    } else if faultyLinks
+      == allLinks.filter({ senders.contains($0.from) && receivers.contains($0.to) })
     {
-      direction =
+      directionPhrase =
         senders == receivers
         ? "between \(names(senders))" : "from \(names(senders)) to \(names(receivers))"
     } else {
-      return condition.messages == .everything ? "some " + shortText : shortText
+      return condition.messageFilter == .everything ? "some " + shortText : shortText
     }
-    return "\(subject) \(direction) \(condition.outcome.rawValue)"
+    return "\(affectedMessagesNoun) \(directionPhrase) \(condition.outcome.rawValue)"
   }
 
-  private var subject: String {
-    links.count == 1 && condition.messages == .everything ? "link" : condition.subject
+  private var affectedMessagesNoun: String {
+    links.count == 1 && condition.messageFilter == .everything
+      ? "link" : condition.affectedMessagesNoun
   }
 }

@@ -11,32 +11,33 @@ extension NetworkSummary {
   private var linkLabels: [String] {
     guard !faults.isEmpty else { return [] }
     let faultGroups: [LinkFaultGroup] = otherFaultGroups
-    let exact: String = phrases(otherFaults).joined(separator: ", ")
-    guard !groups.isEmpty else {
-      guard let mostSevere = faultGroups.first?.shortText else {
-        return ["link " + exact, "links"]
+    let detailedText: String = phrases(otherFaults).joined(separator: ", ")
+    guard !partitionSides.isEmpty else {
+      guard let mostSevereText = faultGroups.first?.shortText else {
+        return ["link " + detailedText, "links"]
       }
-      let shortest: String =
-        mostSevere + (faultGroups.count > 1 ? " +\(faultGroups.count - 1) more" : "")
+      let shortestText: String =
+        mostSevereText + (faultGroups.count > 1 ? " +\(faultGroups.count - 1) more" : "")
       return [
-        "link " + exact,
+        "link " + detailedText,
         faultGroups.map { $0.text(among: endpoints, names: Self.compactList) }.joined(
           separator: ", "),
-        faultGroups.count > 2 ? shortest : faultGroups.map(\.shortText).joined(separator: ", "),
-        shortest,
+        faultGroups.count > 2 ? shortestText : faultGroups.map(\.shortText).joined(separator: ", "),
+        shortestText,
         "links",
       ]
     }
     let otherFaultSuffixes: [String] =
-      otherFaults.isEmpty ? ["", ""] : [", " + exact, " +\(max(faultGroups.count, 1)) more"]
-    let replicas = groups.map { $0.filter(\.isReplica) }
+      otherFaults.isEmpty
+      ? ["", ""] : [", " + detailedText, " +\(max(faultGroups.count, 1)) more"]
+    let replicaGroups = partitionSides.map { $0.filter(\.isReplica) }
     func partitionLabel(_ groups: [[LinkEndpoint]], _ names: ([LinkEndpoint]) -> String) -> String {
       "partition " + groups.map(names).joined(separator: " | ")
     }
     return [
-      partitionLabel(groups, Self.fullList) + otherFaultSuffixes[0],
-      partitionLabel(replicas, Self.fullList) + otherFaultSuffixes[1],
-      partitionLabel(replicas, Self.compactList) + otherFaultSuffixes[1],
+      partitionLabel(partitionSides, Self.fullList) + otherFaultSuffixes[0],
+      partitionLabel(replicaGroups, Self.fullList) + otherFaultSuffixes[1],
+      partitionLabel(replicaGroups, Self.compactList) + otherFaultSuffixes[1],
       "partition" + otherFaultSuffixes[1],
       "partition", "links",
     ]
@@ -44,34 +45,34 @@ extension NetworkSummary {
 
   /// The faults that are not part of the partition.
   private var otherFaultGroups: [LinkFaultGroup] {
-    let remaining: Set<ActiveLinkFault> = Set(otherFaults)
+    let nonPartitionFaults: Set<ActiveLinkFault> = Set(otherFaults)
     return LinkFaultGroup.groups(
       of: conditions.map { condition in
-        var part: LinkCondition = condition
-        part.links.removeAll {
-          !remaining.contains(
+        var trimmedCondition: LinkCondition = condition
+        trimmedCondition.links.removeAll {
+          !nonPartitionFaults.contains(
             ActiveLinkFault(from: $0.ends.from, to: $0.ends.to, effect: condition.effect))
         }
-        return part
+        return trimmedCondition
       })
   }
 
   private var timeoutLabels: [String] {
-    guard !timeouts.isEmpty else { return [] }
-    let names = timeouts.map { LinkEndpoint(principal: .replica($0.replica)) }
+    guard !timeoutOverrides.isEmpty else { return [] }
+    let overriddenReplicas = timeoutOverrides.map { LinkEndpoint(principal: .replica($0.replica)) }
     return [
-      timeouts.map { "\($0.replica) \($0.text)" }.joined(separator: ", "),
-      "timeout \(Self.compactList(names))", "T",
+      timeoutOverrides.map { "\($0.replica) \($0.text)" }.joined(separator: ", "),
+      "timeout \(Self.compactList(overriddenReplicas))", "T",
     ]
   }
 
   /// One phrase each for the partition, every other link fault, and every replica with its own
   /// timeout.
   package var sentences: [String] {
-    let partition = groups.map(Self.fullList).joined(separator: " | ")
-    return (groups.isEmpty ? [] : ["partition \(partition)"])
+    let partition = partitionSides.map(Self.fullList).joined(separator: " | ")
+    return (partitionSides.isEmpty ? [] : ["partition \(partition)"])
       + phrases(otherFaults).map { "link \($0)" }
-      + timeouts.map { "\($0.replica) has its own view-change timeout (\($0.text))" }
+      + timeoutOverrides.map { "\($0.replica) has its own view-change timeout (\($0.text))" }
   }
 
   /// Whether a replica or client has a faulty link.
@@ -83,38 +84,39 @@ extension NetworkSummary {
   /// first; empty if it has neither.
   package func labels(of id: ReplicaID) -> [String] {
     let principal = Principal.replica(id)
-    let timeout = timeouts.first { $0.replica == id }.map { [$0.text, "T"] } ?? []
-    let count = Set(
+    let timeoutVariants = timeoutOverrides.first { $0.replica == id }.map { [$0.text, "T"] } ?? []
+    let faultyLinkCount = Set(
       faults.filter { $0.from.principal == principal || $0.to.principal == principal }.map {
         [$0.from, $0.to]
       }
     ).count
-    guard count > 0 else { return timeout }
+    guard faultyLinkCount > 0 else { return timeoutVariants }
     let replicas = endpoints.filter(\.isReplica)
-    let links = [
-      phrases(of: principal, endpoints, Self.fullList),
-      phrases(of: principal, replicas, Self.fullList),
-      phrases(of: principal, replicas, Self.compactList), pluralised(count, "link"), "links",
+    let linkVariants = [
+      faultsText(of: principal, endpoints, Self.fullList),
+      faultsText(of: principal, replicas, Self.fullList),
+      faultsText(of: principal, replicas, Self.compactList), pluralised(faultyLinkCount, "link"),
+      "links",
     ].filter { !$0.isEmpty }
-    return Self.joinVariants([links, timeout], ", ")
+    return Self.joinVariants([linkVariants, timeoutVariants], ", ")
   }
 
   /// Describes the link faults between a replica and `others`.
   ///
   /// If the replica runs as two copies (twins) whose faults differ, each copy is described
   /// separately.
-  private func phrases(
+  private func faultsText(
     of principal: Principal, _ others: [LinkEndpoint], _ names: ([LinkEndpoint]) -> String
   ) -> String {
     let others = others.filter { $0.principal != principal }
-    let copies = endpoints.filter { $0.principal == principal }
-    let descriptions = copies.map { phrases(of: $0, others, names) }
+    let replicaEndpoints = endpoints.filter { $0.principal == principal }
+    let descriptions = replicaEndpoints.map { faultsText(of: $0, others, names) }
     guard Set(descriptions).count > 1 else { return descriptions.first ?? "" }
-    return zip(copies, descriptions).filter { !$1.isEmpty }.map { "\($0): \($1)" }.joined(
+    return zip(replicaEndpoints, descriptions).filter { !$1.isEmpty }.map { "\($0): \($1)" }.joined(
       separator: ", ")
   }
 
-  private func phrases(
+  private func faultsText(
     of endpoint: LinkEndpoint, _ others: [LinkEndpoint], _ names: ([LinkEndpoint]) -> String
   ) -> String {
     let endpointFaults = faults.filter { $0.from == endpoint || $0.to == endpoint }
@@ -153,9 +155,9 @@ extension NetworkSummary {
       outgoingLinks(endpoint).map { ($1, $0) }
     }
     let allLinks: [(LinkEndpoint, LinkEndpoint)] = endpoints.flatMap(outgoingLinks)
-    var unlisted = Set(faults)
+    var unlistedFaults = Set(faults)
     return faults.compactMap { fault in
-      guard unlisted.contains(fault) else { return nil }
+      guard unlistedFaults.contains(fault) else { return nil }
       let (from, to) = (fault.from, fault.to)
       /// Returns one phrase for all `links`, written as `name`, and removes their faults from
       /// `unlistedFaults`.
@@ -163,8 +165,8 @@ extension NetworkSummary {
       /// The result is nil if any of the links lacks the fault or has already been described.
       func listOnce(_ name: String, _ links: [(LinkEndpoint, LinkEndpoint)]) -> String? {
         let linkFaults = links.lazy.map { ActiveLinkFault(from: $0, to: $1, effect: fault.effect) }
-        guard linkFaults.allSatisfy({ unlisted.contains($0) }) else { return nil }
-        unlisted.subtract(linkFaults)
+        guard linkFaults.allSatisfy({ unlistedFaults.contains($0) }) else { return nil }
+        unlistedFaults.subtract(linkFaults)
         return "\(name) \(fault.effect)"
       }
       return listOnce("*>*", allLinks)
@@ -191,21 +193,21 @@ extension NetworkSummary {
     }
   }
 
-  private static func fullList(_ names: [LinkEndpoint]) -> String {
-    names.map(\.description).joined(separator: " ")
+  private static func fullList(_ endpoints: [LinkEndpoint]) -> String {
+    endpoints.map(\.description).joined(separator: " ")
   }
 
   /// Lists endpoints, abbreviating three or more consecutive replicas as a range such as `R0-R6`.
-  private static func compactList(_ names: [LinkEndpoint]) -> String {
+  private static func compactList(_ endpoints: [LinkEndpoint]) -> String {
     var runs: [[LinkEndpoint]] = []
-    for name in names {
-      if !name.isTwin, let previous = runs.last?.last, !previous.isTwin,
-        case (.replica(let last), .replica(let next)) = (previous.principal, name.principal),
+    for endpoint in endpoints {
+      if !endpoint.isTwin, let previous = runs.last?.last, !previous.isTwin,
+        case (.replica(let last), .replica(let next)) = (previous.principal, endpoint.principal),
         next.index == last.index + 1
       {
-        runs[runs.count - 1].append(name)
+        runs[runs.count - 1].append(endpoint)
       } else {
-        runs.append([name])
+        runs.append([endpoint])
       }
     }
     return runs.map { $0.count < 3 ? fullList($0) : "\($0[0])-\($0[$0.count - 1])" }

@@ -8,14 +8,14 @@ package struct NetworkSummary: Equatable, Sendable {
   /// replicas.
   ///
   /// A client belongs to a side if it reaches only that side.
-  package private(set) var groups: [[LinkEndpoint]] = []
+  package private(set) var partitionSides: [[LinkEndpoint]] = []
   /// The faults that are not part of the partition.
   package private(set) var otherFaults: [ActiveLinkFault] = []
   /// All link endpoints: the replicas, then the clients.
   ///
   /// A replica that runs twice is followed directly by its second copy (its twin).
   package let endpoints: [LinkEndpoint]
-  package let timeouts: [TimeoutOverride]
+  package let timeoutOverrides: [TimeoutOverride]
   /// The link faults grouped by the command that caused them, the most severe first.
   let conditions: [LinkCondition]
 
@@ -23,21 +23,25 @@ package struct NetworkSummary: Equatable, Sendable {
     faults = world.activeLinkFaults
     otherFaults = faults
     conditions = world.linkConditions
-    timeouts = world.timeoutOverrides
+    timeoutOverrides = world.timeoutOverrides
     let replicas = world.machines.flatMap { id in
       [LinkEndpoint(principal: .replica(id))]
         + (world.twin(of: id) == nil ? [] : [LinkEndpoint(principal: .replica(id), isTwin: true)])
     }
     let clients = world.clients.map { LinkEndpoint(principal: .client($0.id)) }
     endpoints = replicas + clients
-    findGroups(replicas, clients)
+    findPartitionSides(replicas, clients)
   }
 
-  private mutating func findGroups(_ replicas: [LinkEndpoint], _ clients: [LinkEndpoint]) {
-    var cut: [LinkEndpoint: Set<LinkEndpoint>] = [:]
-    for fault in faults where fault.isCut { cut[fault.from, default: []].insert(fault.to) }
-    guard !cut.isEmpty else { return }
-    func isCut(_ from: LinkEndpoint, _ to: LinkEndpoint) -> Bool { cut[from]?.contains(to) == true }
+  private mutating func findPartitionSides(_ replicas: [LinkEndpoint], _ clients: [LinkEndpoint]) {
+    var cutReceiversBySender: [LinkEndpoint: Set<LinkEndpoint>] = [:]
+    for fault in faults where fault.isCut {
+      cutReceiversBySender[fault.from, default: []].insert(fault.to)
+    }
+    guard !cutReceiversBySender.isEmpty else { return }
+    func isCut(_ from: LinkEndpoint, _ to: LinkEndpoint) -> Bool {
+      cutReceiversBySender[from]?.contains(to) == true
+    }
     func areConnected(_ first: LinkEndpoint, _ second: LinkEndpoint) -> Bool {
       !isCut(first, second) && !isCut(second, first)
     }
@@ -72,7 +76,7 @@ package struct NetworkSummary: Equatable, Sendable {
         groups[reachableGroups[0]].append(client)
       }
     }
-    self.groups = groups
+    self.partitionSides = groups
     func group(of end: LinkEndpoint) -> Int? { groups.firstIndex { $0.contains(end) } }
     otherFaults = faults.filter { fault in
       guard fault.isCut, let from = group(of: fault.from), let to = group(of: fault.to) else {

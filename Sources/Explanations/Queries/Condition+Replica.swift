@@ -25,7 +25,8 @@ extension Condition {
     case .contains(let set, let entry, let digest, _): .contains(set, entry, digest, scope)
     case .sent(let pattern, let relation, let number):
       .sent(
-        LinkPattern(from: .replica(replica), to: pattern.to, only: pattern.only), relation, number)
+        LinkPattern(from: .replica(replica), to: pattern.to, only: pattern.filter), relation, number
+      )
     case .timer(_, let name): .timer(.replica(replica), name)
     case .disk(let inner): .disk(inner.applied(to: replica))
     case .accepted, .violated, .idle, .time: self

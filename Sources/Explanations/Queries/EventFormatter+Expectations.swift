@@ -15,7 +15,7 @@ extension EventFormatter {
     case .among(_, let inner): return whyNot(inner, in: world)
     case .not(let inner): return whyTrue(inner, in: world)
     case .phase(let phase, let n, let name, let scope):
-      let milestone = Milestone.allCases.first { $0.name == phase.word }
+      let milestone = Milestone.allCases.first { $0.name == phase.name }
       return whyNotReached(milestone, n, scope, condition, name, in: world)
     case .executed(let n, let name, let scope):
       return whyNotReached(.executed, n, scope, condition, name, in: world)
@@ -30,24 +30,25 @@ extension EventFormatter {
       guard let replica = failingReplica(condition, scope, in: world),
         let status = world.viewStatus(of: replica)
       else { return [] }
-      let state =
+      let viewStatusText =
         "\(status.isActive ? "is in" : "is changing to") \(terms.view) \(status.view.name)"
-      let reason = status.view < view ? world.progress().first.map { lines($0.reason) } ?? [] : []
-      let colon: String = reason.isEmpty ? "" : ":"
-      return ["\(replica) \(state)\(colon)"] + reason.map { "  " + $0 }
+      let reasonLines =
+        status.view < view ? world.waitingRequests().first.map { lines($0.reason) } ?? [] : []
+      let colon: String = reasonLines.isEmpty ? "" : ":"
+      return ["\(replica) \(viewStatusText)\(colon)"] + reasonLines.map { "  " + $0 }
     case .stable(_, let scope):
       guard let replica = failingReplica(condition, scope, in: world),
-        let state = world.pbft(replica)
+        let replicaState = world.pbft(replica)
       else {
         return []
       }
-      let nextCheckpoint = world.nextCheckpoint(at: state)
+      let nextCheckpoint = world.nextCheckpointTally(at: replicaState)
       let checkpointNote = nextCheckpoint.map {
         "; it has \($0.tally.have) of \($0.tally.need) required CHECKPOINTs for "
           + "\($0.sequence.label)"
       }
       return [
-        "\(replica)'s last stable checkpoint is at \(state.low.label)\(checkpointNote ?? "")"
+        "\(replica)'s last stable checkpoint is at \(replicaState.lowWatermark.label)\(checkpointNote ?? "")"
       ]
     case .value(let key, _, let scope):
       guard let replica = failingReplica(condition, scope, in: world) else { return [] }
@@ -56,8 +57,8 @@ extension EventFormatter {
         "\(replica) has \(value.map { "\(key) = \(quotedIfNeeded($0))" } ?? "no value for \(key)")"
       ]
     case .refused(let rule, let scope):
-      let others: [Condition] = [.nothingNew(rule, scope), .notYet(rule, scope)]
-      return others.filter(world.holds).map {
+      let alternativeConditions: [Condition] = [.nothingNew(rule, scope), .notYet(rule, scope)]
+      return alternativeConditions.filter(world.holds).map {
         "the rule gave a verdict other than `refused`; write `\($0.text)` instead"
       }
     case .measure, .notYet, .nothingNew, .acceptedRule, .sent, .contains, .disk, .crashed, .faulty,
@@ -93,7 +94,7 @@ extension EventFormatter {
     if case .replica(let replica) = scope {
       return replica.index < world.machines.count ? replica : nil
     }
-    return world.correct.first { !world.holds(condition.applied(to: $0)) }
+    return world.correctReplicas.first { !world.holds(condition.applied(to: $0)) }
   }
 
   /// Explains why a condition that was expected to be false is true.
@@ -102,7 +103,7 @@ extension EventFormatter {
     case .violated(let invariant):
       return world.violations(of: invariant).first.map { [sentence($0)] } ?? []
     case .phase(let phase, let n, _, .replica(let replica)) where n > .zero:
-      guard let milestone = Milestone.allCases.first(where: { $0.name == phase.word }),
+      guard let milestone = Milestone.allCases.first(where: { $0.name == phase.name }),
         world.hasReached(milestone, n, at: replica)
       else { return [] }
       return answer(.milestone(replica, milestone, n), in: world)
@@ -129,17 +130,17 @@ extension EventFormatter {
     case .or(let left, let right):
       guard whyUnreachable(right, in: world) != nil else { return nil }
       return whyUnreachable(left, in: world)
-    case .measure(let measure, let relation, let wanted, let scope) where relation != .atLeast:
+    case .measure(let measure, let relation, let targetValue, let scope) where relation != .atLeast:
       return blockingReason(scope, in: world) { summary in
-        let (current, target) =
+        let (currentValue, targetText) =
           switch measure {
-          case .executed: (summary.lastExecuted.number, "seq \(wanted)")
-          case .view, .changing: (summary.view.number, "view \(View(wanted).name)")
+          case .executed: (summary.lastExecuted.number, "seq \(targetValue)")
+          case .view, .changing: (summary.view.number, "view \(View(targetValue).name)")
           case .stable:
-            (summary.watermarks?.lowerBound.number ?? 0, "the checkpoint at seq \(wanted)")
+            (summary.watermarks?.lowerBound.number ?? 0, "the checkpoint at seq \(targetValue)")
           }
-        return current > wanted
-          ? "\(summary.id) is already past \(target) and will not go back" : nil
+        return currentValue > targetValue
+          ? "\(summary.id) is already past \(targetText) and will not go back" : nil
       }
     case .not(.violated):
       return "an invariant has already been violated"
@@ -157,9 +158,9 @@ extension EventFormatter {
     switch scope {
     case .replica(let id): return reason(world.summary(of: id))
     case .allCorrect:
-      return world.correct.compactMap { reason(world.summary(of: $0)) }.first
+      return world.correctReplicas.compactMap { reason(world.summary(of: $0)) }.first
     case .anyCorrect:
-      let reasons = world.correct.map { reason(world.summary(of: $0)) }
+      let reasons = world.correctReplicas.map { reason(world.summary(of: $0)) }
       return reasons.contains(nil) ? nil : reasons.first ?? nil
     }
   }

@@ -14,14 +14,14 @@ extension EventFormatter {
   private func replyClause(_ fact: Reason.Fact) -> String? {
     switch fact {
     case .replyQuorum(let cause):
-      let why: String =
+      let causeText: String =
         switch cause {
         case .tentative: "a tentative execution can be rolled back, so its result needs"
         case .read: "a read is not ordered, so its result needs"
         case .fastReads: "a fast read must see every accepted write, so each result needs"
         case .setting: "with replies=quorum, each result needs"
         }
-      return cluster.replacingFormulas(in: "\(why) 2f + 1 matching replies")
+      return cluster.replacingFormulas(in: "\(causeText) 2f + 1 matching replies")
     case .mixedViews(let client, let views):
       return "\(client) has tentative replies from views \(Self.list(views.map(\.name))), and only "
         + "those of one view count together"
@@ -43,12 +43,12 @@ extension EventFormatter {
         + (need == 1 ? "1 committed reply" : "\(need) committed replies")
     case .readLost(let replica): return "the READ to \(replica) or its answer is lost"
     case .readWaits(let replica, let obstacle):
-      return "\(replica) holds back its answer until \(end(of: obstacle))"
+      return "\(replica) holds back its answer until \(resolutionClause(of: obstacle))"
     default: return nil
     }
   }
 
-  private func end(of obstacle: Reason.ReadObstacle) -> String {
+  private func resolutionClause(of obstacle: Reason.ReadObstacle) -> String {
     switch obstacle {
     case .uncommitted(let n): "its tentative execution of \(n.label) commits"
     case .rolledBack(let n): "it has executed \(n.label), for which it may have replied before"
@@ -74,21 +74,21 @@ extension EventFormatter {
   private func macClause(_ fact: Reason.Fact) -> String? {
     switch fact {
     case .unusableMAC(let kind, let author, let receiver, let problem):
-      let why: String =
+      let causeText: String =
         switch problem {
         case .invalid: "its MAC is invalid"
         case .oldKey: "its MAC uses a key that \(receiver) has replaced"
         case .forwarded(let sender): "\(sender) forwards it, and a MAC counts only from its author"
         }
-      return "\(author)'s \(kind.rawValue) cannot count at \(receiver), because \(why)"
+      return "\(author)'s \(kind.rawValue) cannot count at \(receiver), because \(causeText)"
     case .invalidRequestMACs(let request, let replicas):
       return "\(request) has an invalid MAC for \(Self.list(replicas))"
     case .unverifiedRequest(let replica, let n, let have, let need):
       return "\(replica) cannot verify the request in the PRE-PREPARE for \(n.label), and "
-        + vouching(backups: have - 1, missing: max(need - have, 1))
+        + vouchingClause(backupCount: have - 1, missingCount: max(need - have, 1))
     case .newViewWaits(let primary, let view, let obstacle):
       return "\(primary), the primary of view \(view.name), \(verbPhrase(obstacle))"
-        + details(obstacle)
+        + countsSuffix(obstacle)
     case .acknowledgements(let author, let primary, let have, let need):
       return "\(primary) has \(have) of \(need) required VIEW-CHANGE-ACK\(need == 1 ? "" : "s") "
         + "for \(author)'s VIEW-CHANGE"
@@ -104,13 +104,15 @@ extension EventFormatter {
   /// many more PREPAREs are needed.
   ///
   /// The counts match those on the Quorums tab.
-  private func vouching(backups: Int, missing: Int) -> String {
-    let vouchers: String =
-      backups == 0
-      ? "the primary vouches" : "the primary and \(backups) backup\(backups == 1 ? "" : "s") vouch"
-    let votes: String =
-      missing == 1 ? "PREPARE from another backup is" : "PREPAREs from other backups are"
-    return "only \(vouchers) for it; \(missing) \(backups == 0 ? "" : "more ")\(votes) needed"
+  private func vouchingClause(backupCount: Int, missingCount: Int) -> String {
+    let vouchersText: String =
+      backupCount == 0
+      ? "the primary vouches"
+      : "the primary and \(backupCount) backup\(backupCount == 1 ? "" : "s") vouch"
+    let missingVotesText: String =
+      missingCount == 1 ? "PREPARE from another backup is" : "PREPAREs from other backups are"
+    return
+      "only \(vouchersText) for it; \(missingCount) \(backupCount == 0 ? "" : "more ")\(missingVotesText) needed"
   }
 
   /// Describes why a new primary cannot send NEW-VIEW yet, as a verb phrase to follow the primary's
@@ -128,26 +130,28 @@ extension EventFormatter {
 
   /// Returns a suffix for `verbPhrase(_:)` with the counts that show why the new primary cannot
   /// send its NEW-VIEW.
-  func details(_ obstacle: NewViewObstacle) -> String {
+  func countsSuffix(_ obstacle: NewViewObstacle) -> String {
     switch obstacle {
-    case .checkpoint(let holders, let quorum):
-      return ": none is both held by \(holders) replicas and not yet passed by \(quorum)"
-    case .undecided(let row, let vouchers, let quorum):
+    case .checkpoint(let requiredHolderCount, let quorum):
+      return
+        ": none is both held by \(requiredHolderCount) replicas and not yet passed by \(quorum)"
+    case .undecided(let row, let requiredVoucherCount, let quorum):
       var shortages: [String] = []
       for candidate in row.candidates {
-        let claim: String =
+        let candidateText: String =
           "\(name(of: candidate.entry.digest)) (view \(candidate.entry.view.name))"
-        if candidate.vouchers.count < vouchers {
+        if candidate.vouchingReplicas.count < requiredVoucherCount {
           shortages.append(
-            "\(candidate.vouchers.count) of \(vouchers) required replicas vouch for \(claim)")
+            "\(candidate.vouchingReplicas.count) of \(requiredVoucherCount) required replicas vouch for \(candidateText)"
+          )
         }
         if candidate.nonConflictingReplicas.count < quorum {
           shortages.append(
-            "\(candidate.nonConflictingReplicas.count) of \(quorum) required replicas have no conflict with \(claim)"
+            "\(candidate.nonConflictingReplicas.count) of \(quorum) required replicas have no conflict with \(candidateText)"
           )
         }
       }
-      shortages.append("\(row.unprepared.count) of \(quorum) required replicas allow null")
+      shortages.append("\(row.unpreparedReplicas.count) of \(quorum) required replicas allow null")
       return ": " + shortages.joined(separator: "; ")
     case .acknowledgements, .missingBody: return ""
     }

@@ -10,10 +10,10 @@ extension EventFormatter {
     guard world.supports(.inspection) else { return [world.pbftOnlyMessage] }
     switch query {
     case .progress:
-      let lines = world.progress().flatMap(lines)
+      let lines = world.waitingRequests().flatMap(lines)
       return lines.isEmpty ? ["no client is waiting for a result"] : lines
     case .client(let client):
-      let lines = world.progress().filter { $0.request.client == client }.flatMap(lines)
+      let lines = world.waitingRequests().filter { $0.request.client == client }.flatMap(lines)
       return lines.isEmpty ? ["\(client) has no outstanding request"] : lines
     case .milestone(let replica, let milestone, let n):
       guard replica.index < world.machines.count else { return ["there is no replica \(replica)"] }
@@ -72,42 +72,46 @@ extension EventFormatter {
     _ milestone: Milestone, _ n: SequenceNumber, _ replica: Replica
   ) -> String {
     let statement = "\(replica.id) has \(milestone.name) \(n.label)"
-    guard n > replica.low else {
+    guard n > replica.lowWatermark else {
       return
         "\(replica.id) has discarded the messages for \(n.label), because its stable checkpoint "
-        + "at \(replica.low.label) covers them"
+        + "at \(replica.lowWatermark.label) covers them"
     }
     // If the replica executed a batch that others forwarded in DECIDED messages, its log may hold a
     // different proposal.
     let hasSkippedVotes: Bool =
       replica.settings.forwardsDecisions && n <= replica.lastExecuted
       && replica.phase(of: n) < .committed
-    guard let slot = replica.log[n], let accepted = slot.prePrepare, !hasSkippedVotes else {
+    guard let slot = replica.log[n], let acceptedPrePrepare = slot.prePrepare, !hasSkippedVotes
+    else {
       return "\(statement); its last executed sequence number is \(replica.lastExecuted.number)"
     }
-    let proposal = "\(name(of: accepted.digest)) in \(label(accepted.view))"
-    func withVotes(_ kind: String, _ voters: [ReplicaID], _ need: VoteRequirement, _ rule: Rule)
+    let proposalText = "\(name(of: acceptedPrePrepare.digest)) in \(label(acceptedPrePrepare.view))"
+    func sentenceWithVotes(
+      _ kind: String, _ voters: [ReplicaID], _ requirement: VoteRequirement, _ rule: Rule
+    )
       -> String
     {
-      let votes = "\(kind)s from \(Self.list(voters.sorted()))"
-      if voters.count < need.effectiveCount {
+      let votesText = "\(kind)s from \(Self.list(voters.sorted()))"
+      if voters.count < requirement.effectiveCount {
         let isOff = replica.settings.rulesOff.contains(rule)
         let note: String =
-          isOff ? " with only \(votes), because the rule \(rule.name) is disabled" : ""
-        return "\(statement) (\(proposal))\(note)"
+          isOff ? " with only \(votesText), because the rule \(rule.name) is disabled" : ""
+        return "\(statement) (\(proposalText))\(note)"
       }
-      return "\(statement) (\(proposal)): it has \(votes) (\(need) needed)"
+      return "\(statement) (\(proposalText)): it has \(votesText) (\(requirement) needed)"
     }
     let settings = replica.settings
     switch milestone {
     case .logged, .accepted, .chosen: return statement
-    case .prePrepared: return "\(statement): \(accepted.replica) proposed \(proposal)"
+    case .prePrepared: return "\(statement): \(acceptedPrePrepare.replica) proposed \(proposalText)"
     case .prepared:
-      let voters = slot.prepares.filter { $0.digest == accepted.digest }.map(\.replica)
-      return withVotes("PREPARE", voters, settings.voteRequirement(for: .prepares), .prepared)
+      let voters = slot.prepares.filter { $0.digest == acceptedPrePrepare.digest }.map(\.replica)
+      return sentenceWithVotes(
+        "PREPARE", voters, settings.voteRequirement(for: .prepares), .prepared)
     case .committed, .executed:
-      let voters = slot.commits.filter { $0.digest == accepted.digest }.map(\.replica)
-      return withVotes("COMMIT", voters, settings.voteRequirement(for: .quorum), .committed)
+      let voters = slot.commits.filter { $0.digest == acceptedPrePrepare.digest }.map(\.replica)
+      return sentenceWithVotes("COMMIT", voters, settings.voteRequirement(for: .quorum), .committed)
     }
   }
 }
@@ -116,15 +120,15 @@ extension EventFormatter {
   /// Summarises the final state of a timeline branch, as in `view 1, executed seq 3, no
   /// violations`.
   package func summary(_ branch: BranchSummary) -> String {
-    let violations =
-      switch branch.violations {
+    let violationsText =
+      switch branch.violationCount {
       case 0: "no violations"
       case 1: "1 violation"
-      default: "\(branch.violations) violations"
+      default: "\(branch.violationCount) violations"
       }
-    let view = branch.view.map { "view \($0.name), " } ?? ""
-    let executed: String =
-      branch.executed > .zero ? "executed \(branch.executed.label)" : "nothing executed"
-    return "\(view)\(executed), \(violations)"
+    let viewText = branch.view.map { "view \($0.name), " } ?? ""
+    let executedText: String =
+      branch.lastExecuted > .zero ? "executed \(branch.lastExecuted.label)" : "nothing executed"
+    return "\(viewText)\(executedText), \(violationsText)"
   }
 }

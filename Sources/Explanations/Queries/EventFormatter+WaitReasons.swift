@@ -19,9 +19,9 @@ extension EventFormatter {
   /// Describes a reason without its causes, and suggests the first helpful command from the reason
   /// or its causes.
   package func headline(_ reason: Reason) -> String {
-    let head = clauses(of: Reason(reason.fact), under: nil).map(\.text).joined()
+    let factText = clauses(of: Reason(reason.fact), under: nil).map(\.text).joined()
     let remedy = reason.remedies.first(where: Self.isWorthSuggesting)
-    return head + (remedy.map { " (try `\($0.text)`)" } ?? "")
+    return factText + (remedy.map { " (try `\($0.text)`)" } ?? "")
   }
 
   /// Describes one reason for waiting briefly, writing `primary R0` instead of `R0, the primary of
@@ -45,15 +45,16 @@ extension EventFormatter {
 
   /// Describes a request's progress at the second copy of a replica that runs twice, as in `R0' has
   /// proposed the request as seq 1`.
-  package func sentence(_ copy: TwinProgress) -> String {
-    let progress =
-      switch copy.progress {
+  package func sentence(_ twinProgress: TwinProgress) -> String {
+    let progressText =
+      switch twinProgress.progress {
       case .none, .received: "received the request"
-      case .reached(.prePrepared, let n) where copy.isPrimary: "proposed the request as \(n.label)"
-      case .reached(let phase, let n): "\(phase.word) the request at \(n.label)"
+      case .reached(.prePrepared, let n) where twinProgress.isPrimary:
+        "proposed the request as \(n.label)"
+      case .reached(let phase, let n): "\(phase.name) the request at \(n.label)"
       case .executed: "executed the request"
       }
-    return "\(copy.replica)' has \(progress)"
+    return "\(twinProgress.replica)' has \(progressText)"
   }
 
   /// Formats a reason as lines, indenting each cause below its effect.
@@ -95,31 +96,31 @@ extension EventFormatter {
 
   /// Formats a message count, as in `1 of 3 required COMMITs`.
   private static func tallyText(_ have: Int, of need: Int, _ kind: Message.Kind) -> String {
-    "\(have) of \(need) required \(need == 1 ? kind.rawValue : kind.plural)"
+    "\(have) of \(need) required \(need == 1 ? kind.rawValue : kind.pluralName)"
   }
 
   /// Returns a suffix such as `; any 2 of R0, R1 and R3 would be enough` if only some of the
   /// missing votes are needed.
   private func sufficientVotersSuffix(_ reason: Reason) -> String {
-    let missing: Int
+    let missingCount: Int
     var recipient: ReplicaID?
     var causes = reason.causes
     switch reason.fact {
     case .votes(_, _, let replica, let have, let need):
-      (missing, recipient) = (need - have, replica)
+      (missingCount, recipient) = (need - have, replica)
     case .viewChanges(_, _, _, let have, let need):
-      missing = need - have
+      missingCount = need - have
       // Views never decrease, so a replica in a later view will not request this view.
       causes.removeAll { if case .elsewhere = $0.fact { true } else { false } }
     default: return ""
     }
     // Use a set, because two messages from the same sender may be in flight.
     let senders = Set(causes.compactMap { Self.missingVoter($0, to: recipient) })
-    guard missing > 0, senders.count > missing else { return "" }
-    let list = Self.list(senders.sorted())
-    return missing == 1
-      ? "; any one of \(list) would be enough"
-      : "; any \(missing) of \(list) would be enough"
+    guard missingCount > 0, senders.count > missingCount else { return "" }
+    let senderList = Self.list(senders.sorted())
+    return missingCount == 1
+      ? "; any one of \(senderList) would be enough"
+      : "; any \(missingCount) of \(senderList) would be enough"
   }
 
   /// Returns the replica whose missing vote `cause` explains; nil for other causes, such as a vote
@@ -160,8 +161,8 @@ extension EventFormatter {
     case .recovering(let replica): "\(replica) is recovering its state"
     case .misbehaves(let replica, let fault): "\(replica) \(verb(fault))"
     case .timer(let owner, let name, let due):
-      "\(owner)'s \(name.word) timer expires at \(seconds(due))"
-    case .noTimer(let owner, let name, let why): idleTimerClause(owner, name, why)
+      "\(owner)'s \(name.keyword) timer expires at \(seconds(due))"
+    case .noTimer(let owner, let name, let idleReason): idleTimerClause(owner, name, idleReason)
     case .nothingRequested: "no client has sent another request"
     case .ruleOff(let rule): "the rule \(rule.name) is disabled"
     case .apart(let replica, let peer): "\(peer) talks only to the second copy of \(replica)"
@@ -254,22 +255,25 @@ extension EventFormatter {
     }
   }
 
-  private func idleTimerClause(_ owner: Principal, _ name: TimerName, _ why: Reason.TimerIdleReason)
+  private func idleTimerClause(
+    _ owner: Principal, _ name: TimerName, _ idleReason: Reason.TimerIdleReason
+  )
     -> String
   {
-    let timer = "\(owner)'s \(name.word) timer is not running"
-    return switch why {
-    case .rests(let reason): "\(timer): \(self.why(reason))"
-    case .unaware: "\(timer): \(owner) does not know that it is missing anything"
+    let notRunningText = "\(owner)'s \(name.keyword) timer is not running"
+    return switch idleReason {
+    case .rests(let reason): "\(notRunningText): \(self.inactiveTimerExplanation(reason))"
+    case .unaware: "\(notRunningText): \(owner) does not know that it is missing anything"
     }
   }
 
   /// Explains why a view-change timer is not running, as in `no request is waiting`.
-  package func why(_ reason: TimerState.InactiveReason) -> String {
+  package func inactiveTimerExplanation(_ reason: TimerState.InactiveReason) -> String {
     let f = cluster.faultsTolerated
-    let fewer = f == 1 ? "no other replica has" : "fewer than f = \(f) other replicas have"
+    let tooFewReplicasText =
+      f == 1 ? "no other replica has" : "fewer than f = \(f) other replicas have"
     return switch reason {
-    case .leads: "it is the primary, and \(fewer) requested a later view"
+    case .leads: "it is the primary, and \(tooFewReplicasText) requested a later view"
     case .nothingWaits: "no request is waiting"
     case .earlierRequestMissing: "an earlier request from the same client has not arrived"
     case .nothingProposed:

@@ -17,26 +17,26 @@ extension QuorumFormatter {
 
   private func missingRequirement(of n: SequenceNumber, _ columnIndex: Int) -> String {
     let column = table.columns[columnIndex]
-    let accepted = column.acceptedDigest.map(requestLabel) ?? "nothing"
-    func need(_ step: VoteRequirement.Step) -> VoteRequirement {
+    let acceptedLabel = column.acceptedDigest.map(requestLabel) ?? "nothing"
+    func requirement(_ step: VoteRequirement.Step) -> VoteRequirement {
       world.settings(at: n).voteRequirement(for: step)
     }
     let progress: SequenceProgress? = world.replicaState(of: column).map {
       world.progress(of: n, at: $0)
     }
-    let tentative: String =
+    let tentativePrefix: String =
       switch progress?.remark {
       case .tentative: "has executed \(n.label) tentatively and "
       case .rolledBack: "has rolled back \(n.label) and "
       default: ""
       }
-    let executed: String =
+    let executedText: String =
       "has executed \(n.label)"
       + (progress?.remark == .forwarded ? " after f + 1 matching DECIDED messages" : "")
     switch world.missingRequirement(of: n, in: column) {
     case .notMember(let members):
       return "is not a member of epoch \(members.epoch), the membership that orders \(n.label)"
-    case .state(let checkpoint):
+    case .checkpointState(let checkpoint):
       return
         "is fetching the state at checkpoint \(checkpoint.number), because the other replicas have discarded the messages up to it"
     case .discarded(let proof):
@@ -44,43 +44,44 @@ extension QuorumFormatter {
       return
         "has discarded its messages for \(n.label), because checkpoint \(proof.sequence.number) is stable, "
         + "with CHECKPOINTs from \(signers.joined(separator: ", ")) (section 4.3)"
-    case .executedOther(let other):
+    case .executedOtherDigest(let executedDigest):
       return
-        "executed \(requestLabel(other)) at \(n.label), although it has now accepted \(accepted)"
-    case .nothing: return executed
+        "executed \(requestLabel(executedDigest)) at \(n.label), although it has now accepted \(acceptedLabel)"
+    case .nothing: return executedText
     case .checkpoints:
-      return "\(executed) and has \(column.checkpoints.have) of \(need(.stable).effectiveCount) "
+      return
+        "\(executedText) and has \(column.checkpoints.have) of \(requirement(.stable).effectiveCount) "
         + "CHECKPOINTs for \(table.checkpoint.label)"
-        + reasons(table.checkpoints, columnIndex)
+        + missingVotesSuffix(table.checkpoints, columnIndex)
     case .proposal:
       if progress?.remark == .unverified, let votes = progress?.votes {
         return "cannot verify the client's MAC in the PRE-PREPARE, and has \(votes.have) of "
           + "\(votes.need) PREPAREs (f) that would vouch for the request"
       }
-      return tentative + "needs the view \(column.view.name) PRE-PREPARE"
-        + reasons(table.proposals, columnIndex)
+      return tentativePrefix + "needs the view \(column.view.name) PRE-PREPARE"
+        + missingVotesSuffix(table.proposals, columnIndex)
     case .requests:
-      return "has only the digest of \(accepted) and is fetching the request"
+      return "has only the digest of \(acceptedLabel) and is fetching the request"
     case .votes(let kind):
       let tally = column.tally(kind)
       // During a view change, a replica accepts only CHECKPOINT, VIEW-CHANGE and NEW-VIEW (§4.4).
-      let next: View = world.replicaState(of: column)?.view ?? column.view
+      let nextView: View = world.replicaState(of: column)?.view ?? column.view
       if case .rolledBack(let previousView)? = progress?.remark, !column.isActive {
         return "has rolled back \(n.label) and left view \(previousView.name). "
-          + "\(accepted) must prepare again in view \(next.name)"
+          + "\(acceptedLabel) must prepare again in view \(nextView.name)"
       }
       let viewChangeNote: String =
         column.isActive
         ? ""
-        : ". \(column.name) is changing to view \(next.name) and accepts no votes (section 4.4)"
-      let quorum: VoteRequirement = need(kind == .prepare ? .prepares : .quorum)
-      let total: String = quorum.isStandard ? "" : " (the quorum is \(quorum.threshold))"
-      let count: Int = tally.need - tally.have
-      return tentative
-        + "needs \(count) more \(kind.message.rawValue)\(count == 1 ? "" : "s") for \(accepted)"
-        + "\(total)\(reasons(table.block(kind), columnIndex))\(viewChangeNote)"
+        : ". \(column.name) is changing to view \(nextView.name) and accepts no votes (section 4.4)"
+      let quorum: VoteRequirement = requirement(kind == .prepare ? .prepares : .quorum)
+      let quorumNote: String = quorum.isStandard ? "" : " (the quorum is \(quorum.thresholdText))"
+      let missingCount: Int = tally.need - tally.have
+      return tentativePrefix
+        + "needs \(missingCount) more \(kind.messageKind.rawValue)\(missingCount == 1 ? "" : "s") for \(acceptedLabel)"
+        + "\(quorumNote)\(missingVotesSuffix(table.block(kind), columnIndex))\(viewChangeNote)"
     case .newView(let view):
-      return "has committed \(accepted) and is waiting for the NEW-VIEW for view \(view.name)"
+      return "has committed \(acceptedLabel) and is waiting for the NEW-VIEW for view \(view.name)"
     case .lowerSequence(let lower):
       return "has committed \(n.label) but must execute \(lower.label) first (section 4.2)"
     }
@@ -88,7 +89,7 @@ extension QuorumFormatter {
 
   /// Lists the votes that a replica has not counted, with reasons, as in `. Missing: R1 R2 (voted
   /// for A), R0 (crashed)`.
-  private func reasons(_ block: QuorumBlock, _ columnIndex: Int) -> String {
+  private func missingVotesSuffix(_ block: QuorumBlock, _ columnIndex: Int) -> String {
     let column = table.columns[columnIndex]
     var groups: [(reason: String, names: [String])] = []
     // Votes in flight form one group, labelled with the earliest arrival.
@@ -96,16 +97,16 @@ extension QuorumFormatter {
       $0.state.deliveryStatus?.arrivalTime != nil && !column.isLeftBehind(by: $0)
         && !isForOtherRequest($0, column)
     }
-    func order(_ voteStatus: VoteStatus) -> (Int, Int) {
+    func sortKey(_ voteStatus: VoteStatus) -> (Int, Int) {
       (voteStatus.state.deliveryStatus?.arrivalTime?.microseconds ?? 0, voteStatus.messageID ?? 0)
     }
-    if let first = inFlight.min(by: { order($0) < order($1) }),
+    if let first = inFlight.min(by: { sortKey($0) < sortKey($1) }),
       let arrival = first.state.deliveryStatus?.arrivalTime
     {
-      let next = inFlight.count > 1 ? "\(first.sender)'s " : ""
+      let senderPrefix = inFlight.count > 1 ? "\(first.sender)'s " : ""
       groups.append(
         (
-          "in flight, \(next)#\(first.messageID ?? 0) due at \(arrival.rounded) s",
+          "in flight, \(senderPrefix)#\(first.messageID ?? 0) due at \(arrival.roundedSecondsText) s",
           inFlight.map(\.sender.description)
         ))
     }
@@ -117,9 +118,11 @@ extension QuorumFormatter {
         groups.append((reason, ["\(row.sender)"]))
       }
     }
-    let missing: [String] = groups.map { "\($0.names.joined(separator: " ")) (\($0.reason))" }
+    let missingVoteTexts: [String] = groups.map {
+      "\($0.names.joined(separator: " ")) (\($0.reason))"
+    }
     let prefix: String = block.voteKind == .prePrepare ? " from " : ". Missing: "
-    return missing.isEmpty ? "" : prefix + missing.joined(separator: ", ")
+    return missingVoteTexts.isEmpty ? "" : prefix + missingVoteTexts.joined(separator: ", ")
   }
 
   private func isForOtherRequest(_ voteStatus: VoteStatus, _ column: QuorumColumn) -> Bool {
@@ -157,7 +160,7 @@ extension QuorumFormatter {
     case .held: "#\(voteStatus.messageID ?? 0) held back"
     case .judged(let result):
       result.verdict == .refused
-        ? formatter.rejection(by: result.rule) : "arrived too late"
+        ? formatter.rejectionLabel(by: result.rule) : "arrived too late"
     // A withheld message was never sent, so it is not described as lost.
     case .lost(.withheld): "withheld"
     case .lost(let loss): "lost, \(formatter.brief(loss))"
@@ -171,14 +174,14 @@ extension QuorumFormatter {
     switch cause {
     case .crashed: "crashed"
     case .misbehaves: "faulty"
-    case .talksToOtherCopy: "connected to \(column.replica)\(column.isTwin ? "" : "'") only"
-    case .accepted(let digest): "accepted \(requestLabel(digest))"
+    case .connectedToOtherTwin: "connected to \(column.replica)\(column.isTwin ? "" : "'") only"
+    case .acceptedOtherDigest(let digest): "accepted \(requestLabel(digest))"
     case .lost:
       voteStatus.kind == .checkpoint
         ? "past this checkpoint, but its CHECKPOINT is not here" : "sent, but no longer stored here"
     case .notExecuted: "\(table.checkpoint.label) not executed yet"
-    case .changesView(let view): "changing to view \(view.name)"
-    case .inView(let view): "in view \(view.name)"
+    case .changingView(let view): "changing to view \(view.name)"
+    case .inOtherView(let view): "in view \(view.name)"
     case .proposedNothing: "nothing proposed yet"
     case .withoutProposal: "no PRE-PREPARE yet"
     case .withoutRequests: "only the digest known"

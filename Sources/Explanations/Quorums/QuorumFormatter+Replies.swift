@@ -8,28 +8,28 @@ extension QuorumFormatter {
   /// Describes how many of the required replies a client has; nil unless the cluster uses an
   /// optimisation of section 5.
   package func summary(of row: ReplyRow) -> String? {
-    guard let count = row.count else { return nil }
-    let start: String =
-      "\(row.request) has \(min(row.tally.have, count.need)) of \(requirement(count))"
-    guard !row.isAccepted, count.hasOnlyDigests else { return start }
-    return start + ", but only digests, so it still needs the result itself"
+    guard let countedReplies = row.countedReplies else { return nil }
+    let tallyText: String =
+      "\(row.request) has \(min(row.tally.have, countedReplies.requiredCount)) of \(requirementText(countedReplies))"
+    guard !row.isAccepted, countedReplies.hasOnlyDigests else { return tallyText }
+    return tallyText + ", but only digests, so it still needs the result itself"
   }
 
   /// Describes a reply's status when it depends on an optimisation of §5.1; nil if the ordinary
   /// description applies.
   func sentence(_ status: VoteStatus, in row: ReplyRow, named reply: String) -> String? {
-    guard let count = row.count else { return nil }
+    guard let countedReplies = row.countedReplies else { return nil }
     let client: ClientID = row.request.client
     switch status.state {
-    case .counts: return "\(client) counts the \(reply) towards \(requirement(count))"
+    case .counts: return "\(client) counts the \(reply) towards \(requirementText(countedReplies))"
     case .otherDigest:
       guard let senderReply = row.replies[status.sender.index],
-        count.replies.contains(where: senderReply.hasSameResult)
+        countedReplies.replies.contains(where: senderReply.hasSameResult)
       else { return nil }
       let reason: String =
         row.isRead
         ? "it reports another write of the key than the other answers"
-        : count.rule == .tentativeQuorum
+        : countedReplies.rule == .tentativeQuorum
           ? "the other tentative replies are not from view \(senderReply.view.name)"
           : "the committed replies are enough"
       return "\(client) has the \(reply) but does not count it, because \(reason)"
@@ -44,13 +44,15 @@ extension QuorumFormatter {
   }
 
   /// Describes the reply quorum, as in `3 replies needed (2f + 1 in one view)`.
-  private func requirement(_ count: ReplyCount) -> String {
+  private func requirementText(_ countedReplies: ReplyCount) -> String {
     let formula: String =
-      world.rulesOff.contains(count.rule)
-      ? "rule \(count.rule.name) is disabled"
-      : count.cluster.replacingFormulas(in: count.rule == .replyQuorum ? "f + 1" : "2f + 1")
+      world.rulesOff.contains(countedReplies.rule)
+      ? "rule \(countedReplies.rule.name) is disabled"
+      : countedReplies.cluster.replacingFormulas(
+        in: countedReplies.rule == .replyQuorum ? "f + 1" : "2f + 1")
     let requiresSameView: Bool =
-      count.rule == .tentativeQuorum && !world.rulesOff.contains(.tentativeSameView)
-    return "\(count.need) replies needed (\(formula)\(requiresSameView ? " in one view" : ""))"
+      countedReplies.rule == .tentativeQuorum && !world.rulesOff.contains(.tentativeSameView)
+    return
+      "\(countedReplies.requiredCount) replies needed (\(formula)\(requiresSameView ? " in one view" : ""))"
   }
 }

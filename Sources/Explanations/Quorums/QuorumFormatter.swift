@@ -21,13 +21,14 @@ package struct QuorumFormatter: Sendable {
   /// Describes the status of a vote at the replica that the column represents.
   package func sentence(_ voteStatus: VoteStatus, at column: QuorumColumn) -> String {
     let n = voteStatus.kind == .checkpoint ? table.checkpoint : table.sequence
-    let view: String = voteStatus.kind == .checkpoint ? "" : " \(voteStatus.view ?? column.view)"
-    let digest =
+    let viewText: String =
+      voteStatus.kind == .checkpoint ? "" : " \(voteStatus.view ?? column.view)"
+    let digestText =
       voteStatus.digest.map {
         formatter.isMadeUp($0) ? " for \(formatter.phrase(for: $0))" : " \(requestLabel($0))"
       } ?? ""
     let possessive = voteStatus.isOwn ? "its own" : "\(voteStatus.sender)'s"
-    let vote = "\(possessive) \(voteStatus.kind.rawValue)\(view) \(n.label)\(digest)"
+    let voteText = "\(possessive) \(voteStatus.kind.rawValue)\(viewText) \(n.label)\(digestText)"
     let id = column.replica
     let secondVoteNote =
       voteStatus.conflictingVote.map {
@@ -38,28 +39,30 @@ package struct QuorumFormatter: Sendable {
     case .counts(let count):
       let surplusNote = voteStatus.isSurplus ? ", but the quorum was already reached" : ""
       return
-        "\(id) counts \(vote)\(count > 1 ? " \(count) times" : "")\(surplusNote)\(secondVoteNote)"
+        "\(id) counts \(voteText)\(count > 1 ? " \(count) times" : "")\(surplusNote)\(secondVoteNote)"
     case .otherDigest:
       let reason =
         voteStatus.kind == .checkpoint
         ? "its own state differs"
         : "it accepted " + (column.acceptedDigest.map(requestLabel) ?? "nothing")
-      return "\(id) stores \(vote) but does not count it, because \(reason)\(secondVoteNote)"
+      return "\(id) stores \(voteText) but does not count it, because \(reason)\(secondVoteNote)"
     case .early where voteStatus.kind == .prePrepare:
       return
-        "\(id) buffers \(vote) until other backups vouch for a request whose MAC is invalid here"
+        "\(id) buffers \(voteText) until other backups vouch for a request whose MAC is invalid here"
     case .early:
       let reason =
         voteStatus.kind == .checkpoint
         ? "it has executed \(n.label) itself (2002 paper, section 4.4)"
         : world.replicaState(of: column)?.unverifiedProposal(at: n) == nil
           ? "the PRE-PREPARE arrives" : "it accepts the PRE-PREPARE"
-      return "\(id) buffers \(vote) until \(reason)\(secondVoteNote)"
+      return "\(id) buffers \(voteText) until \(reason)\(secondVoteNote)"
     case .later:
-      return "\(id) buffers \(vote) until it enters view \((voteStatus.view ?? column.view).name)"
+      return
+        "\(id) buffers \(voteText) until it enters view \((voteStatus.view ?? column.view).name)"
     case .withoutRequests:
-      return "\(id) has \(vote) but knows only the digest, so it is fetching the request"
-    case .copy(let deliveryStatus): return sentence(deliveryStatus, of: vote, voteStatus, to: id)
+      return "\(id) has \(voteText) but knows only the digest, so it is fetching the request"
+    case .copy(let deliveryStatus):
+      return sentence(deliveryStatus, of: voteText, voteStatus, to: id)
     case .absent(let isSent):
       let reason = describe(
         table.missingVoteCause(of: voteStatus, isSent: isSent, in: column, world), voteStatus,
@@ -85,12 +88,13 @@ package struct QuorumFormatter: Sendable {
   private func sentence(
     _ deliveryStatus: DeliveryStatus, of vote: String, _ voteStatus: VoteStatus, to id: ReplicaID
   ) -> String {
-    let copy = voteStatus.messageID.map { "#\($0)" } ?? "the message"
-    let time = voteStatus.time?.rounded ?? "?"
+    let messageLabel = voteStatus.messageID.map { "#\($0)" } ?? "the message"
+    let time = voteStatus.time?.roundedSecondsText ?? "?"
     switch deliveryStatus {
     case .onItsWay(let arrival):
-      return "\(vote) is in flight to \(id) (\(copy) arrives at \(arrival.rounded) s)"
-    case .held: return "\(vote) to \(id) is held back (\(copy))"
+      return
+        "\(vote) is in flight to \(id) (\(messageLabel) arrives at \(arrival.roundedSecondsText) s)"
+    case .held: return "\(vote) to \(id) is held back (\(messageLabel))"
     case .judged(let ruleResult):
       return ruleResult.verdict == .refused
         ? "\(id) rejected \(vote) at \(time) s under rule \(ruleResult.rule.name): "
@@ -107,30 +111,31 @@ package struct QuorumFormatter: Sendable {
   /// Describes the status of a replica's reply to a request.
   package func sentence(_ voteStatus: VoteStatus, replyTo request: RequestName) -> String {
     let row = table.replies.first { $0.request == request }
-    let result = row?.results[voteStatus.sender.index].map { " \"\($0)\"" } ?? ""
+    let resultText = row?.results[voteStatus.sender.index].map { " \"\($0)\"" } ?? ""
     let senderReply: Reply? = row?.replies[voteStatus.sender.index]
-    let name: String =
+    let kindPrefix: String =
       (senderReply?.kind == .tentative ? "tentative " : "")
       + (senderReply?.isDigest == true ? "digest " : "")
-    let reply = "\(name)REPLY\(result) from \(voteStatus.sender) for \(request)"
-    if let row, let sentence = sentence(voteStatus, in: row, named: reply) { return sentence }
+    let replyText = "\(kindPrefix)REPLY\(resultText) from \(voteStatus.sender) for \(request)"
+    if let row, let sentence = sentence(voteStatus, in: row, named: replyText) { return sentence }
     switch voteStatus.state {
     case .counts:
-      let need = world.settings.needs.replies
+      let requiredCount = world.settings.voteThresholds.replies
       return
-        "\(request.client) counts the \(reply) as one of the \(need) matching replies it needs (section 4.1)"
-    case .otherDigest: return "\(request.client) has the \(reply), but other replies contradict it"
+        "\(request.client) counts the \(replyText) as one of the \(requiredCount) matching replies it needs (section 4.1)"
+    case .otherDigest:
+      return "\(request.client) has the \(replyText), but other replies contradict it"
     case .copy(.onItsWay(let arrival)):
       return
-        "the \(reply) is in flight (#\(voteStatus.messageID ?? 0) arrives at \(arrival.rounded) s)"
-    case .copy(.held): return "the \(reply) is held back (#\(voteStatus.messageID ?? 0))"
+        "the \(replyText) is in flight (#\(voteStatus.messageID ?? 0) arrives at \(arrival.roundedSecondsText) s)"
+    case .copy(.held): return "the \(replyText) is held back (#\(voteStatus.messageID ?? 0))"
     case .copy(.judged(let ruleResult)):
       let verdict = ruleResult.verdict == .refused ? "was rejected" : "arrived too late"
-      return "the \(reply) \(verdict): \(formatter.sentence(ruleResult))"
-    case .copy(.lost(.withheld)): return "the \(reply) was withheld by \(voteStatus.sender)"
-    case .copy(.lost(let loss)): return "the \(reply) was lost: \(formatter.brief(loss))"
+      return "the \(replyText) \(verdict): \(formatter.sentence(ruleResult))"
+    case .copy(.lost(.withheld)): return "the \(replyText) was withheld by \(voteStatus.sender)"
+    case .copy(.lost(let loss)): return "the \(replyText) was lost: \(formatter.brief(loss))"
     default:
-      return "\(request.client) has no \(reply): "
+      return "\(request.client) has no \(replyText): "
         + (table.columns[voteStatus.sender.index].isExecuted
           ? "\(voteStatus.sender) executed the request, but its reply is no longer on record"
           : "\(voteStatus.sender) has not executed the request")

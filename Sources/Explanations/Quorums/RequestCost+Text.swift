@@ -20,15 +20,16 @@ extension RequestCost {
   /// Alternative one-line summaries of the request's delays, messages and cryptographic operations,
   /// from longest to shortest.
   package var summaries: [String] {
-    let count: String = pluralised(messages.total, "message")
-    let long: String = "\(delayText), \(count)"
-    let short: String = (messageDelays.map { "\($0) delays, " } ?? "") + count
-    let operations: String = operationTexts.map { ", " + $0 }.joined()
-    let createdCounts: String = usedOperations.map {
+    let messageCountText: String = pluralised(messages.total, "message")
+    let longText: String = "\(delayText), \(messageCountText)"
+    let shortText: String = (messageDelays.map { "\($0) delays, " } ?? "") + messageCountText
+    let operationsText: String = operationTexts.map { ", " + $0 }.joined()
+    let shortOperationsText: String = usedOperations.map {
       ", " + pluralised($0.counts.computed, $0.noun)
     }.joined()
     return [
-      long + operations, short + operations, long + createdCounts, short + createdCounts, short,
+      longText + operationsText, shortText + operationsText, longText + shortOperationsText,
+      shortText + shortOperationsText, shortText,
     ]
       + (messageDelays.map { ["\($0) delays"] } ?? [])
   }
@@ -53,8 +54,8 @@ extension Cost {
     ]
     // For a read, omit the kinds with a count of zero, because a read that was never ordered has
     // only READs and replies.
-    let shown: [(count: Int, kind: Message.Kind)] =
+    let shownParts: [(count: Int, kind: Message.Kind)] =
       reads == 0 ? parts : [(reads, .read)] + parts.filter { $0.count > 0 }
-    return shown.map { "\($0.count) \($0.kind.rawValue)" }.joined(separator: ", ")
+    return shownParts.map { "\($0.count) \($0.kind.rawValue)" }.joined(separator: ", ")
   }
 }

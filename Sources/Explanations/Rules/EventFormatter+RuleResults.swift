@@ -15,7 +15,7 @@ extension EventFormatter {
     /// The reason why the rule ignores a message or a timeout.
     var ignored: String = "the message contains nothing new"
     /// Alternative short rejection reasons for a table cell, from longest to shortest.
-    var brief: [String] = []
+    var briefRejections: [String] = []
   }
 
   /// Describes how a protocol rule decided, in one sentence; it cites the paper's section unless
@@ -23,26 +23,27 @@ extension EventFormatter {
   package func sentence(_ result: RuleResult) -> String {
     let reason: String = reason(result)
     guard result.verdict != .accepted, result.verdict != .nothingNew else { return reason }
-    return "\(reason) (\(result.rule.source(in: `protocol`).phrase))"
+    return "\(reason) (\(result.rule.source(in: `protocol`).inlineText))"
   }
 
   /// Describes how a protocol rule decided, without citing the paper, for narrow layouts.
   package func reason(_ result: RuleResult) -> String {
     let facts = RuleValueFormatter(values: result.values, formatter: self)
     let rule = result.rule
-    let forms = sentences(of: rule, facts)
+    let verdictSentences = sentences(of: rule, facts)
     switch result.verdict {
-    case .accepted: return forms.accepted ?? "the rule \(rule.name) is satisfied"
-    case .kept: return forms.kept ?? "the rule \(rule.name) buffers the message"
-    case .refused: return forms.refused ?? "the rule \(rule.name) is not satisfied"
+    case .accepted: return verdictSentences.accepted ?? "the rule \(rule.name) is satisfied"
+    case .kept: return verdictSentences.kept ?? "the rule \(rule.name) buffers the message"
+    case .refused: return verdictSentences.refused ?? "the rule \(rule.name) is not satisfied"
     case .notYet:
-      return forms.notYet ?? forms.refused ?? "the rule \(rule.name) is not satisfied yet"
-    case .nothingNew: return forms.ignored
+      return verdictSentences.notYet ?? verdictSentences.refused
+        ?? "the rule \(rule.name) is not satisfied yet"
+    case .nothingNew: return verdictSentences.ignored
     }
   }
 
   /// Returns a short rejection label, such as `rejected: changing view`.
-  func rejection(by rule: Rule) -> String {
+  func rejectionLabel(by rule: Rule) -> String {
     briefReasons(rejectedBy: rule).first.map { "rejected: \($0)" }
       ?? "rejected by rule \(rule.name)"
   }
@@ -50,6 +51,6 @@ extension EventFormatter {
   /// Returns alternative short texts, from longest to shortest, for why `rule` rejects a message;
   /// empty if the rule has no such text.
   package func briefReasons(rejectedBy rule: Rule) -> [String] {
-    sentences(of: rule, RuleValueFormatter(values: .none, formatter: self)).brief
+    sentences(of: rule, RuleValueFormatter(values: .none, formatter: self)).briefRejections
   }
 }

@@ -8,20 +8,20 @@ extension EventFormatter {
   func contents(of record: StableRecord, at replica: ReplicaID) -> String {
     let digest: String = record.digest.map(name(of:)) ?? ""
     let view: String = record.view.map { label($0) } ?? ""
-    let n: String = record.sequence.map { $0.label } ?? ""
-    let slot: String = "\(digest) at \(n) in \(view)"
+    let sequenceLabel: String = record.sequence.map { $0.label } ?? ""
+    let slotText: String = "\(digest) at \(sequenceLabel) in \(view)"
     switch record {
     case .prePrepared(let prePrepare, _):
-      return "its \(prePrepare.replica == replica ? "PRE-PREPARE" : "PREPARE") for \(slot)"
-    case .prepared: return "its prepared certificate for \(slot)"
-    case .committed: return "the commit of \(slot)"
+      return "its \(prePrepare.replica == replica ? "PRE-PREPARE" : "PREPARE") for \(slotText)"
+    case .prepared: return "its prepared certificate for \(slotText)"
+    case .committed: return "the commit of \(slotText)"
     case .viewChange: return "its VIEW-CHANGE for \(view)"
     case .newView: return "the NEW-VIEW for \(view)"
-    case .checkpoint: return "the state of its checkpoint at \(n)"
-    case .stable: return "the stable checkpoint at \(n)"
+    case .checkpoint: return "the state of its checkpoint at \(sequenceLabel)"
+    case .stable: return "the stable checkpoint at \(sequenceLabel)"
     case .epoch(let proof): return "the proof of epoch \(proof.members.epoch)"
     case .benign(let record): return contents(of: record)
-    case .decided: return "the decision for \(digest) at \(n)"
+    case .decided: return "the decision for \(digest) at \(sequenceLabel)"
     }
   }
 
@@ -42,27 +42,27 @@ extension EventFormatter {
 
   /// Labels a record that a replica writes to disk, in the trace's notation, as in `its PREPARE v0
   /// n1 A`.
-  package func short(_ record: StableRecord, of replica: ReplicaID) -> String {
+  package func shortLabel(_ record: StableRecord, of replica: ReplicaID) -> String {
     let digest = record.digest.map(name(of:)) ?? ""
     let view = record.view.map(\.description) ?? ""
-    let n = record.sequence.map(\.description) ?? ""
+    let sequenceLabel = record.sequence.map(\.description) ?? ""
     switch record {
     case .prePrepared(let prePrepare, _):
       return
-        "its \(prePrepare.replica == replica ? "PRE-PREPARE" : "PREPARE") \(view) \(n) \(digest)"
-    case .prepared: return "prepared \(view) \(n) \(digest)"
-    case .committed: return "committed \(view) \(n) \(digest)"
+        "its \(prePrepare.replica == replica ? "PRE-PREPARE" : "PREPARE") \(view) \(sequenceLabel) \(digest)"
+    case .prepared: return "prepared \(view) \(sequenceLabel) \(digest)"
+    case .committed: return "committed \(view) \(sequenceLabel) \(digest)"
     case .viewChange: return "its VIEW-CHANGE \(view)"
     case .newView: return "the NEW-VIEW \(view)"
-    case .checkpoint: return "the state of its CHECKPOINT \(n)"
-    case .stable: return "the stable checkpoint \(n)"
+    case .checkpoint: return "the state of its CHECKPOINT \(sequenceLabel)"
+    case .stable: return "the stable checkpoint \(sequenceLabel)"
     case .epoch(let proof): return "the proof of epoch \(proof.members.epoch)"
-    case .benign(let record): return short(record)
-    case .decided: return "decided \(n) \(digest)"
+    case .benign(let record): return shortLabel(record)
+    case .decided: return "decided \(sequenceLabel) \(digest)"
     }
   }
 
-  private func short(_ record: CrashTolerantRecord) -> String {
+  private func shortLabel(_ record: CrashTolerantRecord) -> String {
     switch record {
     case .entry(let entry):
       "\(name(of: entry.batch.digest)) at \(entry.sequence) \(entry.ballot)"
@@ -78,28 +78,33 @@ extension EventFormatter {
 
   /// Describes how a restarted replica contradicts a message that it sent before the restart.
   func contradiction(_ violation: Violation) -> String {
-    guard let earlier = violation.witnesses.first, let later = violation.witnesses.last else {
+    guard let earlierWitness = violation.witnesses.first,
+      let laterWitness = violation.witnesses.last
+    else {
       return ""
     }
-    let replica = earlier.replica
-    if violation.statement == .viewChange, let digest = earlier.digest {
+    let replica = earlierWitness.replica
+    if violation.contradictingMessageKind == .viewChange, let digest = earlierWitness.digest {
       return "\(replica) omits \(name(of: digest)) from Q, although it pre-prepared it before"
     }
-    if let kind = violation.statement {
-      let earlier = earlier.digest.map(name(of:)) ?? earlier.result.map(quotedIfNeeded) ?? "nothing"
-      let later = later.digest.map(name(of:)) ?? later.result.map(quotedIfNeeded) ?? "nothing"
+    if let kind = violation.contradictingMessageKind {
+      let earlierText =
+        earlierWitness.digest.map(name(of:)) ?? earlierWitness.result.map(quotedIfNeeded)
+        ?? "nothing"
+      let laterText =
+        laterWitness.digest.map(name(of:)) ?? laterWitness.result.map(quotedIfNeeded) ?? "nothing"
       let requestSuffix = kind == .reply ? violation.request.map { " to \($0)" } ?? "" : ""
       return
-        "\(replica) sent a different \(kind.rawValue)\(requestSuffix) (\(earlier) before, \(later) now)"
+        "\(replica) sent a different \(kind.rawValue)\(requestSuffix) (\(earlierText) before, \(laterText) now)"
     }
-    switch (earlier.digest, later.digest) {
-    case (let earlier?, let later?):
+    switch (earlierWitness.digest, laterWitness.digest) {
+    case (let earlierDigest?, let laterDigest?):
       return
-        "\(replica) supports \(name(of: later)), although it supported \(name(of: earlier)) before"
-    case (let earlier?, nil):
-      return "\(replica) omits \(name(of: earlier)), although it sent a COMMIT for it before"
-    case (nil, let later?):
-      return "\(replica) votes for \(name(of: later)) in a view that it had already left"
+        "\(replica) supports \(name(of: laterDigest)), although it supported \(name(of: earlierDigest)) before"
+    case (let earlierDigest?, nil):
+      return "\(replica) omits \(name(of: earlierDigest)), although it sent a COMMIT for it before"
+    case (nil, let laterDigest?):
+      return "\(replica) votes for \(name(of: laterDigest)) in a view that it had already left"
     case (nil, nil): return "\(replica) requests a lower view than the one it had reached"
     }
   }

@@ -11,17 +11,17 @@ extension EventFormatter {
       return VerdictSentences(
         accepted: "the named sender authenticated the message",
         refused: "the receiver finds no valid MAC or signature from the named sender",
-        brief: ["bad MAC"])
+        briefRejections: ["bad MAC"])
     case .authentic:
       return VerdictSentences(
         accepted: "the named sender signed the message",
         refused: "the message is not signed with the named sender's key",
-        brief: ["bad signature", "not signed"])
+        briefRejections: ["bad signature", "not signed"])
     case .knownSender:
       return VerdictSentences(
         accepted: "\(facts.replica) belongs to this cluster",
         refused: "\(facts.replica) is not a replica or client of this cluster",
-        brief: ["unknown sender", "not a member"])
+        briefRejections: ["unknown sender", "not a member"])
     case .clusterSize:
       return VerdictSentences(
         accepted:
@@ -32,18 +32,20 @@ extension EventFormatter {
           + "replicas, but the cluster has \(facts[.have] ?? cluster.replicaCount)"
       )
     case .quorum:
-      let tally = facts.tally(.quorum, "votes")
+      let tallyText = facts.tally(.quorum, "votes")
       return VerdictSentences(
-        accepted: "\(tally) form a quorum, and any two quorums share a correct replica",
-        refused: "\(tally), so there is no quorum yet")
+        accepted: "\(tallyText) form a quorum, and any two quorums share a correct replica",
+        refused: "\(tallyText), so there is no quorum yet")
     case .requestFresh:
-      let last = facts.lastTimestamp
+      let lastTimestampText = facts.lastTimestamp
       let t = facts.timestamp
-      let stale = facts[.lastTimestamp] == nil ? "\(t) is not new" : "\(t) is not above \(last)"
+      let staleText =
+        facts[.lastTimestamp] == nil ? "\(t) is not new" : "\(t) is not above \(lastTimestampText)"
       return VerdictSentences(
         accepted: "the request with \(t) was already executed, so the replica resends its reply",
-        refused: stale,
-        ignored: "\(facts.timestamp) is not above \(facts.lastTimestamp)", brief: ["old request"])
+        refused: staleText,
+        ignored: "\(facts.timestamp) is not above \(facts.lastTimestamp)",
+        briefRejections: ["old request"])
     case .requestNewest:
       let t = facts.timestamp
       let waitingRequest =
@@ -54,10 +56,10 @@ extension EventFormatter {
         ignored: facts[.heldTimestamp] == facts[.timestamp]
           ? "this request is already waiting"
           : "the client already has a newer request waiting, with timestamp "
-            + "\(facts[.heldTimestamp] ?? 0)", brief: ["old request"])
+            + "\(facts[.heldTimestamp] ?? 0)", briefRejections: ["old request"])
     case .requestAtPrimary:
       return VerdictSentences(
-        accepted: "the \(terms.primary) proposes the request as \(facts.n)",
+        accepted: "the \(terms.primary) proposes the request as \(facts.sequenceText)",
         kept: "the \(terms.primary) cannot propose the request now, so the request waits",
         refused: RuleValueFormatter.replica(facts[.replica]).map {
           "only the \(terms.primary) \($0) assigns sequence numbers"
@@ -74,103 +76,113 @@ extension EventFormatter {
       return VerdictSentences(
         kept: "a view change is in progress, so the request waits for the new view",
         refused: "a view change is in progress, so the request is dropped",
-        brief: ["changing \(terms.view)"])
+        briefRejections: ["changing \(terms.view)"])
     case .flowControl:
-      let kept =
-        "the request waits, as no sequence number is free within \(facts.flowControlWindow) and \(facts.high)"
+      let waitingText =
+        "the request waits, as no sequence number is free within \(facts.flowControlWindow) and \(facts.highWatermarkText)"
       return VerdictSentences(
         accepted:
-          "\(facts.n) is within the window of requests in progress and not above \(facts.high)",
-        kept: kept, refused: kept)
+          "\(facts.sequenceText) is within the window of requests in progress and not above \(facts.highWatermarkText)",
+        kept: waitingText, refused: waitingText)
     case .assignNumber:
       return VerdictSentences(
-        accepted: "the primary assigns \(facts.n) and multicasts a PRE-PREPARE",
-        refused: "\(facts.n) cannot be assigned yet, so the request waits")
+        accepted: "the primary assigns \(facts.sequenceText) and multicasts a PRE-PREPARE",
+        refused: "\(facts.sequenceText) cannot be assigned yet, so the request waits")
     case .logSlack:
       return VerdictSentences(
         accepted:
-          "\(facts.n) is past the next checkpoint but not above \(facts.high), so the primary "
+          "\(facts.sequenceText) is past the next checkpoint but not above \(facts.highWatermarkText), so the primary "
           + "need not wait for a stable checkpoint",
-        refused: "\(facts.n) is above \(facts.high), so the primary waits for a stable checkpoint")
+        refused:
+          "\(facts.sequenceText) is above \(facts.highWatermarkText), so the primary waits for a stable checkpoint"
+      )
     case .idleNull:
       return VerdictSentences(
-        accepted: "the primary is idle, so it proposes the null request as \(facts.n)",
+        accepted: "the primary is idle, so it proposes the null request as \(facts.sequenceText)",
         refused: "the primary is idle, but no sequence number is free for a null request")
     case .active:
       return VerdictSentences(
         refused:
           "the receiver is changing views and accepts no PRE-PREPARE, PREPARE or COMMIT until the "
-          + "NEW-VIEW", brief: ["changing \(terms.view)"])
+          + "NEW-VIEW", briefRejections: ["changing \(terms.view)"])
     case .sameView:
       return VerdictSentences(
-        kept: "the receiver missed the start of \(facts.view), so it asks for the log",
-        refused: facts.otherView, brief: ["wrong \(terms.view)"])
+        kept: "the receiver missed the start of \(facts.viewText), so it asks for the log",
+        refused: facts.viewMismatchReason, briefRejections: ["wrong \(terms.view)"])
     case .higherViewKept:
       return VerdictSentences(
-        kept: "\(facts.otherView), so it buffers the message",
-        refused: "\(facts.otherView), so it drops the message", brief: ["later view"])
+        kept: "\(facts.viewMismatchReason), so it buffers the message",
+        refused: "\(facts.viewMismatchReason), so it drops the message",
+        briefRejections: ["later view"])
     case .bufferBound:
-      let bound = facts[.need].map { "the limit is \($0)" } ?? "the buffer is full"
+      let limitText = facts[.need].map { "the limit is \($0)" } ?? "the buffer is full"
       return VerdictSentences(
         accepted: "the buffer has room for another message from a later view",
         refused:
-          "the receiver has buffered \(facts.have) of \(facts.replica)'s messages for later "
-          + "views, and \(bound)", brief: ["buffer full"])
+          "the receiver has buffered \(facts.countText) of \(facts.replica)'s messages for later "
+          + "views, and \(limitText)", briefRejections: ["buffer full"])
     case .withinWatermarks:
       return VerdictSentences(
-        accepted: "\(facts.n) is within the watermarks",
-        refused: facts.outsideWatermarks,
-        ignored: "\(facts.n) is not above \(facts.low), so a stable checkpoint covers it",
-        brief: ["outside the watermarks", "out of range"])
+        accepted: "\(facts.sequenceText) is within the watermarks",
+        refused: facts.outsideWatermarksReason,
+        ignored:
+          "\(facts.sequenceText) is not above \(facts.lowWatermarkText), so a stable checkpoint covers it",
+        briefRejections: ["outside the watermarks", "out of range"])
     case .oneVote:
       let sequenceSuffix = facts[.n].map { " for seq \($0)" } ?? ""
       return VerdictSentences(
         refused:
           "\(facts.replica) has already voted\(sequenceSuffix), and only its first vote counts",
-        ignored: "\(facts.replica) has already sent the same vote", brief: ["second vote"])
+        ignored: "\(facts.replica) has already sent the same vote", briefRejections: ["second vote"]
+      )
     case .fromPrimary:
-      let primary =
+      let primaryText =
         RuleValueFormatter.replica(facts[.need]).map { "\($0) is" } ?? "another replica is"
       return VerdictSentences(
-        refused: "\(primary) the primary of \(facts.view), not \(facts.replica)",
-        brief: ["not from the primary", "wrong sender"])
+        refused: "\(primaryText) the primary of \(facts.viewText), not \(facts.replica)",
+        briefRejections: ["not from the primary", "wrong sender"])
     case .digestMatches:
       return VerdictSentences(
         refused:
           "the PRE-PREPARE gives digest \(facts.digest(.offered)), but its requests have digest "
-          + "\(facts.digest(.held))", brief: ["wrong digest"])
+          + "\(facts.digest(.held))", briefRejections: ["wrong digest"])
     case .requestsAuthentic where settings.requestsUseMACs:
       return VerdictSentences(
         refused: "a request in the message has no valid MAC from \(facts.client) for the receiver",
-        brief: ["request not authentic", "bad request"])
+        briefRejections: ["request not authentic", "bad request"])
     case .requestsAuthentic:
       return VerdictSentences(
         refused: "a request in the message is not signed by \(facts.client)",
-        brief: ["request not authentic", "bad request"])
+        briefRejections: ["request not authentic", "bad request"])
     case .onePrePrepare:
-      let clash: String = facts[.held] == nil ? "a different request" : facts.digest(.held)
+      let acceptedRequestText: String =
+        facts[.held] == nil ? "a different request" : facts.digest(.held)
       return VerdictSentences(
-        accepted: "this is the first PRE-PREPARE for \(facts.n)\(watermarksSuffix(facts))",
-        refused: "the receiver has already accepted \(clash) for \(facts.n) in this view",
-        ignored: "the receiver has already accepted this PRE-PREPARE for \(facts.n)",
-        brief: ["second proposal", "conflicting"])
+        accepted:
+          "this is the first PRE-PREPARE for \(facts.sequenceText)\(watermarksSuffix(facts))",
+        refused:
+          "the receiver has already accepted \(acceptedRequestText) for \(facts.sequenceText) in this view",
+        ignored: "the receiver has already accepted this PRE-PREPARE for \(facts.sequenceText)",
+        briefRejections: ["second proposal", "conflicting"])
     case .notFromPrimary:
       return VerdictSentences(
-        refused: "\(facts.replica) is the primary of \(facts.view), and only backups send PREPAREs",
-        brief: ["from the primary", "wrong sender"])
+        refused:
+          "\(facts.replica) is the primary of \(facts.viewText), and only backups send PREPAREs",
+        briefRejections: ["from the primary", "wrong sender"])
     case .prepareCounts:
       return VerdictSentences(
         accepted: facts.tally(.prepares, "matching PREPAREs"),
-        refused: mismatch("PREPARE", facts))
+        refused: digestMismatchSentence("PREPARE", facts))
     case .commitCounts:
       return VerdictSentences(
         accepted: facts.tally(.quorum, "matching COMMITs"),
-        refused: mismatch("COMMIT", facts))
+        refused: digestMismatchSentence("COMMIT", facts))
     case .voteBeforeProposal:
       return VerdictSentences(
-        kept: "the PRE-PREPARE for \(facts.n) has not arrived, so the vote is buffered",
-        refused: "the PRE-PREPARE for \(facts.n) has not arrived, so the vote is dropped",
-        brief: ["before the PRE-PREPARE", "too early"])
+        kept: "the PRE-PREPARE for \(facts.sequenceText) has not arrived, so the vote is buffered",
+        refused:
+          "the PRE-PREPARE for \(facts.sequenceText) has not arrived, so the vote is dropped",
+        briefRejections: ["before the PRE-PREPARE", "too early"])
     case .voteForOtherDigest:
       return VerdictSentences(
         kept:
@@ -181,7 +193,7 @@ extension EventFormatter {
       return VerdictSentences(
         accepted: "the PRE-PREPARE and its requests are in the log",
         refused:
-          "the replica has only the digest for \(facts.n) and must fetch the requests before it "
+          "the replica has only the digest for \(facts.sequenceText) and must fetch the requests before it "
           + "can pre-prepare"
       )
     case .prepared:
@@ -200,11 +212,13 @@ extension EventFormatter {
           + facts.conclusionClause("the request is committed", of: rule),
         refused: "\(facts.tally(.quorum, "matching COMMITs")), so the request is not committed yet")
     case .executeInOrder:
-      let next: String =
+      let nextSequenceNote: String =
         facts[.executed].map { ", starting with \(SequenceNumber($0).next.label)" } ?? ""
-      let waitingText = "\(facts.n) must wait for all lower sequence numbers to execute\(next)"
+      let waitingText =
+        "\(facts.sequenceText) must wait for all lower sequence numbers to execute\(nextSequenceNote)"
       return VerdictSentences(
-        accepted: "\(facts.n) is committed and all lower sequence numbers have been executed",
+        accepted:
+          "\(facts.sequenceText) is committed and all lower sequence numbers have been executed",
         kept: waitingText,
         refused: waitingText)
     case .exactlyOnce:
@@ -217,102 +231,113 @@ extension EventFormatter {
       let request = facts[.timestamp].map { "the request with timestamp \($0)" } ?? "this request"
       return VerdictSentences(
         refused: "the client is not waiting for \(request)",
-        ignored: "the client already has its result", brief: ["not awaited"])
+        ignored: "the client already has its result", briefRejections: ["not awaited"])
     case .oneReply:
       return VerdictSentences(
         refused: "\(facts.replica) has already replied, and only its first reply counts",
-        ignored: "\(facts.replica) has already sent the same reply", brief: ["second reply"])
+        ignored: "\(facts.replica) has already sent the same reply",
+        briefRejections: ["second reply"])
     case .replyQuorum:
-      let enough =
-        facts.isEnough ? ", \(facts.faultBoundClause); the client accepts the result" : ""
-      let tally = facts.tally(.replies, "matching replies")
+      let quorumNote =
+        facts.hasEnoughVotes ? ", \(facts.faultBoundClause); the client accepts the result" : ""
+      let tallyText = facts.tally(.replies, "matching replies")
       return VerdictSentences(
-        accepted: "\(tally)\(enough)",
-        refused: "\(tally), so the result could still be wrong")
+        accepted: "\(tallyText)\(quorumNote)",
+        refused: "\(tallyText), so the result could still be wrong")
     case .rebroadcast:
       return VerdictSentences(
         accepted: "the client got no result in time, so it sends the request to all replicas",
         refused: "\(facts.request) has its result, so the client does not resend it")
     case .checkpointInterval:
-      let interval: String = "the checkpoint interval (\(facts.named("K", .interval)))"
+      let interval: String = "the checkpoint interval (\(facts.equationText("K", .interval)))"
       return VerdictSentences(
-        accepted: "\(facts.n) is a multiple of \(interval)",
-        refused: "\(facts.n) is not a multiple of \(interval)",
-        brief: ["not at a checkpoint", "wrong seq"])
+        accepted: "\(facts.sequenceText) is a multiple of \(interval)",
+        refused: "\(facts.sequenceText) is not a multiple of \(interval)",
+        briefRejections: ["not at a checkpoint", "wrong seq"])
     case .checkpointNew:
       return VerdictSentences(
-        ignored: "\(facts.n) is not above \(facts.low), so a stable checkpoint covers it",
-        brief: ["old checkpoint", "too old"])
+        ignored:
+          "\(facts.sequenceText) is not above \(facts.lowWatermarkText), so a stable checkpoint covers it",
+        briefRejections: ["old checkpoint", "too old"])
     case .checkpointCounts:
       return VerdictSentences(
-        accepted: facts.tally(.stable, "matching CHECKPOINTs for \(facts.n)"),
-        refused: "a second CHECKPOINT from \(facts.replica) for \(facts.n) does not count",
+        accepted: facts.tally(.stable, "matching CHECKPOINTs for \(facts.sequenceText)"),
+        refused:
+          "a second CHECKPOINT from \(facts.replica) for \(facts.sequenceText) does not count",
         ignored: "\(facts.replica) has already sent the same vote")
     case .stableCheckpoint:
       return VerdictSentences(
-        accepted: "\(facts.tally(.stable, "matching CHECKPOINTs for \(facts.n)")), "
+        accepted: "\(facts.tally(.stable, "matching CHECKPOINTs for \(facts.sequenceText)")), "
           + facts.conclusionClause("the checkpoint is stable", of: rule),
         refused:
-          "\(facts.tally(.stable, "matching CHECKPOINTs for \(facts.n)")), so the checkpoint is "
+          "\(facts.tally(.stable, "matching CHECKPOINTs for \(facts.sequenceText)")), so the checkpoint is "
           + "not stable yet"
       )
     case .ownCheckpoint:
       let waitingText =
-        "the replica has a checkpoint proof for \(facts.n) but has not executed that far"
+        "the replica has a checkpoint proof for \(facts.sequenceText) but has not executed that far"
       return VerdictSentences(
-        accepted: "the replica has executed up to \(facts.n) itself", kept: waitingText,
+        accepted: "the replica has executed up to \(facts.sequenceText) itself", kept: waitingText,
         refused: waitingText)
     case .garbageCollection:
-      let end: String = facts[.low].map { "seq \($0)" } ?? facts.n
-      let high: String = facts[.high].map { " (H = \($0))" } ?? ""
-      return VerdictSentences(
-        accepted: "the replica discards its log up to \(end) and advances its watermarks\(high)",
-        refused: "\(facts.tally(.stable, "matching CHECKPOINTs")), so the replica keeps its log")
-    case .stateTransfer:
-      let behind = facts[.executed].map { ", having executed only up to seq \($0)" } ?? ""
+      let lastDiscardedLabel: String = facts[.low].map { "seq \($0)" } ?? facts.sequenceText
+      let highWatermarkNote: String = facts[.high].map { " (H = \($0))" } ?? ""
       return VerdictSentences(
         accepted:
-          "\(facts.tally(.vouching, "replicas")) report the checkpoint at \(facts.n), so the "
-          + "replica fetches that state\(behind)",
-        kept: "the replica lacks the state at \(facts.n), so the READ waits until it is fetched",
+          "the replica discards its log up to \(lastDiscardedLabel) and advances its watermarks\(highWatermarkNote)",
+        refused: "\(facts.tally(.stable, "matching CHECKPOINTs")), so the replica keeps its log")
+    case .stateTransfer:
+      let lagNote = facts[.executed].map { ", having executed only up to seq \($0)" } ?? ""
+      return VerdictSentences(
+        accepted:
+          "\(facts.tally(.vouching, "replicas")) report the checkpoint at \(facts.sequenceText), so the "
+          + "replica fetches that state\(lagNote)",
+        kept:
+          "the replica lacks the state at \(facts.sequenceText), so the READ waits until it is fetched",
         refused:
-          "\(facts.n) is not above \(facts.high), so the replica can catch up without a state "
+          "\(facts.sequenceText) is not above \(facts.highWatermarkText), so the replica can catch up without a state "
           + "transfer"
       )
     case .checkpointVouched:
-      let tally = facts.tally(.vouching, "replicas")
+      let tallyText = facts.tally(.vouching, "replicas")
       return VerdictSentences(
-        accepted: "\(tally) report the checkpoint at \(facts.n), \(facts.faultBoundClause)",
-        refused: "\(tally) report the checkpoint at \(facts.n), and all of them could be faulty")
+        accepted:
+          "\(tallyText) report the checkpoint at \(facts.sequenceText), \(facts.faultBoundClause)",
+        refused:
+          "\(tallyText) report the checkpoint at \(facts.sequenceText), and all of them could be faulty"
+      )
     case .dataWanted:
       return VerdictSentences(
         refused: "the receiver did not ask for this data",
-        ignored: "the receiver already has the data", brief: ["not awaited"])
+        ignored: "the receiver already has the data", briefRejections: ["not awaited"])
     case .dataDigest:
       return VerdictSentences(
         accepted: "the data has the requested digest, \(facts.digest(.held))",
         refused:
           "the data has digest \(facts.digest(.offered)), not the requested \(facts.digest(.held))",
-        brief: ["wrong digest"])
+        briefRejections: ["wrong digest"])
     case .dataHeld:
       return VerdictSentences(
-        accepted: "the receiver has the requested data for \(facts.n) and sends it",
-        refused: "the receiver does not have the requested data for \(facts.n)",
-        brief: ["not stored here", "not stored"])
+        accepted: "the receiver has the requested data for \(facts.sequenceText) and sends it",
+        refused: "the receiver does not have the requested data for \(facts.sequenceText)",
+        briefRejections: ["not stored here", "not stored"])
     case .statusHelps:
-      let kept = "the receiver resends nothing, because the rule \(rule.name) is disabled"
+      let ruleDisabledText =
+        "the receiver resends nothing, because the rule \(rule.name) is disabled"
       let nothingMissingText: String = "the receiver has nothing that \(facts.replica) is missing"
-      let resends: String = "the receiver resends what \(facts.replica) is missing"
-      guard let count = facts[.have] else { return VerdictSentences(accepted: resends, kept: kept) }
-      if `protocol`.toleratesOnlyCrashes {
-        return VerdictSentences(accepted: count == 0 ? nothingMissingText : resends)
+      let resendText: String = "the receiver resends what \(facts.replica) is missing"
+      guard let count = facts[.have] else {
+        return VerdictSentences(accepted: resendText, kept: ruleDisabledText)
       }
-      let messages: String = pluralised(count, "message")
+      if `protocol`.toleratesOnlyCrashes {
+        return VerdictSentences(accepted: count == 0 ? nothingMissingText : resendText)
+      }
+      let messageCountText: String = pluralised(count, "message")
       return VerdictSentences(
         accepted: count == 0
           ? nothingMissingText
-          : "the receiver resends \(messages) that \(facts.replica) is missing",
-        kept: kept, refused: nothingMissingText)
+          : "the receiver resends \(messageCountText) that \(facts.replica) is missing",
+        kept: ruleDisabledText, refused: nothingMissingText)
     case .timerOnRequest:
       let request = facts.request
       return VerdictSentences(
@@ -332,26 +357,26 @@ extension EventFormatter {
         ignored: "the timer was stopped or restarted, so its expiry has no effect")
     case .timeout:
       let request = facts.request
-      let next = facts.viewLabel(.view) ?? "the next \(terms.view)"
+      let nextViewLabel = facts.viewLabel(.view) ?? "the next \(terms.view)"
       return VerdictSentences(
         accepted:
-          "the timer expired in \(facts.ownView), so the replica \(terms.startsViewChange) \(next)",
+          "the timer expired in \(facts.ownViewText), so the replica \(terms.startViewChangePhrase) \(nextViewLabel)",
         refused: "\(request) was executed in time, so no view change is needed")
     case .backOff:
       return VerdictSentences(
         accepted:
           "the timeout doubles with each consecutive view change and is \(facts.duration) for "
-          + "\(facts.view)",
+          + "\(facts.viewText)",
         refused: "the first view change uses the normal timeout of \(facts.duration)")
     case .resend:
       return VerdictSentences(
-        accepted: "the replica is still waiting, so it resends \(terms.resentMessages)",
+        accepted: "the replica is still waiting, so it resends \(terms.resentMessagesPhrase)",
         refused: "the replica is missing nothing, so it resends nothing")
     case .viewChangeCurrent:
       return VerdictSentences(
         refused:
-          "the message is for \(facts.view), but the receiver is already in \(facts.ownView)",
-        ignored: "\(facts.view) has already started", brief: ["old view"])
+          "the message is for \(facts.viewText), but the receiver is already in \(facts.ownViewText)",
+        ignored: "\(facts.viewText) has already started", briefRejections: ["old view"])
     case .viewChangeOnce:
       return VerdictSentences(
         refused:
@@ -361,140 +386,147 @@ extension EventFormatter {
           ? "\(facts.replica) has already sent the same VIEW-CHANGE"
           : "\(facts.replica) has since sent VIEW-CHANGE for "
             + "\(facts.viewLabel(.heldView) ?? "a later view")",
-        brief: ["second VIEW-CHANGE", "conflicting"])
+        briefRejections: ["second VIEW-CHANGE", "conflicting"])
     case .stableProof:
-      let proof = "\(facts.need(.stable)) matching signed CHECKPOINTs"
+      let requiredProofText = "\(facts.voteRequirement(.stable)) matching signed CHECKPOINTs"
       return VerdictSentences(
-        accepted: "the checkpoint proof for \(facts.n) is valid",
+        accepted: "the checkpoint proof for \(facts.sequenceText) is valid",
         refused: facts[.have].map {
-          "the checkpoint proof for \(facts.n) needs \(proof) but has \($0)"
+          "the checkpoint proof for \(facts.sequenceText) needs \(requiredProofText) but has \($0)"
         }
-          ?? "the checkpoint proof for \(facts.n) lacks the required \(proof)",
-        brief: ["invalid proof", "bad proof"])
+          ?? "the checkpoint proof for \(facts.sequenceText) lacks the required \(requiredProofText)",
+        briefRejections: ["invalid proof", "bad proof"])
     case .preparedProofs:
-      let proof = "a signed PRE-PREPARE and \(facts.need(.prepares)) matching signed PREPAREs"
+      let requiredProofText =
+        "a signed PRE-PREPARE and \(facts.voteRequirement(.prepares)) matching signed PREPAREs"
       return VerdictSentences(
         accepted: "all prepared certificates are valid",
         // A certificate with enough signatures can still be for the wrong view, outside the
         // watermarks, or a duplicate.
-        refused: facts.isEnough
-          ? "the prepared certificate for \(facts.n) is invalid; certificates must be in order, "
+        refused: facts.hasEnoughVotes
+          ? "the prepared certificate for \(facts.sequenceText) is invalid; certificates must be in order, "
             + "one per sequence number, within the watermarks, from an earlier view and proposed "
             + "by that view's primary"
-          : "the prepared certificate for \(facts.n) is invalid, because it needs \(proof)",
-        brief: ["invalid certificate", "bad proof"])
+          : "the prepared certificate for \(facts.sequenceText) is invalid, because it needs \(requiredProofText)",
+        briefRejections: ["invalid certificate", "bad proof"])
     case .viewChangeCounts:
-      let enough = facts.isEnough ? ", which is a quorum" : ""
+      let quorumNote = facts.hasEnoughVotes ? ", which is a quorum" : ""
       return VerdictSentences(
         accepted:
-          "\(facts.tally(.quorum, "VIEW-CHANGEs for \(facts.view)"))\(enough)",
+          "\(facts.tally(.quorum, "VIEW-CHANGEs for \(facts.viewText)"))\(quorumNote)",
         refused: "a VIEW-CHANGE with an invalid proof or certificate does not count")
     case .join:
-      let tally = facts.tally(.join, "VIEW-CHANGEs from other replicas for higher views")
+      let tallyText = facts.tally(.join, "VIEW-CHANGEs from other replicas for higher views")
       return VerdictSentences(
-        accepted: "\(tally), so the replica joins the view change to \(facts.view)",
-        refused: "\(tally), so the replica stays in \(facts.ownView)")
+        accepted: "\(tallyText), so the replica joins the view change to \(facts.viewText)",
+        refused: "\(tallyText), so the replica stays in \(facts.ownViewText)")
     case .joinWeak:
-      let tally = facts.tally(.join, "other replicas")
+      let tallyText = facts.tally(.join, "other replicas")
       return VerdictSentences(
-        accepted: "\(tally) request a higher view, \(facts.faultBoundClause)",
-        refused: "\(tally) request a higher view, and all of them could be faulty")
+        accepted: "\(tallyText) request a higher view, \(facts.faultBoundClause)",
+        refused: "\(tallyText) request a higher view, and all of them could be faulty")
     case .newViewTimer:
-      let tally: String = facts.tally(.quorum, "VIEW-CHANGEs for \(facts.view) or later")
+      let tallyText: String = facts.tally(.quorum, "VIEW-CHANGEs for \(facts.viewText) or later")
       return VerdictSentences(
-        accepted: "\(tally), so the replica waits up to \(facts.duration) for the NEW-VIEW",
-        refused: "\(tally), so the timer for the NEW-VIEW has not started")
+        accepted: "\(tallyText), so the replica waits up to \(facts.duration) for the NEW-VIEW",
+        refused: "\(tallyText), so the timer for the NEW-VIEW has not started")
     case .newViewFromPrimary:
       return VerdictSentences(
-        refused: "\(facts.replica) is not the primary of \(facts.view)",
-        brief: ["not from the primary", "wrong sender"])
+        refused: "\(facts.replica) is not the primary of \(facts.viewText)",
+        briefRejections: ["not from the primary", "wrong sender"])
     case .newViewCurrent:
       return VerdictSentences(
         refused:
-          "the message is for \(facts.view), but the receiver is already in \(facts.ownView)",
-        ignored: "the receiver has already entered \(facts.view)", brief: ["old view"])
+          "the message is for \(facts.viewText), but the receiver is already in \(facts.ownViewText)",
+        ignored: "the receiver has already entered \(facts.viewText)", briefRejections: ["old view"]
+      )
     case .newViewQuorum:
       return VerdictSentences(
-        accepted: "\(facts.tally(.newView, "VIEW-CHANGEs")), so \(facts.view) starts",
+        accepted: "\(facts.tally(.newView, "VIEW-CHANGEs")), so \(facts.viewText) starts",
         // Besides a valid quorum, V may contain an invalid VIEW-CHANGE or a second one from the
         // same sender.
-        refused: facts.isEnough
-          ? "the NEW-VIEW includes an invalid or duplicate VIEW-CHANGE besides the \(facts.have) "
+        refused: facts.hasEnoughVotes
+          ? "the NEW-VIEW includes an invalid or duplicate VIEW-CHANGE besides the \(facts.countText) "
             + "valid ones"
           : "\(facts.tally(.newView, "valid VIEW-CHANGEs from different replicas")), too few for "
-            + "a NEW-VIEW", brief: ["no valid quorum in V", "invalid V"])
+            + "a NEW-VIEW", briefRejections: ["no valid quorum in V", "invalid V"])
     case .newViewComputed:
       return VerdictSentences(
         accepted:
           "the NEW-VIEW's PRE-PREPAREs (O) follow from its VIEW-CHANGEs (V)\(sequenceRangeSuffix(facts))",
         refused:
           "the NEW-VIEW's PRE-PREPAREs (O) do not follow from its VIEW-CHANGEs (V)\(sequenceRangeSuffix(facts))",
-        brief: ["O does not follow from V", "wrong O"])
+        briefRejections: ["O does not follow from V", "wrong O"])
     case .proofsInViewChange where settings.usesMACs:
-      let count: String = pluralised(facts[.have] ?? 1, "prepared digest")
+      let countText: String = pluralised(facts[.have] ?? 1, "prepared digest")
       return VerdictSentences(
-        accepted: "the VIEW-CHANGE reports \(count) in P",
+        accepted: "the VIEW-CHANGE reports \(countText) in P",
         refused: "P is empty, because nothing has prepared above the stable checkpoint")
     case .proofsInViewChange:
-      let have: Int = facts[.have] ?? 1
-      let count: String =
-        have == 1 ? "the prepared certificate" : "the \(have) prepared certificates"
+      let certificateCount: Int = facts[.have] ?? 1
+      let certificatesText: String =
+        certificateCount == 1
+        ? "the prepared certificate" : "the \(certificateCount) prepared certificates"
       return VerdictSentences(
-        accepted: "the VIEW-CHANGE carries \(count) above the stable checkpoint",
+        accepted: "the VIEW-CHANGE carries \(certificatesText) above the stable checkpoint",
         refused:
           "the VIEW-CHANGE carries no prepared certificates, because nothing has prepared above "
           + "the stable checkpoint"
       )
     case .highestView:
-      let winner: String = facts.viewLabel(.need) ?? "a higher view"
+      let higherViewLabel: String = facts.viewLabel(.need) ?? "a higher view"
       return VerdictSentences(
         accepted:
-          "\(facts.n) is re-proposed from \(facts.view), the highest view with a prepared "
+          "\(facts.sequenceText) is re-proposed from \(facts.viewText), the highest view with a prepared "
           + "certificate for it",
         refused:
-          "the prepared certificate for \(facts.n) from \(facts.view) is superseded by one from "
-          + "\(winner)"
+          "the prepared certificate for \(facts.sequenceText) from \(facts.viewText) is superseded by one from "
+          + "\(higherViewLabel)"
       )
     case .nullRequest:
       return VerdictSentences(
-        accepted: "\(facts.n) has no prepared certificate, so the null request fills it",
-        refused: "\(facts.n) has a prepared certificate and needs no null request")
+        accepted: "\(facts.sequenceText) has no prepared certificate, so the null request fills it",
+        refused: "\(facts.sequenceText) has a prepared certificate and needs no null request")
     case .durablePrePrepared:
       return VerdictSentences(
-        accepted: "the replica's vote for \(facts.n) is on disk",
-        refused: "the replica lost its vote for \(facts.n) in \(facts.view), which was not on disk")
+        accepted: "the replica's vote for \(facts.sequenceText) is on disk",
+        refused:
+          "the replica lost its vote for \(facts.sequenceText) in \(facts.viewText), which was not on disk"
+      )
     case .durablePrepared:
       return VerdictSentences(
-        accepted: "the prepared certificate for \(facts.n) is on disk",
+        accepted: "the prepared certificate for \(facts.sequenceText) is on disk",
         refused:
-          "the replica lost its prepared certificate for \(facts.n) in \(facts.view), which was "
+          "the replica lost its prepared certificate for \(facts.sequenceText) in \(facts.viewText), which was "
           + "not on disk"
       )
     case .durableView:
       return VerdictSentences(
-        accepted: "the view change to \(facts.view) is recorded on disk",
+        accepted: "the view change to \(facts.viewText) is recorded on disk",
         refused:
-          "the view change to \(facts.view) was not on disk, so the replica is back in "
-          + "\(facts.ownView)"
+          "the view change to \(facts.viewText) was not on disk, so the replica is back in "
+          + "\(facts.ownViewText)"
       )
     case .durableNewView:
-      let state: String =
-        facts[.view] == facts[.ownView] ? "waiting for it again" : "back in \(facts.ownView)"
+      let stateText: String =
+        facts[.view] == facts[.ownView] ? "waiting for it again" : "back in \(facts.ownViewText)"
       return VerdictSentences(
-        accepted: "the NEW-VIEW for \(facts.view) is on disk",
-        refused: "the NEW-VIEW for \(facts.view) was not on disk, so the replica is \(state)")
+        accepted: "the NEW-VIEW for \(facts.viewText) is on disk",
+        refused:
+          "the NEW-VIEW for \(facts.viewText) was not on disk, so the replica is \(stateText)")
     case .durableCheckpoint:
       return VerdictSentences(
-        accepted: "the state of the checkpoint at \(facts.n) is on disk",
-        refused: "the replica lost the state of its checkpoint at \(facts.n), which was not on disk"
+        accepted: "the state of the checkpoint at \(facts.sequenceText) is on disk",
+        refused:
+          "the replica lost the state of its checkpoint at \(facts.sequenceText), which was not on disk"
       )
     case .durableExecuted:
-      let executed = facts[.executed].map { "up to seq \($0)" } ?? "further"
+      let executedText = facts[.executed].map { "up to seq \($0)" } ?? "further"
       return VerdictSentences(
-        accepted: "the execution of \(facts.n) is recorded on disk",
+        accepted: "the execution of \(facts.sequenceText) is recorded on disk",
         refused:
-          "the disk records execution only up to \(facts.n), but the replica had executed "
-          + "\(executed)"
+          "the disk records execution only up to \(facts.sequenceText), but the replica had executed "
+          + "\(executedText)"
       )
     case .reconnect:
       return VerdictSentences(
@@ -510,81 +542,84 @@ extension EventFormatter {
         accepted: "the reconfiguration is for the current epoch",
         refused: isForCurrentEpoch
           ? "a joining replica is unknown or already a member, or a leaving replica is not a member"
-          : "the reconfiguration is for epoch \(facts.have), which is not the current epoch")
+          : "the reconfiguration is for epoch \(facts.countText), which is not the current epoch")
     case .oneChange:
       return VerdictSentences(
         accepted: "no other reconfiguration is pending",
-        refused: "another reconfiguration is pending until \(facts.n) is executed")
+        refused: "another reconfiguration is pending until \(facts.sequenceText) is executed")
     case .leastMembers:
       return VerdictSentences(
         accepted: "at least 4 members remain",
-        refused: "\(facts.have) members could not tolerate any fault")
+        refused: "\(facts.countText) members could not tolerate any fault")
     case .changeAtCheckpoint:
       return VerdictSentences(
-        accepted: "the new members take over after the checkpoint at \(facts.n)",
-        kept: "the new members take over after \(facts.n), so the request waits for them",
-        refused: "the current members order requests up to \(facts.n)")
+        accepted: "the new members take over after the checkpoint at \(facts.sequenceText)",
+        kept:
+          "the new members take over after \(facts.sequenceText), so the request waits for them",
+        refused: "the current members order requests up to \(facts.sequenceText)")
     case .oldVotesVoid:
       let count = facts[.have] ?? 0
       return VerdictSentences(
         accepted: count == 0
-          ? "there are no votes above \(facts.n) to discard"
+          ? "there are no votes above \(facts.sequenceText) to discard"
           : "the replica discards the votes for \(pluralised(count, "sequence number")) "
-            + "above \(facts.n)",
+            + "above \(facts.sequenceText)",
         refused:
-          "\(facts.n) is past the end of the current "
-          + "epoch\(facts[.high].map { " at seq \($0)" } ?? "")", brief: ["wrong epoch"])
+          "\(facts.sequenceText) is past the end of the current "
+          + "epoch\(facts[.high].map { " at seq \($0)" } ?? "")", briefRejections: ["wrong epoch"])
     case .fillToCheckpoint:
       return VerdictSentences(
         accepted:
-          "the primary fills \(facts.n) with the null request, so the reconfiguration need not "
+          "the primary fills \(facts.sequenceText) with the null request, so the reconfiguration need not "
           + "wait for client requests",
-        refused: "\(facts.n) is already a checkpoint, so no null requests are needed")
+        refused: "\(facts.sequenceText) is already a checkpoint, so no null requests are needed")
     case .pendingWaits:
       return VerdictSentences(
         accepted:
-          "a reconfiguration after \(facts.n) is pending, so the timer runs for \(facts.duration)",
-        refused: "the replica is the primary and fills the log up to \(facts.n) itself")
+          "a reconfiguration after \(facts.sequenceText) is pending, so the timer runs for \(facts.duration)",
+        refused: "the replica is the primary and fills the log up to \(facts.sequenceText) itself")
     case .stableHandOver:
       return VerdictSentences(
-        accepted: "the checkpoint at \(facts.n) is stable, so the next epoch starts",
+        accepted: "the checkpoint at \(facts.sequenceText) is stable, so the next epoch starts",
         refused:
-          "the checkpoint at \(facts.n) is not stable yet, so the other members may still need "
+          "the checkpoint at \(facts.sequenceText) is not stable yet, so the other members may still need "
           + "this replica"
       )
     case .sameEpoch:
       let epochMismatch =
         RuleValueFormatter.replica(facts[.replica]).map { "\($0) is not a member in this epoch" }
-        ?? "the receiver is in \(facts.ownView), and \(facts.view) belongs to a different epoch"
+        ?? "the receiver is in \(facts.ownViewText), and \(facts.viewText) belongs to a different epoch"
       return VerdictSentences(
-        accepted: "from \(facts.view) onwards, only votes from members of the new epoch count",
+        accepted: "from \(facts.viewText) onwards, only votes from members of the new epoch count",
         kept: "\(epochMismatch), so the receiver asks for proof of the new membership",
         refused: epochMismatch,
-        ignored: "the epoch of \(facts.view) has ended, and the sequence number is already decided",
-        brief: ["wrong epoch"])
+        ignored:
+          "the epoch of \(facts.viewText) has ended, and the sequence number is already decided",
+        briefRejections: ["wrong epoch"])
     case .epochProof:
-      let tally = facts.tally(.stable, "CHECKPOINTs from the previous members")
+      let tallyText = facts.tally(.stable, "CHECKPOINTs from the previous members")
       return VerdictSentences(
-        accepted: "the new membership is proven, so the receiver moves to \(facts.view)",
-        kept: "\(tally), but the receiver can still execute \(facts.n) itself",
-        refused: "\(tally), so the membership of \(facts.view) is not proven",
-        ignored: "the receiver has already reached \(facts.view)",
-        brief: ["invalid proof", "bad proof"])
+        accepted: "the new membership is proven, so the receiver moves to \(facts.viewText)",
+        kept: "\(tallyText), but the receiver can still execute \(facts.sequenceText) itself",
+        refused: "\(tallyText), so the membership of \(facts.viewText) is not proven",
+        ignored: "the receiver has already reached \(facts.viewText)",
+        briefRejections: ["invalid proof", "bad proof"])
     case .stayUntilTakenOver:
-      let tally = facts.tally(.quorum, "new members")
+      let tallyText = facts.tally(.quorum, "new members")
       return VerdictSentences(
-        accepted: "\(tally) have the state, so the departing replica can stop",
-        refused: "\(tally) have the state, so the departing replica keeps serving it")
+        accepted: "\(tallyText) have the state, so the departing replica can stop",
+        refused: "\(tallyText) have the state, so the departing replica keeps serving it")
     case .oldKeysErased:
       return VerdictSentences(
-        accepted: "the replica erases its key for the epoch before \(facts.view)",
-        refused: "the replica needs its key until the next epoch starts", brief: ["old key"])
+        accepted: "the replica erases its key for the epoch before \(facts.viewText)",
+        refused: "the replica needs its key until the next epoch starts",
+        briefRejections: ["old key"])
     case .repliesOfEpoch:
       return VerdictSentences(
-        accepted: "from \(facts.view) onwards, the client counts only replies from that epoch",
+        accepted: "from \(facts.viewText) onwards, the client counts only replies from that epoch",
         refused:
-          "the reply is not from a member of the client's epoch (the reply is for \(facts.view), "
-          + "and the client is in \(facts.ownView))", brief: ["wrong epoch"])
+          "the reply is not from a member of the client's epoch (the reply is for \(facts.viewText), "
+          + "and the client is in \(facts.ownViewText))", briefRejections: ["wrong epoch"])
     case .clientOrder:
       return VerdictSentences(
         accepted: "\(facts.request) is the client's next request",
@@ -597,21 +632,21 @@ extension EventFormatter {
         accepted: "the client is within its limit of outstanding requests",
         refused:
           "\(facts.timestamp) is more than \(facts[.need] ?? 1) above \(facts.lastTimestamp)",
-        brief: ["too far ahead"])
+        briefRejections: ["too far ahead"])
     case .clockNear:
       let (clock, receiverClock) = (facts[.clock] ?? 0, facts[.ownClock] ?? 0)
       return VerdictSentences(
         accepted: "the primary's clock is close to the receiver's clock",
         refused:
           "the primary's clock shows \(clock) ms, but the receiver's clock shows \(receiverClock) ms",
-        brief: ["clock too far off", "wrong clock"])
+        briefRejections: ["clock too far off", "wrong clock"])
     case .clockOnce:
       return VerdictSentences(
         accepted:
-          "the clock value of \(facts.n) was checked when it was first proposed and is not "
+          "the clock value of \(facts.sequenceText) was checked when it was first proposed and is not "
           + "checked again",
         refused:
-          "the clock value of \(facts.n) is still close to the receiver's clock, so a second "
+          "the clock value of \(facts.sequenceText) is still close to the receiver's clock, so a second "
           + "check would also pass"
       )
     case .ownWords:
@@ -623,103 +658,118 @@ extension EventFormatter {
           + "for other replicas to acknowledge it",
         refused:
           "\(forwarder) forwarded the message, but a message with MACs counts only if it comes "
-          + "from its author", brief: ["forwarded"])
+          + "from its author", briefRejections: ["forwarded"])
     case .keyCurrent:
-      let (used, current): (String, String) = (facts.key(.have), facts.key(.need))
+      let (usedKeyLabel, currentKeyLabel): (String, String) = (facts.key(.have), facts.key(.need))
       return VerdictSentences(
         accepted: facts[.replica] == nil
-          ? "the replica changes to \(current) and announces it in a signed NEW-KEY"
-          : "the receiver now uses \(used) for its messages to \(facts.replica)",
+          ? "the replica changes to \(currentKeyLabel) and announces it in a signed NEW-KEY"
+          : "the receiver now uses \(usedKeyLabel) for its messages to \(facts.replica)",
         refused:
-          "\(facts.replica) used \(used), but the receiver has changed to \(current), so it "
+          "\(facts.replica) used \(usedKeyLabel), but the receiver has changed to \(currentKeyLabel), so it "
           + "resends its NEW-KEY",
         ignored: "the receiver already has this key or a later one from \(facts.replica)",
-        brief: ["old key"])
+        briefRejections: ["old key"])
     case .requestVouched:
-      let tally: String = facts.tally(.vouching, "replicas")
+      let tallyText: String = facts.tally(.vouching, "replicas")
       let problem: String = "\(facts.client)'s MAC is invalid here"
       return VerdictSentences(
-        accepted: "\(problem), but \(tally) vouch for the request at \(facts.n)",
-        kept: "\(problem), and only \(tally) vouch for the request, so the PRE-PREPARE waits")
+        accepted: "\(problem), but \(tallyText) vouch for the request at \(facts.sequenceText)",
+        kept: "\(problem), and only \(tallyText) vouch for the request, so the PRE-PREPARE waits")
     case .prePreparedSet:
-      let count: String =
+      let countText: String =
         facts[.have].map { pluralised($0, "pre-prepared digest") } ?? "its digests"
       return VerdictSentences(
-        accepted: "the VIEW-CHANGE reports \(count) in Q",
+        accepted: "the VIEW-CHANGE reports \(countText) in Q",
         notYet: "Q is empty, because nothing is pre-prepared above the stable checkpoint")
     case .claimsInWindow:
       return VerdictSentences(
         accepted: "the claims in the VIEW-CHANGE are well formed",
-        refused: malformedClaim(facts), brief: ["outside the watermarks", "out of range"])
+        refused: malformedClaimSentence(facts),
+        briefRejections: ["outside the watermarks", "out of range"])
     case .viewChangeAck:
-      let tally: String = facts.count("acknowledgement", of: "of \(facts.replica)'s VIEW-CHANGE")
-      let usable: String = facts.tally(.newView, "acknowledged VIEW-CHANGEs")
+      let tallyText: String = facts.countWithThreshold(
+        "acknowledgement", of: "of \(facts.replica)'s VIEW-CHANGE")
+      let usableTallyText: String = facts.tally(.newView, "acknowledged VIEW-CHANGEs")
       return VerdictSentences(
         accepted: facts[.have] == 0
           ? "the sender confirms \(facts.replica)'s VIEW-CHANGE, but no other backup has yet"
-          : tally,
+          : tallyText,
         refused: "the receiver expects no acknowledgement of a VIEW-CHANGE from \(facts.replica)",
         notYet: facts[.replica] == nil
-          ? "\(usable), so the new primary waits for more"
-          : "\(tally), so the receiver cannot rely on it yet",
+          ? "\(usableTallyText), so the new primary waits for more"
+          : "\(tallyText), so the receiver cannot rely on it yet",
         ignored:
-          "the receiver already has this acknowledgement, or no longer waits for \(facts.view)")
-    case .checkpointChoice: return checkpointChoice(facts)
+          "the receiver already has this acknowledgement, or no longer waits for \(facts.viewText)")
+    case .checkpointChoice: return checkpointChoiceSentences(facts)
     case .noConflict:
-      let batch: String = "the batch claimed for \(facts.n) in \(facts.view)"
-      let tally: String = facts.tally(.newView, "VIEW-CHANGEs")
+      let batchText: String = "the batch claimed for \(facts.sequenceText) in \(facts.viewText)"
+      let tallyText: String = facts.tally(.newView, "VIEW-CHANGEs")
       return VerdictSentences(
-        accepted: "\(tally) report nothing that conflicts with \(batch)",
-        notYet: "only \(tally) report nothing that conflicts with \(batch), so it is not chosen")
+        accepted: "\(tallyText) report nothing that conflicts with \(batchText)",
+        notYet:
+          "only \(tallyText) report nothing that conflicts with \(batchText), so it is not chosen")
     case .vouchedPrepared:
-      let batch: String = "the batch claimed for \(facts.n) in \(facts.view)"
-      let tally: String = facts.tally(.vouching, "replicas")
+      let batchText: String = "the batch claimed for \(facts.sequenceText) in \(facts.viewText)"
+      let tallyText: String = facts.tally(.vouching, "replicas")
       return VerdictSentences(
-        accepted: "\(tally) have pre-prepared \(batch), so the claim is not invented",
-        notYet: "only \(tally) have pre-prepared \(batch), so the claim could be invented")
+        accepted: "\(tallyText) have pre-prepared \(batchText), so the claim is not invented",
+        notYet: "only \(tallyText) have pre-prepared \(batchText), so the claim could be invented")
     case .bodyHeld:
       return VerdictSentences(
-        accepted: "the new primary holds the requests that it re-proposes at \(facts.n)",
-        notYet: "the new primary has only the digest for \(facts.n), so it fetches the requests")
-    case .nullBelow:
-      let tally: String = facts.tally(.newView, "VIEW-CHANGEs")
-      return VerdictSentences(
-        accepted: "\(tally) show that nothing prepared at \(facts.n), so no batch committed there",
+        accepted: "the new primary holds the requests that it re-proposes at \(facts.sequenceText)",
         notYet:
-          "only \(tally) show that nothing prepared at \(facts.n), so the new primary waits for more"
+          "the new primary has only the digest for \(facts.sequenceText), so it fetches the requests"
+      )
+    case .nullBelow:
+      let tallyText: String = facts.tally(.newView, "VIEW-CHANGEs")
+      return VerdictSentences(
+        accepted:
+          "\(tallyText) show that nothing prepared at \(facts.sequenceText), so no batch committed there",
+        notYet:
+          "only \(tallyText) show that nothing prepared at \(facts.sequenceText), so the new primary waits for more"
       )
     case .preparedNullKept:
       return VerdictSentences(
-        accepted: "the null request at \(facts.n) may have committed, so it is re-proposed",
-        notYet: "no batch is chosen at \(facts.n) or above, so the new view leaves it unused")
+        accepted:
+          "the null request at \(facts.sequenceText) may have committed, so it is re-proposed",
+        notYet:
+          "no batch is chosen at \(facts.sequenceText) or above, so the new view leaves it unused")
     case .decisionVouched:
-      let tally: String = facts.tally(.vouching, "matching DECIDED messages for \(facts.n)")
+      let tallyText: String = facts.tally(
+        .vouching, "matching DECIDED messages for \(facts.sequenceText)")
       return VerdictSentences(
-        accepted: "\(tally), so the batch has committed",
-        kept: "\(tally), and all of them could be from faulty replicas",
+        accepted: "\(tallyText), so the batch has committed",
+        kept: "\(tallyText), and all of them could be from faulty replicas",
         refused: "decision forwarding is off, so the receiver does not use DECIDED messages",
-        ignored: "the receiver has already executed \(facts.n) or counted this sender")
+        ignored: "the receiver has already executed \(facts.sequenceText) or counted this sender")
     case .tentativePrepared:
-      let lower: String = facts[.executed].map { SequenceNumber($0).next.label } ?? "a lower one"
+      let lowerSequenceLabel: String =
+        facts[.executed].map { SequenceNumber($0).next.label } ?? "a lower one"
       return VerdictSentences(
-        accepted: "everything below \(facts.n) has committed, so it is executed tentatively",
-        notYet: "\(facts.n) cannot be executed tentatively, because \(lower) has not committed")
+        accepted:
+          "everything below \(facts.sequenceText) has committed, so it is executed tentatively",
+        notYet:
+          "\(facts.sequenceText) cannot be executed tentatively, because \(lowerSequenceLabel) has not committed"
+      )
     case .tentativeQuorum:
-      let tally: String = facts.tally(.quorum, "matching replies")
-      let tooFew: String = "\(tally), so the tentative result could still be rolled back"
+      let tallyText: String = facts.tally(.quorum, "matching replies")
+      let tooFewText: String = "\(tallyText), so the tentative result could still be rolled back"
       return VerdictSentences(
-        accepted: facts.isEnough ? "\(tally), which is enough for a tentative result" : tooFew,
-        notYet: tooFew)
+        accepted: facts.hasEnoughVotes
+          ? "\(tallyText), which is enough for a tentative result" : tooFewText,
+        notYet: tooFewText)
     case .tentativeSameView:
       return VerdictSentences(
         accepted: "the tentative replies that count are all from one view",
         notYet:
-          "the tentative reply from \(facts.view) does not count together with those from other "
+          "the tentative reply from \(facts.viewText) does not count together with those from other "
           + "views")
     case .rollBack:
       return VerdictSentences(
-        accepted: "\(facts.n) has not committed here, so its tentative execution is undone",
-        notYet: "\(facts.n) has committed, so its tentative execution is final")
+        accepted:
+          "\(facts.sequenceText) has not committed here, so its tentative execution is undone",
+        notYet: "\(facts.sequenceText) has committed, so its tentative execution is final")
     case .digestReply:
       let replier: String = facts[.replica] == nil ? "the designated replica" : facts.replica
       return VerdictSentences(
@@ -728,143 +778,149 @@ extension EventFormatter {
           "\(replier) did not send the result that the digests agree on, so the client asks all "
           + "replicas for it",
         notYet: "enough digests match, but the full result from \(replier) has not arrived",
-        brief: ["wrong digest"])
+        briefRejections: ["wrong digest"])
     case .onlyReads:
       return VerdictSentences(
         accepted: "\(facts.request) does not change the state",
         refused: "\(facts.request) must be ordered, so the replica does not answer it as a READ",
-        brief: ["not read-only", "not a read"])
+        briefRejections: ["not read-only", "not a read"])
     case .readCommitted:
       return VerdictSentences(
         accepted: "the replica answers the READ without ordering it",
-        kept: "\(facts.n) is executed only tentatively, so the READ waits until it commits")
+        kept:
+          "\(facts.sequenceText) is executed only tentatively, so the READ waits until it commits")
     case .readAfterRollBack:
       return VerdictSentences(
         kept: facts[.n] == nil
-          ? "the replica is changing to \(facts.ownView), so the READ waits for the NEW-VIEW"
-          : "a client may have accepted a tentative result for \(facts.n), so the READ waits until "
+          ? "the replica is changing to \(facts.ownViewText), so the READ waits for the NEW-VIEW"
+          : "a client may have accepted a tentative result for \(facts.sequenceText), so the READ waits until "
             + "the replica has executed that far again")
     case .readQuorum:
-      let tally: String = facts.tally(.quorum, "matching answers to the READ")
+      let tallyText: String = facts.tally(.quorum, "matching answers to the READ")
       let problem: String =
-        facts.isEnough ? "the full result did not arrive in time" : "only \(tally) arrived in time"
+        facts.hasEnoughVotes
+        ? "the full result did not arrive in time" : "only \(tallyText) arrived in time"
       return VerdictSentences(
-        accepted: tally, refused: "\(problem), so the client resends it as an ordered request",
-        notYet: "\(tally), so the result could still be stale",
+        accepted: tallyText, refused: "\(problem), so the client resends it as an ordered request",
+        notYet: "\(tallyText), so the result could still be stale",
         ignored: "answers to a READ and replies to an ordered request do not count together")
     case .writeQuorum:
-      let tally: String = facts.tally(.quorum, "matching replies")
+      let tallyText: String = facts.tally(.quorum, "matching replies")
       return VerdictSentences(
-        accepted: tally, notYet: "\(tally), so a later read could still miss this request")
+        accepted: tallyText, notYet: "\(tallyText), so a later read could still miss this request")
     case .noReadsAtChange:
       return VerdictSentences(
         kept:
-          "the replica's epoch ends at \(facts.n) and the new members may have executed more, so "
+          "the replica's epoch ends at \(facts.sequenceText) and the new members may have executed more, so "
           + "the READ waits")
     case .majority:
-      let tally = facts.tally(.quorum, "votes")
+      let tallyText = facts.tally(.quorum, "votes")
       return VerdictSentences(
-        accepted: "\(tally), and any two majorities share a replica",
-        refused: "\(tally), which is not a majority yet")
+        accepted: "\(tallyText), and any two majorities share a replica",
+        refused: "\(tallyText), which is not a majority yet")
     case .firstReply:
       return VerdictSentences(
         accepted: "the client accepts the result in the first reply",
         ignored: "the client already has its result")
     case .logInOrder:
       return VerdictSentences(
-        accepted: "the log is complete up to \(facts.n)",
+        accepted: "the log is complete up to \(facts.sequenceText)",
         kept:
-          "\(facts.n) arrived out of order, so the replica buffers it and requests the missing entries",
-        ignored: "the log already contains \(facts.n)")
+          "\(facts.sequenceText) arrived out of order, so the replica buffers it and requests the missing entries",
+        ignored: "the log already contains \(facts.sequenceText)")
     case .prepareOkCounts:
       return VerdictSentences(
         accepted: facts.tally(.prepares, "PREPARE-OKs"),
         refused: facts[.view] == facts[.ownView]
-          ? "only the primary counts PREPARE-OKs" : facts.otherView,
-        ignored: "\(facts.n) is already decided")
+          ? "only the primary counts PREPARE-OKs" : facts.viewMismatchReason,
+        ignored: "\(facts.sequenceText) is already decided")
     case .committedByMajority:
-      let tally = facts.tally(.prepares, "PREPARE-OKs")
+      let tallyText = facts.tally(.prepares, "PREPARE-OKs")
       return VerdictSentences(
-        accepted: "\(tally), so the request is committed",
-        refused: "\(tally), so the request is not committed yet")
+        accepted: "\(tallyText), so the request is committed",
+        refused: "\(tallyText), so the request is not committed yet")
     case .commitTold:
       return VerdictSentences(
-        accepted: "the \(terms.primary) reports that everything up to \(facts.n) is decided",
+        accepted:
+          "the \(terms.primary) reports that everything up to \(facts.sequenceText) is decided",
         ignored: "the replica has already executed up to "
           + (facts[.executed].map { "seq \($0)" } ?? "that point"))
     case .viewChangingSilent:
       return VerdictSentences(
         accepted: "the replica is active in its view",
-        refused: "the replica has left \(facts.view) and no longer accepts messages from that view",
-        brief: ["changing \(terms.view)"])
+        refused:
+          "the replica has left \(facts.viewText) and no longer accepts messages from that view",
+        briefRejections: ["changing \(terms.view)"])
     case .oneVoiceCalls:
       return VerdictSentences(
-        accepted: "another replica is changing to \(facts.view), so this replica joins",
-        refused: "one message is not enough to move the replica to \(facts.view)",
-        ignored: "the replica has already entered \(facts.view)")
+        accepted: "another replica is changing to \(facts.viewText), so this replica joins",
+        refused: "one message is not enough to move the replica to \(facts.viewText)",
+        ignored: "the replica has already entered \(facts.viewText)")
     case .twoExchanges:
-      let tally = facts.tally(.prepares, "other replicas in \(facts.view)")
+      let tallyText = facts.tally(.prepares, "other replicas in \(facts.viewText)")
       return VerdictSentences(
-        accepted: tally, refused: "\(tally), so the replica does not send its log yet")
+        accepted: tallyText, refused: "\(tallyText), so the replica does not send its log yet")
     case .doViewChangeQuorum:
-      let tally = facts.tally(.newView, "DO-VIEW-CHANGEs")
+      let tallyText = facts.tally(.newView, "DO-VIEW-CHANGEs")
       return VerdictSentences(
-        accepted: tally, refused: "\(tally), so \(facts.view) cannot start yet")
+        accepted: tallyText, refused: "\(tallyText), so \(facts.viewText) cannot start yet")
     case .latestNormalView:
-      let log = "the log of \(facts.replica) (last normal in \(facts.view), ending at \(facts.n))"
+      let logText =
+        "the log of \(facts.replica) (last normal in \(facts.viewText), ending at \(facts.sequenceText))"
       return VerdictSentences(
-        accepted: "\(log) is the most recent", refused: "\(log) is not selected")
+        accepted: "\(logText) is the most recent", refused: "\(logText) is not selected")
     case .lastNormalOnNormal:
       return VerdictSentences(
         accepted:
-          "the replica has normal status in \(facts.view), which becomes its last normal view",
+          "the replica has normal status in \(facts.viewText), which becomes its last normal view",
         refused:
-          "the replica is changing to \(facts.view), so its last normal view is still \(facts.ownView)"
+          "the replica is changing to \(facts.viewText), so its last normal view is still \(facts.ownViewText)"
       )
     case .highestCommit:
       return VerdictSentences(
-        accepted: "\(facts.replica) has executed up to \(facts.n), the highest reported",
-        refused: "\(facts.replica) has executed only up to \(facts.n)")
+        accepted: "\(facts.replica) has executed up to \(facts.sequenceText), the highest reported",
+        refused: "\(facts.replica) has executed only up to \(facts.sequenceText)")
     case .startViewOnce:
       return VerdictSentences(
-        accepted: "\(facts.view) starts at this replica",
-        ignored: "the replica has already entered \(facts.view)")
+        accepted: "\(facts.viewText) starts at this replica",
+        ignored: "the replica has already entered \(facts.viewText)")
     case .recoveringSilent:
       return VerdictSentences(
         accepted: "the replica has recovered, so it votes and replies again",
         refused:
           "the replica lost its state and does not vote or reply until it has recovered",
-        brief: ["recovering"])
+        briefRejections: ["recovering"])
     case .recoveryNonce:
       return VerdictSentences(
         accepted: "the response belongs to the current recovery",
         refused: "the response is for recovery \(facts[.have] ?? 0), but the current recovery is "
           + "\(facts[.need] ?? 0)",
-        ignored: "the replica is no longer waiting for this response", brief: ["not awaited"])
+        ignored: "the replica is no longer waiting for this response",
+        briefRejections: ["not awaited"])
     case .recoveryQuorum:
-      let tally = facts.tally(.quorum, "responses")
+      let tallyText = facts.tally(.quorum, "responses")
       return VerdictSentences(
-        accepted: "\(tally), including one from the primary of \(facts.view)",
-        refused: facts.isEnough
-          ? "\(tally), but none from the primary of \(facts.view)" : "\(tally)")
+        accepted: "\(tallyText), including one from the primary of \(facts.viewText)",
+        refused: facts.hasEnoughVotes
+          ? "\(tallyText), but none from the primary of \(facts.viewText)" : "\(tallyText)")
     case .viewSurvives:
       return VerdictSentences(
         accepted:
-          "\(facts.view) is not below \(facts.ownView), the highest view the replica entered before",
+          "\(facts.viewText) is not below \(facts.ownViewText), the highest view the replica entered before",
         kept:
-          "the sender had reached \(facts.view), which is above \(facts.ownView), so this replica starts a view change",
+          "the sender had reached \(facts.viewText), which is above \(facts.ownViewText), so this replica starts a view change",
         refused:
-          "\(facts.view) is below \(facts.ownView), which the replica entered before, so the other "
+          "\(facts.viewText) is below \(facts.ownViewText), which the replica entered before, so the other "
           + "replicas must reach that view first")
     case .stateFromNormal:
       return VerdictSentences(
-        accepted: "the replica has normal status in \(facts.view), so it sends its log",
+        accepted: "the replica has normal status in \(facts.viewText), so it sends its log",
         refused: facts[.view] == facts[.ownView]
-          ? "the replica does not have normal status, so it has no log for \(facts.view) to send"
-          : facts.otherView)
+          ? "the replica does not have normal status, so it has no log for \(facts.viewText) to send"
+          : facts.viewMismatchReason)
     case .transferKeepsLog:
       return VerdictSentences(
-        accepted: "the missing log entries have arrived, up to \(facts.n)",
+        accepted: "the missing log entries have arrived, up to \(facts.sequenceText)",
         refused: "the received entries would leave a gap in the replica's log",
         ignored: "the replica is no longer waiting for this response")
     case .ballotOwner:
@@ -872,71 +928,72 @@ extension EventFormatter {
       return VerdictSentences(
         accepted: "\(facts.ballot) is new and belongs to the candidate",
         refused: "\(facts.ballot) belongs to \(owner), not to \(facts.replica)",
-        brief: ["not the ballot's owner", "wrong sender"])
+        briefRejections: ["not the ballot's owner", "wrong sender"])
     case .promiseHigher:
       return VerdictSentences(
         accepted: "\(facts.ballot) is the highest so far, so the acceptor promises it",
         refused:
           "the acceptor has promised \(facts.ownBallot), which is higher than \(facts.ballot)",
         ignored: "the acceptor has already promised \(facts.ballot)",
-        brief: ["higher ballot promised", "old ballot"])
+        briefRejections: ["higher ballot promised", "old ballot"])
     case .promiseKept:
       return VerdictSentences(
         accepted: "the acceptor has promised no ballot higher than \(facts.ballot)",
         refused:
           "the acceptor has promised \(facts.ownBallot), so it rejects proposals in \(facts.ballot)",
-        brief: ["higher ballot promised", "old ballot"])
+        briefRejections: ["higher ballot promised", "old ballot"])
     case .promiseDurable:
-      let record =
+      let recordText =
         facts[.n].map { "the value accepted for seq \($0) in \(facts.ballot)" }
         ?? "the promise for \(facts.ballot)"
       return VerdictSentences(
-        accepted: "\(record) is saved to disk",
-        refused: "\(record) is not saved to disk, so a restart loses it")
+        accepted: "\(recordText) is saved to disk",
+        refused: "\(recordText) is not saved to disk, so a restart loses it")
     case .promiseTells:
       return VerdictSentences(
         accepted:
-          "the acceptor reports the values it accepted from \(facts.n) onwards (\(facts.have) in all)",
-        refused: "the acceptor has accepted nothing from \(facts.n) onwards")
+          "the acceptor reports the values it accepted from \(facts.sequenceText) onwards (\(facts.countText) in all)",
+        refused: "the acceptor has accepted nothing from \(facts.sequenceText) onwards")
     case .majorityPromises:
-      let tally = facts.tally(.newView, "PROMISEs")
+      let tallyText = facts.tally(.newView, "PROMISEs")
       return VerdictSentences(
-        accepted: "\(tally) for \(facts.ballot)",
+        accepted: "\(tallyText) for \(facts.ballot)",
         refused: facts[.need] == nil
           ? "the replica is not a candidate for \(facts.ballot)"
-          : "\(tally), so the candidate is not the leader yet",
+          : "\(tallyText), so the candidate is not the leader yet",
         ignored: "the replica is already the leader of \(facts.ballot)")
     case .highestBallotValue:
       return VerdictSentences(
         accepted:
-          "\(facts.n) keeps the value from \(facts.ballot), the highest ballot reported in the promises",
-        refused: "no promise reports a value for \(facts.n)")
+          "\(facts.sequenceText) keeps the value from \(facts.ballot), the highest ballot reported in the promises",
+        refused: "no promise reports a value for \(facts.sequenceText)")
     case .noOpFills:
       return VerdictSentences(
-        accepted: "no promise reports a value for \(facts.n), so the leader proposes a no-op",
+        accepted:
+          "no promise reports a value for \(facts.sequenceText), so the leader proposes a no-op",
         refused: facts[.executed] == nil
-          ? "a promise reports a value for \(facts.n), so a no-op is not needed"
-          : "\(facts.n) is so far ahead of the log that no leader could fill the gap")
+          ? "a promise reports a value for \(facts.sequenceText), so a no-op is not needed"
+          : "\(facts.sequenceText) is so far ahead of the log that no leader could fill the gap")
     case .oneValuePerBallot:
       return VerdictSentences(
-        accepted: "the acceptor accepts the value for \(facts.n) in \(facts.ballot)",
-        ignored: "the acceptor has already accepted this value for \(facts.n)",
-        brief: ["second proposal", "conflicting"])
+        accepted: "the acceptor accepts the value for \(facts.sequenceText) in \(facts.ballot)",
+        ignored: "the acceptor has already accepted this value for \(facts.sequenceText)",
+        briefRejections: ["second proposal", "conflicting"])
     case .acceptedByMajority:
-      let tally = facts.tally(.quorum, "ACCEPTEDs")
+      let tallyText = facts.tally(.quorum, "ACCEPTEDs")
       return VerdictSentences(
-        accepted: "\(tally), so the value is chosen",
+        accepted: "\(tallyText), so the value is chosen",
         refused: facts[.need] != nil
-          ? "\(tally), so the value is not chosen yet"
+          ? "\(tallyText), so the value is not chosen yet"
           : facts[.executed] == nil
             ? "the vote is for \(facts.ballot), in which this replica is not the leader"
-            : "the leader has proposed nothing for \(facts.n) in this ballot",
-        ignored: "\(facts.n) is already decided")
+            : "the leader has proposed nothing for \(facts.sequenceText) in this ballot",
+        ignored: "\(facts.sequenceText) is already decided")
     case .commitOwnBallot:
       return VerdictSentences(
-        accepted: "the values accepted in \(facts.ballot) up to \(facts.n) are chosen",
+        accepted: "the values accepted in \(facts.ballot) up to \(facts.sequenceText) are chosen",
         refused:
-          "the replica is missing values from \(facts.ballot) up to \(facts.n) and requests them",
+          "the replica is missing values from \(facts.ballot) up to \(facts.sequenceText) and requests them",
         ignored: "the replica has already executed up to "
           + (facts[.executed].map { "seq \($0)" } ?? "that point"))
     case .stepDown:
@@ -950,7 +1007,7 @@ extension EventFormatter {
     case .duelBackOff:
       return VerdictSentences(
         accepted:
-          "the replica waits longer after failed elections (\(facts.have) in a row)",
+          "the replica waits longer after failed elections (\(facts.countText) in a row)",
         refused: "the last election did not fail, so the replica uses the normal timeout")
     }
   }
@@ -959,8 +1016,8 @@ extension EventFormatter {
   ///
   /// At least f + 1 replicas must hold the checkpoint, and a quorum must not have moved past it. If
   /// either test fails, `facts` has the count for that test.
-  private func checkpointChoice(_ facts: RuleValueFormatter) -> VerdictSentences {
-    let checkpoint: String = "the checkpoint at \(facts.n)"
+  private func checkpointChoiceSentences(_ facts: RuleValueFormatter) -> VerdictSentences {
+    let checkpoint: String = "the checkpoint at \(facts.sequenceText)"
     let holdersText: String = "\(facts.tally(.vouching, "replicas")) hold \(checkpoint)"
     let isAboutHolders: Bool = (facts[.need] ?? 0) <= cluster.weakQuorum
     return VerdictSentences(
@@ -971,7 +1028,7 @@ extension EventFormatter {
           + "the new view cannot start from it")
   }
 
-  private func malformedClaim(_ facts: RuleValueFormatter) -> String {
+  private func malformedClaimSentence(_ facts: RuleValueFormatter) -> String {
     guard let n = facts[.n], let low = facts[.low], let high = facts[.high] else {
       return "the claims in the VIEW-CHANGE are malformed"
     }
@@ -979,12 +1036,12 @@ extension EventFormatter {
       return "the claims do not agree with the sender's stable checkpoint (h = \(low))"
     }
     return n < low || n > high
-      ? "the claim for \(facts.n) is outside the sender's watermarks (h = \(low), H = \(high))"
-      : "the claim for \(facts.n) is repeated or is not from an earlier view"
+      ? "the claim for \(facts.sequenceText) is outside the sender's watermarks (h = \(low), H = \(high))"
+      : "the claim for \(facts.sequenceText) is repeated or is not from an earlier view"
   }
 
   /// Explains that a vote is not counted because its digest differs from the accepted PRE-PREPARE.
-  private func mismatch(_ kind: String, _ facts: RuleValueFormatter) -> String {
+  private func digestMismatchSentence(_ kind: String, _ facts: RuleValueFormatter) -> String {
     guard facts[.held] != nil else {
       return "the \(kind) does not count, because its digest does not match the PRE-PREPARE"
     }

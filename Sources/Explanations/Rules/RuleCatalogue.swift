@@ -7,7 +7,7 @@ package enum RuleCatalogue {
   package static var overview: [String] {
     let width = Rule.allCases.map(\.name.count).max() ?? 0
     return Rule.allCases.map {
-      "\($0.name.padded(width))  \($0.definition.source.phrase): \($0.sentence)"
+      "\($0.name.padded(width))  \($0.definition.source.inlineText): \($0.sentence)"
     }
   }
 
@@ -17,8 +17,8 @@ package enum RuleCatalogue {
     let effectiveProtocol =
       `protocol` ?? ReplicationProtocol.allCases.first(where: rule.applies) ?? .pbft
     var lines = [
-      "\(rule.name): \(rule.title) (\(rule.source(in: effectiveProtocol).full))", "",
-      rule.sentence(in: effectiveProtocol), "", rule.protects.sentence,
+      "\(rule.name): \(rule.title) (\(rule.source(in: effectiveProtocol).fullText))", "",
+      rule.sentence(in: effectiveProtocol), "", rule.protectedProperty.sentence,
     ]
     if let reason = rule.redundancyReason { lines.append("The reason is that \(reason).") }
     if let settings = rule.enablingSettings { lines.append("It is used only with \(settings).") }
@@ -34,13 +34,13 @@ package enum RuleCatalogue {
   /// Lists the kinds of message that a rule checks, as in `PRE-PREPAREs and PREPAREs`; nil if it
   /// checks none.
   package static func messageKinds(checkedBy rule: Rule) -> String? {
-    let all = Message.Kind.all(in: .pbft) + Message.Kind.optional
-    let kinds = all.filter { Rule.path(for: $0).contains(rule) }
+    let allKinds = Message.Kind.all(in: .pbft) + Message.Kind.optimisationKinds
+    let kinds = allKinds.filter { Rule.path(for: $0).contains(rule) }
     if kinds.isEmpty { return nil }
     // REQUESTs and READs come from clients and name no replica, so some rules apply to every other
     // kind.
-    let replicaKinds = all.filter { $0 != .request && $0 != .read }
-    if kinds == all { return "all messages" }
+    let replicaKinds = allKinds.filter { $0 != .request && $0 != .read }
+    if kinds == allKinds { return "all messages" }
     if kinds == replicaKinds { return "all messages except REQUESTs and READs" }
     return EventFormatter.list(kinds.map { plural($0) })
   }

@@ -12,12 +12,14 @@ struct RuleValueFormatter {
   subscript(_ quantity: Quantity) -> Int? { values[quantity] }
 
   /// The sequence number, as in `seq 14`, or a generic phrase if it is missing.
-  var n: String { values[.n].map { "seq \($0)" } ?? "the sequence number" }
-  var low: String { "the low watermark" + (values[.low].map { " (h = \($0))" } ?? "") }
-  var high: String { "the high watermark" + (values[.high].map { " (H = \($0))" } ?? "") }
+  var sequenceText: String { values[.n].map { "seq \($0)" } ?? "the sequence number" }
+  var lowWatermarkText: String { "the low watermark" + (values[.low].map { " (h = \($0))" } ?? "") }
+  var highWatermarkText: String {
+    "the high watermark" + (values[.high].map { " (H = \($0))" } ?? "")
+  }
   /// The view of the message: `view 1`, or `that view`.
-  var view: String { viewLabel(.view) ?? "that \(formatter.terms.view)" }
-  var ownView: String { viewLabel(.ownView) ?? "the current \(formatter.terms.view)" }
+  var viewText: String { viewLabel(.view) ?? "that \(formatter.terms.view)" }
+  var ownViewText: String { viewLabel(.ownView) ?? "the current \(formatter.terms.view)" }
   var replica: String { Self.replica(values[.replica]) ?? "the sender" }
   var timestamp: String { values[.timestamp].map { "timestamp \($0)" } ?? "the timestamp" }
 
@@ -42,8 +44,10 @@ struct RuleValueFormatter {
 
   /// The request's client and timestamp, as in `alice/3`.
   var request: String {
-    guard values[.client] != nil, let number = values[.timestamp] else { return "the request" }
-    return "\(client)/\(number)"
+    guard values[.client] != nil, let requestTimestamp = values[.timestamp] else {
+      return "the request"
+    }
+    return "\(client)/\(requestTimestamp)"
   }
 
   var client: String { Self.client(values[.client]) ?? "the client" }
@@ -53,9 +57,9 @@ struct RuleValueFormatter {
 
   /// The number of votes or other items that the rule counted, as text; `some` if the number is
   /// missing.
-  var have: String { values[.have].map { "\($0)" } ?? "some" }
+  var countText: String { values[.have].map { "\($0)" } ?? "some" }
 
-  func named(_ name: String, _ quantity: Quantity) -> String {
+  func equationText(_ name: String, _ quantity: Quantity) -> String {
     values[quantity].map { "\(name) = \($0)" } ?? name
   }
 
@@ -66,26 +70,29 @@ struct RuleValueFormatter {
   /// Formats a vote count, as in `2 of 2 PREPAREs (2f needed)`, or `3 of 4 required COMMITs` if the
   /// paper's formula does not apply.
   func tally(_ step: VoteRequirement.Step, _ votes: String) -> String {
-    let need = need(step)
+    let requirement = voteRequirement(step)
     let formula: String? =
-      need.compactFormula == nil || formatter.protocol.toleratesOnlyCrashes ? nil : step.formula
-    let normalThresholdNote: String = need.isStandard ? "" : " (normally \(need.standardCount))"
-    guard let have = values[.have] else {
-      return "\(need.effectiveCount) \(votes)\(normalThresholdNote)"
+      requirement.compactFormula == nil || formatter.protocol.toleratesOnlyCrashes
+      ? nil : step.formula
+    let normalThresholdNote: String =
+      requirement.isStandard ? "" : " (normally \(requirement.standardCount))"
+    guard let actualCount = values[.have] else {
+      return "\(requirement.effectiveCount) \(votes)\(normalThresholdNote)"
     }
-    if have > need.effectiveCount {
+    if actualCount > requirement.effectiveCount {
       let equation: String = formula.map { "\($0) = " } ?? ""
-      let note: String = need.isStandard ? "" : ", normally \(need.standardCount)"
-      return "\(have) \(votes) (\(equation)\(need.effectiveCount) needed\(note))"
+      let note: String = requirement.isStandard ? "" : ", normally \(requirement.standardCount)"
+      return "\(actualCount) \(votes) (\(equation)\(requirement.effectiveCount) needed\(note))"
     }
     guard let formula else {
-      return "\(have) of \(need.effectiveCount) required \(votes)\(normalThresholdNote)"
+      return
+        "\(actualCount) of \(requirement.effectiveCount) required \(votes)\(normalThresholdNote)"
     }
-    return "\(have) of \(need.effectiveCount) \(votes) (\(formula) needed)"
+    return "\(actualCount) of \(requirement.effectiveCount) \(votes) (\(formula) needed)"
   }
 
   /// Returns the number of votes that a protocol step required when the rule was evaluated.
-  func need(_ step: VoteRequirement.Step) -> VoteRequirement {
+  func voteRequirement(_ step: VoteRequirement.Step) -> VoteRequirement {
     let clusters = [formatter.cluster] + formatter.earlierClusters
     let matchingCluster = clusters.first {
       VoteRequirement(step, in: $0).standardCount == values[.need]
@@ -106,16 +113,18 @@ struct RuleValueFormatter {
   ///
   /// If the count is too small, the clause attributes the conclusion to the disabled rule.
   func conclusionClause(_ conclusion: String, of rule: Rule) -> String {
-    guard let have = values[.have], let need = values[.need], have < need else {
+    guard let actualCount = values[.have], let requiredCount = values[.need],
+      actualCount < requiredCount
+    else {
       return "so \(conclusion)"
     }
     return "but \(conclusion) because the rule \(rule.name) is disabled"
   }
 
   /// Whether the counted votes reach the required number.
-  var isEnough: Bool {
-    guard let have = values[.have], let need = values[.need] else { return false }
-    return have >= need
+  var hasEnoughVotes: Bool {
+    guard let actualCount = values[.have], let requiredCount = values[.need] else { return false }
+    return actualCount >= requiredCount
   }
 
   static func replica(_ number: Int?) -> String? {
@@ -129,21 +138,25 @@ struct RuleValueFormatter {
   }
 
   /// A clause that explains why the sequence number is outside the watermarks.
-  var outsideWatermarks: String {
-    guard let number = values[.n] else { return "\(n) is outside the watermarks" }
-    if let bound = values[.low], number <= bound { return "\(n) is not above \(low)" }
-    if let bound = values[.high], number > bound { return "\(n) is above \(high)" }
-    return "\(n) is outside the watermarks"
+  var outsideWatermarksReason: String {
+    guard let sequence = values[.n] else { return "\(sequenceText) is outside the watermarks" }
+    if let bound = values[.low], sequence <= bound {
+      return "\(sequenceText) is not above \(lowWatermarkText)"
+    }
+    if let bound = values[.high], sequence > bound {
+      return "\(sequenceText) is above \(highWatermarkText)"
+    }
+    return "\(sequenceText) is outside the watermarks"
   }
 
   /// A clause that explains how the receiver's view differs from the message's view.
-  var otherView: String {
-    guard let receiverView = values[.ownView] else { return "the receiver is not in \(view)" }
-    guard let messageView = values[.view] else { return "the receiver is in \(ownView)" }
-    if messageView == receiverView { return "the receiver has not entered \(view) yet" }
+  var viewMismatchReason: String {
+    guard let receiverView = values[.ownView] else { return "the receiver is not in \(viewText)" }
+    guard let messageView = values[.view] else { return "the receiver is in \(ownViewText)" }
+    if messageView == receiverView { return "the receiver has not entered \(viewText) yet" }
     return messageView > receiverView
-      ? "the receiver is still in \(ownView), not \(view)"
-      : "the receiver is already in \(ownView), not \(view)"
+      ? "the receiver is still in \(ownViewText), not \(viewText)"
+      : "the receiver is already in \(ownViewText), not \(viewText)"
   }
 
   /// Names a MAC key by its number, as in `key 2`, or returns `a key` if the value is missing.
@@ -152,9 +165,11 @@ struct RuleValueFormatter {
   }
 
   /// Formats a count with its threshold, as in `2 acknowledgements of R1's VIEW-CHANGE (3 needed)`.
-  func count(_ noun: String, of subject: String) -> String {
-    guard let have = values[.have], let need = values[.need] else { return "\(noun)s \(subject)" }
-    return "\(pluralised(have, noun)) \(subject) (\(need) needed)"
+  func countWithThreshold(_ noun: String, of subject: String) -> String {
+    guard let actualCount = values[.have], let requiredCount = values[.need] else {
+      return "\(noun)s \(subject)"
+    }
+    return "\(pluralised(actualCount, noun)) \(subject) (\(requiredCount) needed)"
   }
 
   /// The message's Multi-Paxos ballot, as in `ballot 1.2`.

@@ -9,20 +9,20 @@ extension EventFormatter {
   /// fits.
   package func reasons(_ row: NewViewRow, _ rulesOff: RuleSet) -> [String] {
     if row.isWrong { return mismatchReasons(row) }
-    guard let computed = row.computed else {
+    guard let computedEntry = row.expectedProposal else {
       return [
         "V has no certificate for \(row.sequence.label), which stays empty because null-request is disabled",
         "stays empty, as null-request is disabled", "null-request is disabled",
       ]
     }
-    guard case .proof(let view, let holders) = computed.reason else {
+    guard case .proof(let view, let holders) = computedEntry.reason else {
       return [
         "V has no certificate for \(row.sequence.label), so a null request fills the gap and later requests can execute",
         "no certificate, so a null request fills the gap", "null request fills the gap",
       ]
     }
-    let digest = phrase(for: computed.digest)
-    let conflictingProofs = row.proofs.filter { $0.digest != computed.digest }
+    let requestText = phrase(for: computedEntry.digest)
+    let conflictingProofs = row.proofs.filter { $0.digest != computedEntry.digest }
     if rulesOff.contains(.highestView), row.proofs.count > 1 {
       return [
         "highest-view is disabled, so the lowest view (view \(view.name)) wins",
@@ -30,42 +30,44 @@ extension EventFormatter {
       ]
     }
     let holderNames = holders.sorted().map(\.description).joined(separator: " ")
-    if let other = conflictingProofs.first {
-      let loser = "\(phrase(for: other.digest)) from view \(other.view.name)"
-      return other.view == view
+    if let conflictingProof = conflictingProofs.first {
+      let overriddenRequestText =
+        "\(phrase(for: conflictingProof.digest)) from view \(conflictingProof.view.name)"
+      return conflictingProof.view == view
         ? [
           "two requests prepared in view \(view.name), so the first in V wins",
           "conflict in view \(view.name), first in V wins",
         ]
         : [
-          "the certificate from the highest view (view \(view.name), sent by \(holderNames)) overrides \(loser)",
-          "the certificate from view \(view.name) overrides \(loser)",
-          "view \(view.name) overrides \(loser)", "the highest view (\(view)) wins",
+          "the certificate from the highest view (view \(view.name), sent by \(holderNames)) overrides \(overriddenRequestText)",
+          "the certificate from view \(view.name) overrides \(overriddenRequestText)",
+          "view \(view.name) overrides \(overriddenRequestText)", "the highest view (\(view)) wins",
         ]
     }
     if row.proofs.count > 1 {
       return [
-        "\(digest) prepared in \(row.proofs.count) views, and the highest (view \(view.name)) counts",
-        "\(digest) in every view, the highest being view \(view.name)", "\(digest) in every view",
+        "\(requestText) prepared in \(row.proofs.count) views, and the highest (view \(view.name)) counts",
+        "\(requestText) in every view, the highest being view \(view.name)",
+        "\(requestText) in every view",
       ]
     }
     if holders.count == 1 {
       return [
-        "one certificate (from \(holderNames)) is enough, as \(digest) may have committed in view \(view.name)",
-        "one certificate is enough, as \(digest) may have committed in view \(view.name)",
-        "one certificate is enough, as \(digest) may have committed",
+        "one certificate (from \(holderNames)) is enough, as \(requestText) may have committed in view \(view.name)",
+        "one certificate is enough, as \(requestText) may have committed in view \(view.name)",
+        "one certificate is enough, as \(requestText) may have committed",
         "one certificate is enough",
       ]
     }
     return [
-      "\(digest) is the only prepared request (view \(view.name), reported by \(holderNames))",
-      "\(digest) is the only prepared request", "only \(digest) prepared",
+      "\(requestText) is the only prepared request (view \(view.name), reported by \(holderNames))",
+      "\(requestText) is the only prepared request", "only \(requestText) prepared",
     ]
   }
 
   private func mismatchReasons(_ row: NewViewRow) -> [String] {
-    let expected = row.computed.map { phrase(for: $0.digest) }
-    let proposed = row.proposed.map { phrase(for: $0) }
+    let expected = row.expectedProposal.map { phrase(for: $0.digest) }
+    let proposed = row.proposedDigest.map { phrase(for: $0) }
     switch (proposed, expected) {
     case (nil, let expected?):
       return [

@@ -6,14 +6,14 @@ internal import Simulation
 /// The notes below the view-change table for Viewstamped Replication and Multi-Paxos.
 extension ViewChangeCaptions {
   func crashTolerantNotes(selecting selected: SequenceNumber?) -> [ViewChangeNote] {
-    let result: ViewChangeTable.Row = table.results[0]
-    var notes: [ViewChangeNote] = [ViewChangeNote(.progress, [crashTolerantProgress + "."])]
-    let last: SequenceNumber? = result.entries.keys.max()
-    for n in result.entries.keys.sorted()
-    where n == selected || n == last || replicationProtocol.hasBallots {
+    let resultRow: ViewChangeTable.Row = table.newViewRows[0]
+    var notes: [ViewChangeNote] = [ViewChangeNote(.progress, [crashTolerantProgressText + "."])]
+    let lastSequence: SequenceNumber? = resultRow.entries.keys.max()
+    for n in resultRow.entries.keys.sorted()
+    where n == selected || n == lastSequence || replicationProtocol.hasBallots {
       notes.append(
         ViewChangeNote(
-          n == selected ? .selected : n == last ? .choice : .background,
+          n == selected ? .selected : n == lastSequence ? .choice : .background,
           ["\(notePrefix(n)): \(reason(n))."]))
     }
     return notes
@@ -22,20 +22,22 @@ extension ViewChangeCaptions {
       }
   }
 
-  private var crashTolerantProgress: String {
+  private var crashTolerantProgressText: String {
     guard table.hasBegun, let primary = table.primary else {
       return
         "No \(replicationProtocol.hasBallots ? "election" : "view change") yet. One \(replicationProtocol.terms.backup)'s timeout starts it"
     }
-    let entered: [ReplicaID] = table.members.filter { table.record.viewEntries[$0.index] != nil }
-    if table.results[0].status == .sent {
-      let others: [ReplicaID] = table.members.filter {
-        !entered.contains($0) && !world.isCrashed($0)
+    let replicasInNewView: [ReplicaID] = table.members.filter {
+      table.record.viewEntries[$0.index] != nil
+    }
+    if table.newViewRows[0].status == .sent {
+      let laggingReplicas: [ReplicaID] = table.members.filter {
+        !replicasInNewView.contains($0) && !world.isCrashed($0)
       }
       return "\(primary) is the \(replicationProtocol.terms.primary) of \(viewName)"
-        + (others.isEmpty
+        + (laggingReplicas.isEmpty
           ? ""
-          : "; \(EventFormatter.list(others)) \(others.count == 1 ? "has" : "have") not followed")
+          : "; \(EventFormatter.list(laggingReplicas)) \(laggingReplicas.count == 1 ? "has" : "have") not followed")
     }
     if table.isAbandoned {
       return
@@ -44,11 +46,11 @@ extension ViewChangeCaptions {
     if world.isCrashed(primary) {
       return "\(primary) has crashed, so the others will time out again"
     }
-    let have: Int =
+    let voteCount: Int =
       world.summary(of: primary).view == table.view
       ? world.viewChangeVotes(at: primary)?.have ?? 0 : 0
     return
-      "\(primary) has \(have) of the \(need.effectiveCount) \(replicationProtocol.viewChangeVoteKind.plural) it needs, counting its own"
+      "\(primary) has \(voteCount) of the \(newViewQuorum.effectiveCount) \(replicationProtocol.viewChangeVoteKind.pluralName) it needs, counting its own"
   }
 
   private func reason(_ n: SequenceNumber) -> String {
@@ -57,7 +59,7 @@ extension ViewChangeCaptions {
         ? "the longest log is taken, as latest-normal-view is disabled"
         : "the log with the latest normal view is taken, and the longest if several tie"
     }
-    if table.results[0].entries[n] == .proposed(Batch.null.digest) {
+    if table.newViewRows[0].entries[n] == .proposed(Batch.null.digest) {
       return "a no-op fills the gap"
     }
     return

@@ -27,23 +27,28 @@ extension ViewChangeCaptions {
   ///
   /// The note about the selected sequence number has the highest priority.
   package func notes(selecting selected: SequenceNumber?) -> [ViewChangeNote] {
-    guard let pbft else { return crashTolerantNotes(selecting: selected) + timeoutNotes }
-    let waiting: [ViewChangeNote] = table.hasBegun ? waitingNotes(pbft) : []
+    guard let pbftFormatter else { return crashTolerantNotes(selecting: selected) + timeoutNotes }
+    let notesOnWaiting: [ViewChangeNote] = table.hasBegun ? waitingNotes(pbftFormatter) : []
     var notes: [ViewChangeNote] = [
       ViewChangeNote(
         .progress,
-        [true, false].map { pbft.progressSummary(byName: $0, withPrimary: waiting.isEmpty) })
+        [true, false].map {
+          pbftFormatter.progressSummary(byName: $0, withPrimary: notesOnWaiting.isEmpty)
+        })
     ]
-    notes += table.derivations.flatMap(pbft.newViewRejections).map {
+    notes += table.derivations.flatMap(pbftFormatter.newViewRejections).map {
       ViewChangeNote(.rejection, ["NEW-VIEW: \($0)."])
     }
-    notes += pbft.viewChangeRejections.map { ViewChangeNote(.rejection, [$0 + "."]) }
-    notes += waiting + timeoutNotes
-    if let derivation = table.derivations.first { notes += choiceNotes(derivation, pbft, selected) }
-    notes += pbft.rollbacks.map { ViewChangeNote(.background, $0.map { $0 + "." }) }
+    notes += pbftFormatter.viewChangeRejections.map { ViewChangeNote(.rejection, [$0 + "."]) }
+    notes += notesOnWaiting + timeoutNotes
+    if let derivation = table.derivations.first {
+      notes += proposalNotes(derivation, pbftFormatter, selected)
+    }
+    notes += pbftFormatter.rollbackTexts.map { ViewChangeNote(.background, $0.map { $0 + "." }) }
     let details: [String] =
-      table.members.flatMap(pbft.statusLines)
-      + (table.hasBegun ? table.record.viewChanges.flatMap(pbft.lines) : pbft.explanation)
+      table.members.flatMap(pbftFormatter.statusLines)
+      + (table.hasBegun
+        ? table.record.viewChanges.flatMap(pbftFormatter.lines) : pbftFormatter.explanation)
     return notes + details.map { ViewChangeNote(.detail, [$0]) }
   }
 
@@ -51,129 +56,140 @@ extension ViewChangeCaptions {
   ///
   /// Once the primary has sent the NEW-VIEW, or if it cannot send one, the notes say what the
   /// backups are waiting for.
-  private func waitingNotes(_ pbft: ViewChangeFormatter) -> [ViewChangeNote] {
+  private func waitingNotes(_ pbftFormatter: ViewChangeFormatter) -> [ViewChangeNote] {
     var notes: [ViewChangeNote] = []
-    var backups: [(replica: ReplicaID, awaited: String)] = []
+    var waitingBackups: [(replica: ReplicaID, awaited: String)] = []
     let isPrimaryCollecting: Bool =
-      !world.isCrashed(pbft.primary) && table.record.initiations[pbft.primary.index] != nil
+      !world.isCrashed(pbftFormatter.primary)
+      && table.record.initiations[pbftFormatter.primary.index] != nil
     for id in table.members {
-      let sentence: String = "\(id) \(pbft.sentence(id))."
+      let sentence: String = "\(id) \(pbftFormatter.progressPhrase(id))."
       switch table.record.progress(of: id, in: world) {
-      case .collectingViewChanges(let have, let need) where have < need.effectiveCount:
+      case .collectingViewChanges(let voteCount, let requirement)
+      where voteCount < requirement.effectiveCount:
         notes.append(
           ViewChangeNote(
             .waiting,
             [
               sentence,
-              "\(id) waits for \(pluralised(need.effectiveCount - have, "more VIEW-CHANGE")).",
+              "\(id) waits for \(pluralised(requirement.effectiveCount - voteCount, "more VIEW-CHANGE")).",
             ]))
-      case .collectingViewChanges, .obstructed, .verifyingViewChanges:
+      case .collectingViewChanges, .cannotBuildNewView, .verifyingViewChanges:
         notes.append(ViewChangeNote(.waiting, [sentence]))
-      case .inLowerView(_, _, let have, let need)
-      where id == pbft.primary && have < need.effectiveCount:
-        let hasTimer: Bool = pbft.pendingTimers.contains {
+      case .inLowerView(_, _, let voteCount, let requirement)
+      where id == pbftFormatter.primary && voteCount < requirement.effectiveCount:
+        let hasTimer: Bool = pbftFormatter.pendingTimers.contains {
           $0.owner == .replica(id) && $0.name == .viewChange
         }
-        let missing: String =
-          pluralised(need.effectiveCount - have, "more VIEW-CHANGE")
+        let awaitedText: String =
+          pluralised(requirement.effectiveCount - voteCount, "more VIEW-CHANGE")
           + (hasTimer ? " or its timeout" : "")
         notes.append(
           ViewChangeNote(
             .waiting,
             [
-              "The new primary \(id) joins after \(missing).",
-              "\(id) joins after \(missing).",
+              "The new primary \(id) joins after \(awaitedText).",
+              "\(id) joins after \(awaitedText).",
             ]))
-      case .waitsForViewChanges(let have, let need) where !isPrimaryCollecting:
-        backups.append((id, pluralised(need.effectiveCount - have, "more VIEW-CHANGE")))
+      case .waitsForViewChanges(let voteCount, let requirement) where !isPrimaryCollecting:
+        waitingBackups.append(
+          (id, pluralised(requirement.effectiveCount - voteCount, "more VIEW-CHANGE")))
       // Skip a backup whose NEW-VIEW is in flight, because the progress note already names that
       // backup.
       case .waitsForNewView(let arrival)
       where arrival.map({ $0.status.arrivalTime == nil }) ?? !isPrimaryCollecting:
-        backups.append((id, awaited(arrival, from: pbft.primary)))
+        waitingBackups.append((id, awaitedEventText(arrival, from: pbftFormatter.primary)))
       default: break
       }
     }
-    for awaited in backups.map(\.awaited).uniqued() {
-      let waiting: [ReplicaID] = backups.filter { $0.awaited == awaited }.map(\.replica)
-      let subjects: [String] =
-        waiting.count == 1
-        ? ["\(waiting[0]) waits"]
-        : ["\(EventFormatter.list(waiting)) wait", "\(waiting.count) backups wait"]
-      notes.append(ViewChangeNote(.waiting, subjects.map { "\($0) for \(awaited)." }))
+    for awaitedText in waitingBackups.map(\.awaited).uniqued() {
+      let waitingReplicas: [ReplicaID] = waitingBackups.filter { $0.awaited == awaitedText }.map(
+        \.replica)
+      let sentenceStarts: [String] =
+        waitingReplicas.count == 1
+        ? ["\(waitingReplicas[0]) waits"]
+        : ["\(EventFormatter.list(waitingReplicas)) wait", "\(waitingReplicas.count) backups wait"]
+      notes.append(ViewChangeNote(.waiting, sentenceStarts.map { "\($0) for \(awaitedText)." }))
     }
-    let silent: [ReplicaID] = table.reports.filter { !$0.hasEntries }.map(\.sender)
+    let silentReplicas: [ReplicaID] = table.reportRows.filter { !$0.hasEntries }.map(\.sender)
     // In a larger cluster some rows may be off screen, so name the replicas that sent no
     // VIEW-CHANGE.
-    guard table.members.count > 4, table.completeStages < 2, (1...8).contains(silent.count) else {
+    guard table.members.count > 4, table.completedStageCount < 2,
+      (1...8).contains(silentReplicas.count)
+    else {
       return notes
     }
     return notes + [
       ViewChangeNote(
         .waiting,
         [
-          "\(EventFormatter.list(silent)) \(silent.count == 1 ? "has" : "have") sent no VIEW-CHANGE."
+          "\(EventFormatter.list(silentReplicas)) \(silentReplicas.count == 1 ? "has" : "have") sent no VIEW-CHANGE."
         ])
     ]
   }
 
   /// Describes what a backup without a valid NEW-VIEW is waiting for.
-  private func awaited(_ arrival: DeliveryRecord?, from primary: ReplicaID) -> String {
-    let timeout: String = "a timeout and view \(table.view.next.name)"
+  private func awaitedEventText(_ arrival: DeliveryRecord?, from primary: ReplicaID) -> String {
+    let timeoutText: String = "a timeout and view \(table.view.next.name)"
     if world.isCrashed(primary), arrival?.status.isPending != true {
-      return "\(timeout), as \(primary) has crashed"
+      return "\(timeoutText), as \(primary) has crashed"
     }
     return switch arrival?.status.category {
     case .held: "the NEW-VIEW, which is held back"
-    case .lost: "a resent NEW-VIEW, or else \(timeout)"
-    case .rejected: "a valid NEW-VIEW, or else \(timeout)"
-    default: "a NEW-VIEW, or else \(timeout)"
+    case .lost: "a resent NEW-VIEW, or else \(timeoutText)"
+    case .rejected: "a valid NEW-VIEW, or else \(timeoutText)"
+    default: "a NEW-VIEW, or else \(timeoutText)"
     }
   }
 
   /// A note on the replicas whose timeout has doubled after consecutive view changes (§4.5.2).
   private var timeoutNotes: [ViewChangeNote] {
-    let base: Duration = world.settings.viewChangeTimeout
-    let backedOff: [ReplicaID] = table.members.filter { id in
-      !world.isCrashed(id) && world.currentTimeout(of: id) > base
+    let baseTimeout: Duration = world.settings.viewChangeTimeout
+    let backedOffReplicas: [ReplicaID] = table.members.filter { id in
+      !world.isCrashed(id) && world.currentTimeout(of: id) > baseTimeout
         && !world.timeoutOverrides.contains { $0.replica == id }
     }
-    guard !backedOff.isEmpty, table.view == table.views.last else { return [] }
-    let timeoutTexts: [String] = backedOff.map(world.currentTimeout).uniqued().map { wait in
-      "\(wait.text) at "
-        + EventFormatter.list(backedOff.filter { world.currentTimeout(of: $0) == wait })
+    guard !backedOffReplicas.isEmpty, table.view == table.views.last else { return [] }
+    let timeoutTexts: [String] = backedOffReplicas.map(world.currentTimeout).uniqued().map {
+      timeout in
+      "\(timeout.text) at "
+        + EventFormatter.list(backedOffReplicas.filter { world.currentTimeout(of: $0) == timeout })
     }
     let texts: [String] = [
       timeoutTexts.joined(separator: "; "),
-      (backedOff.map(world.currentTimeout).max() ?? base).text,
+      (backedOffReplicas.map(world.currentTimeout).max() ?? baseTimeout).text,
     ]
     return [
       ViewChangeNote(
-        pbft == nil ? .background : .waiting,
-        texts.map { "The timeout has doubled from \(base.text) to \($0)." })
+        pbftFormatter == nil ? .background : .waiting,
+        texts.map { "The timeout has doubled from \(baseTimeout.text) to \($0)." })
     ]
   }
 
-  private func choiceNotes(
-    _ derivation: NewViewDerivation, _ pbft: ViewChangeFormatter, _ selected: SequenceNumber?
+  private func proposalNotes(
+    _ derivation: NewViewDerivation, _ pbftFormatter: ViewChangeFormatter,
+    _ selected: SequenceNumber?
   )
     -> [ViewChangeNote]
   {
     guard !derivation.viewChanges.isEmpty else {
-      let usable: String =
+      let missingMessageText: String =
         world.settings.usesMACs ? "acknowledged VIEW-CHANGE" : "VIEW-CHANGE to compute O from"
-      let text: String = "Nothing to re-propose yet: \(pbft.primary) holds no \(usable)."
-      return table.hasBegun && !table.isAbandoned && !world.isCrashed(pbft.primary)
+      let text: String =
+        "Nothing to re-propose yet: \(pbftFormatter.primary) holds no \(missingMessageText)."
+      return table.hasBegun && !table.isAbandoned && !world.isCrashed(pbftFormatter.primary)
         ? [ViewChangeNote(.choice, [text])] : []
     }
     var notes: [ViewChangeNote] = []
     if let decision = derivation.decision, derivation.viewChanges.count >= decision.quorum {
-      notes += pbft.checkpointChoice(decision, of: derivation.viewChanges.count).map {
-        ViewChangeNote(decision.checkpoint == nil ? .problem : .background, $0.map(\.sentenceCased))
+      notes += pbftFormatter.checkpointChoiceReasons(decision, of: derivation.viewChanges.count).map
+      {
+        ViewChangeNote(
+          decision.chosenCheckpoint == nil ? .problem : .background, $0.map(\.sentenceCased))
       }
     }
     if derivation.rows.isEmpty, derivation.isDecided, derivation.newView != nil {
-      notes.append(ViewChangeNote(.choice, [pbft.nothingToPropose + "."]))
+      notes.append(ViewChangeNote(.choice, [pbftFormatter.nothingToProposeText + "."]))
     }
     if let selected, !derivation.rows.contains(where: { $0.sequence == selected }) {
       let reason: String =
@@ -192,8 +208,9 @@ extension ViewChangeCaptions {
           : isDisputed(row) || row == derivation.rows.last && !hasDispute ? .choice : .background
       let prefix: String = notePrefix(row.sequence)
       notes.append(
-        ViewChangeNote(importance, pbft.reasons(row, derivation).map { "\(prefix): \($0)." }))
-      notes += pbft.objections(row, derivation).map {
+        ViewChangeNote(
+          importance, pbftFormatter.reasons(row, derivation).map { "\(prefix): \($0)." }))
+      notes += pbftFormatter.objections(row, derivation).map {
         ViewChangeNote(importance, $0.map { $0 + "." })
       }
     }
@@ -212,8 +229,8 @@ extension ViewChangeCaptions {
 
   /// Returns the start of a note about sequence number `n`, such as `seq 5 gets B`.
   func notePrefix(_ n: SequenceNumber) -> String {
-    guard case .proposed(let digest)? = table.results[0].entries[n] else { return n.label }
+    guard case .proposed(let digest)? = table.newViewRows[0].entries[n] else { return n.label }
     return
-      "\(n.label) \(table.results[0].status == .sent ? "gets" : "would get") \(formatter.phrase(for: digest))"
+      "\(n.label) \(table.newViewRows[0].status == .sent ? "gets" : "would get") \(formatter.phrase(for: digest))"
   }
 }

@@ -13,14 +13,14 @@ package struct ViewChangeCaptions: Sendable {
   let world: World
   let formatter: EventFormatter
   /// The formatter for a PBFT view change; nil for Viewstamped Replication and Multi-Paxos.
-  let pbft: ViewChangeFormatter?
+  let pbftFormatter: ViewChangeFormatter?
 
   package init(
     _ table: ViewChangeTable, in world: World, _ formatter: EventFormatter,
     _ symbols: ViewChangeFormatter.Symbols
   ) {
     (self.table, self.world, self.formatter) = (table, world, formatter)
-    pbft =
+    pbftFormatter =
       world.supports(.certificates)
       ? ViewChangeFormatter(table.record, in: world, hasBegun: table.hasBegun, formatter, symbols)
       : nil
@@ -29,15 +29,20 @@ package struct ViewChangeCaptions: Sendable {
   var replicationProtocol: ReplicationProtocol { world.settings.protocol }
   var viewName: String { "\(replicationProtocol.terms.view) \(table.view.name)" }
   /// The number of view-change votes that the new primary needs.
-  var need: VoteRequirement { world.settings(of: table.view).voteRequirement(for: .newView) }
+  var newViewQuorum: VoteRequirement {
+    world.settings(of: table.view).voteRequirement(for: .newView)
+  }
 
   /// The table's title, as a name and a choice of suffixes.
   ///
   /// The suffixes describe the new primary and its quorum, and run from longest to shortest.
   package var title: (name: String, facts: [String]) {
-    let reports: String = replicationProtocol.viewChangeVoteKind.plural
+    let voteKindText: String = replicationProtocol.viewChangeVoteKind.pluralName
     guard let primary = table.primary else {
-      return ("Next election", [": a candidate needs \(need.effectiveCount) \(reports)", ""])
+      return (
+        "Next election",
+        [": a candidate needs \(newViewQuorum.effectiveCount) \(voteKindText)", ""]
+      )
     }
     let name: String =
       replicationProtocol.hasBallots
@@ -45,24 +50,24 @@ package struct ViewChangeCaptions: Sendable {
     let primaryText: String =
       (world.settings.usesMACs ? " with MACs" : "")
       + ": \(replicationProtocol.hasBallots ? "candidate" : "new primary") \(primary)"
-    let long: [String] =
-      pbft.map {
+    let longSuffixes: [String] =
+      pbftFormatter.map {
         [
-          "\(primaryText) (\($0.primaryFormula)) needs \(need) \(reports)",
-          "\(primaryText) needs \(need) \(reports)",
+          "\(primaryText) (\($0.primaryFormula)) needs \(newViewQuorum) \(voteKindText)",
+          "\(primaryText) needs \(newViewQuorum) \(voteKindText)",
         ]
       } ?? []
     return (
       name,
-      long + [
-        "\(primaryText) needs \(need.effectiveCount) \(reports)",
-        "\(primaryText) needs \(need.effectiveCount)", primaryText, "",
+      longSuffixes + [
+        "\(primaryText) needs \(newViewQuorum.effectiveCount) \(voteKindText)",
+        "\(primaryText) needs \(newViewQuorum.effectiveCount)", primaryText, "",
       ]
     )
   }
 
   /// The names of the four stages of a view change, in a long and a short version.
-  package var stages: [[String]] {
+  package var stageNames: [[String]] {
     switch replicationProtocol {
     case .pbft:
       [
@@ -84,37 +89,40 @@ package struct ViewChangeCaptions: Sendable {
 
   /// The two-line heading of the sender column.
   package var senderHeading: [String] {
-    [replicationProtocol.viewChangeVoteKind.rawValue, pbft == nil ? "from" : "from (V)"]
+    [replicationProtocol.viewChangeVoteKind.rawValue, pbftFormatter == nil ? "from" : "from (V)"]
   }
 
   /// The two-line heading of the column of checkpoints (PBFT) or last normal views (VR); empty in
   /// Multi-Paxos.
-  package var baseHeading: [String] {
-    replicationProtocol.hasBallots ? [] : pbft == nil ? ["normal", "view"] : ["check-", "point"]
+  package var checkpointOrViewHeading: [String] {
+    replicationProtocol.hasBallots
+      ? [] : pbftFormatter == nil ? ["normal", "view"] : ["check-", "point"]
   }
 
   /// Returns alternative headings for the sequence-number columns.
   ///
   /// Set `namesSequences` if the columns' own headings are too narrow to include "seq".
   package func entryHeading(namesSequences: Bool) -> [String] {
-    let (verb, unit): (String, String) =
+    let (verb, viewTerm): (String, String) =
       switch replicationProtocol {
       case .pbft: (world.settings.usesMACs ? "claimed" : "prepared", "view")
       case .vr: ("log", "")
       case .paxos: ("accepted", "ballot")
       }
     let name: String = verb + (namesSequences ? " at seq" : "")
-    guard !unit.isEmpty else { return [name] }
-    let symbol: [String] =
-      pbft == nil || namesSequences
+    guard !viewTerm.isEmpty else { return [name] }
+    let pbftHeadings: [String] =
+      pbftFormatter == nil || namesSequences
       ? [] : [world.settings.usesMACs ? "claims prepared (view)" : "prepared, P (in view)"]
-    return symbol + ["\(name) (in \(unit))", "\(name) (\(unit))", "\(name)(\(unit))", name]
+    return pbftHeadings + [
+      "\(name) (in \(viewTerm))", "\(name) (\(viewTerm))", "\(name)(\(viewTerm))", name,
+    ]
       + (namesSequences ? ["at seq", "seq"] : [verb])
   }
 
   /// Returns alternative headings for the columns that show the delivery of one kind of message.
   package func deliveryHeading(_ kind: Message.Kind) -> [String] {
-    guard pbft == nil else { return ["delivery"] }
+    guard pbftFormatter == nil else { return ["delivery"] }
     return [kind.rawValue] + (kind == .doViewChange ? ["log"] : kind == .promise ? ["1b"] : [])
   }
 
@@ -130,12 +138,13 @@ package struct ViewChangeCaptions: Sendable {
       replicationProtocol.hasBallots
       ? "re-proposed"
       : replicationProtocol.viewChangeKinds[replicationProtocol.viewChangeKinds.count - 1].rawValue
-    return table.results.count > 1 ? "\(name) \(index + 1)" : pbft == nil ? name : "\(name) (O)"
+    return table.newViewRows.count > 1
+      ? "\(name) \(index + 1)" : pbftFormatter == nil ? name : "\(name) (O)"
   }
 
   /// A row's status in a word or two.
-  package func word(for row: ViewChangeTable.Row) -> String {
-    if row.isUnused, !row.isFalsified { return pbft == nil ? "not used" : "not in V" }
+  package func statusLabel(for row: ViewChangeTable.Row) -> String {
+    if row.isUnused, !row.isFalsified { return pbftFormatter == nil ? "not used" : "not in V" }
     return switch row.status {
     case .timedOut: "timed out"
     case .joined: "joined"
@@ -154,16 +163,16 @@ package struct ViewChangeCaptions: Sendable {
   }
 
   /// Describes a message's delivery to one recipient in a word or two; empty if it was not sent.
-  package func word(for delivery: ViewChangeTable.Delivery) -> String {
+  package func statusLabel(for delivery: ViewChangeTable.Delivery) -> String {
     if delivery.needsAcknowledgement { return "needs ACK" }
-    let isResult: Bool = delivery.kind == .newView || delivery.kind == .startView
+    let startsNewView: Bool = delivery.kind == .newView || delivery.kind == .startView
     return switch (delivery.record.status, delivery.record.status.category) {
     case (.own, _): "own"
     case (.gone, _): "forgotten"
     case (_, .inFlight): "in flight"
     case (_, .held): "held"
-    case (_, .counted): isResult ? "entered" : "arrived"
-    case (_, .kept): isResult ? "checking" : "buffered"
+    case (_, .counted): startsNewView ? "entered" : "arrived"
+    case (_, .kept): startsNewView ? "checking" : "buffered"
     case (_, .rejected): "rejected"
     case (_, .lost): "lost"
     case (_, .late): "too late"

@@ -7,8 +7,8 @@ internal import Simulation
 /// of certificates (TOCS 2002, §4.5).
 extension ViewChangeFormatter {
   /// Formats a count as `3 (need 2)`, because "3 of 3" would read as a share of all replicas.
-  package static func tally(_ have: Int, _ need: Int) -> String {
-    "\(have) (need \(need))"
+  package static func tally(_ actualCount: Int, _ requiredCount: Int) -> String {
+    "\(actualCount) (need \(requiredCount))"
   }
 
   /// Returns the requests that VIEW-CHANGEs claim as prepared at a sequence number, with the chosen
@@ -27,8 +27,8 @@ extension ViewChangeFormatter {
   /// its name.
   func describe(_ obstacle: NewViewObstacle) -> String {
     switch obstacle {
-    case .acknowledgements(let have, let need):
-      "needs \(need) VIEW-CHANGEs that others have acknowledged (ACKs), and has \(have)"
+    case .acknowledgements(let actualCount, let requiredCount):
+      "needs \(requiredCount) VIEW-CHANGEs that others have acknowledged (ACKs), and has \(actualCount)"
     case .checkpoint, .undecided:
       "\(formatter.verbPhrase(obstacle)), so it needs another VIEW-CHANGE"
     case .missingBody: formatter.verbPhrase(obstacle)
@@ -36,8 +36,8 @@ extension ViewChangeFormatter {
   }
 
   /// Lists replicas with the required count, as in `R1 and R2 (2 needed)`.
-  private func listWithThreshold(_ replicas: [ReplicaID], _ need: Int) -> String {
-    "\(replicas.isEmpty ? "no replica" : list(replicas)) (\(need) needed)"
+  private func listWithThreshold(_ replicas: [ReplicaID], _ requiredCount: Int) -> String {
+    "\(replicas.isEmpty ? "no replica" : list(replicas)) (\(requiredCount) needed)"
   }
 
   // MARK: One VIEW-CHANGE
@@ -45,7 +45,7 @@ extension ViewChangeFormatter {
   /// Describes a VIEW-CHANGE's checkpoints (C), prepared requests (P), pre-prepared requests (Q)
   /// and acknowledgements.
   func details(of message: TrackedMessage<ViewChange>, _ claims: Claims) -> [String] {
-    func requests(_ entries: [Claims.Entry]) -> String {
+    func requestListText(_ entries: [Claims.Entry]) -> String {
       entries.isEmpty
         ? "nothing"
         : entries.map {
@@ -58,14 +58,15 @@ extension ViewChangeFormatter {
     var lines: [String] = [
       "h = \(claims.low.number), C claims checkpoint\(checkpoints.count == 1 ? "" : "s") "
         + EventFormatter.list(checkpoints),
-      "P claims as prepared: " + requests(claims.prepared),
-      "Q claims as pre-prepared: " + requests(claims.prePrepared),
+      "P claims as prepared: " + requestListText(claims.prepared),
+      "Q claims as pre-prepared: " + requestListText(claims.prePrepared),
     ]
-    let need: Int = viewChangeRecord.acknowledgementsNeeded(in: world)
-    if message.sender != primary, need > 0 {
+    let requiredCount: Int = viewChangeRecord.acknowledgementsNeeded(in: world)
+    if message.sender != primary, requiredCount > 0 {
       let acknowledgers: [ReplicaID] = viewChangeRecord.acknowledgers(
         of: message.content, in: world)
-      lines.append("acknowledged to \(primary) by " + listWithThreshold(acknowledgers, need))
+      lines.append(
+        "acknowledged to \(primary) by " + listWithThreshold(acknowledgers, requiredCount))
     }
     if !message.content.isFromClaimedSender {
       lines.append("forged: the MACs were not made with the keys of \(message.sender)")
@@ -78,38 +79,45 @@ extension ViewChangeFormatter {
   /// Explains why each candidate checkpoint is rejected or chosen, ending with the chosen one.
   ///
   /// Each explanation is a list of alternative texts, from longest to shortest.
-  package func checkpointChoice(_ decision: ClaimDecision, of count: Int) -> [[String]] {
-    guard count >= decision.quorum || decision.checkpoint != nil else {
-      let countText: String = "V has \(count) of the \(decision.quorum) VIEW-CHANGEs needed"
+  package func checkpointChoiceReasons(_ decision: ClaimDecision, of viewChangeCount: Int)
+    -> [[String]]
+  {
+    guard viewChangeCount >= decision.quorum || decision.chosenCheckpoint != nil else {
+      let countText: String =
+        "V has \(viewChangeCount) of the \(decision.quorum) VIEW-CHANGEs needed"
       return [["\(countText) to choose a checkpoint and compute O", countText]]
     }
-    let chosen: Int? = decision.checkpoints.firstIndex { $0 == decision.checkpoint }
-    return decision.checkpoints.prefix((chosen ?? .max - 1) + 1).map { candidate in
+    let chosenIndex: Int? = decision.checkpointCandidates.firstIndex {
+      $0 == decision.chosenCheckpoint
+    }
+    return decision.checkpointCandidates.prefix((chosenIndex ?? .max - 1) + 1).map { candidate in
       // Replicas may claim different states for one sequence number.
       let isDisputed: Bool =
-        decision.checkpoints.count { $0.entry.sequence == candidate.entry.sequence } > 1
-      let n: String =
+        decision.checkpointCandidates.count { $0.entry.sequence == candidate.entry.sequence } > 1
+      let checkpointLabel: String =
         "\(candidate.entry.sequence.number)"
         + (isDisputed ? " (\(candidate.entry.digest.description.prefix(4)))" : "")
-      let isChosen: Bool = candidate == decision.checkpoint
-      let prefix: String = isChosen ? "starts from checkpoint \(n)" : "cannot use checkpoint \(n)"
+      let isChosen: Bool = candidate == decision.chosenCheckpoint
+      let prefix: String =
+        isChosen
+        ? "starts from checkpoint \(checkpointLabel)" : "cannot use checkpoint \(checkpointLabel)"
       if isChosen,
         candidate.holders.count < decision.weakQuorum
           || candidate.replicasAtOrBelow.count < decision.quorum
       {
-        let reason: String = "\(prefix), as \(disabled(.checkpointChoice))"
+        let reason: String = "\(prefix), as \(disabledRuleText(.checkpointChoice))"
         return [
           "\(reason): held by \(listWithThreshold(candidate.holders, decision.weakQuorum))", reason,
         ]
       }
-      let counts: String =
+      let supportText: String =
         "held by \(Self.tally(candidate.holders.count, decision.weakQuorum)), "
         + "not yet passed by \(Self.tally(candidate.replicasAtOrBelow.count, decision.quorum))"
       return [
         "\(prefix): held by \(listWithThreshold(candidate.holders, decision.weakQuorum)), "
           + "not yet passed by \(listWithThreshold(candidate.replicasAtOrBelow, decision.quorum))",
-        "\(prefix): \(counts)",
-        "\(isChosen ? marks.done : marks.refused) checkpoint \(n): \(counts)",
+        "\(prefix): \(supportText)",
+        "\(isChosen ? symbols.done : symbols.refused) checkpoint \(checkpointLabel): \(supportText)",
       ]
     }
   }
@@ -126,7 +134,7 @@ extension ViewChangeFormatter {
         "no claim has enough support and null is not safe, so another VIEW-CHANGE is needed",
         "another VIEW-CHANGE is needed", "needs another VIEW-CHANGE", "needs more claims",
       ]
-    case .null where derivation.isDecided && row.computed == nil:
+    case .null where derivation.isDecided && row.expectedProposal == nil:
       return row.sequence > derivation.selection.maxS
         ? ["nothing can have committed here or above, so O ends earlier", "nothing to re-propose"]
         : ["stays empty, as null-request is disabled", "null-request is disabled"]
@@ -135,10 +143,16 @@ extension ViewChangeFormatter {
         "nothing can have committed here, so a null request fills the gap", "null fills the gap",
       ]
     case .chosen(let entry):
-      if derivation.isDecided, row.computed == nil { return [disabled(.preparedNullKept)] }
+      if derivation.isDecided, row.expectedProposal == nil {
+        return [disabledRuleText(.preparedNullKept)]
+      }
       if let chosen = claims.candidates.first(where: { $0.entry == entry }) {
-        if chosen.vouchers.count < decision.weakQuorum { return [disabled(.vouchedPrepared)] }
-        if chosen.nonConflictingReplicas.count < decision.quorum { return [disabled(.noConflict)] }
+        if chosen.vouchingReplicas.count < decision.weakQuorum {
+          return [disabledRuleText(.vouchedPrepared)]
+        }
+        if chosen.nonConflictingReplicas.count < decision.quorum {
+          return [disabledRuleText(.noConflict)]
+        }
       }
       let request: String = formatter.phrase(for: entry.digest)
       return [
@@ -148,7 +162,7 @@ extension ViewChangeFormatter {
     }
   }
 
-  private func disabled(_ rule: Rule) -> String { "\(rule.name) is disabled" }
+  private func disabledRuleText(_ rule: Rule) -> String { "\(rule.name) is disabled" }
 
   /// Explains why a request that a replica claims to have prepared was not chosen, in alternative
   /// texts from longest to shortest.
@@ -158,11 +172,12 @@ extension ViewChangeFormatter {
     guard let decision = derivation.decision else { return [""] }
     let digest: Digest = candidate.entry.digest
     let request: String = formatter.isMadeUp(digest) ? "it" : formatter.name(of: digest)
-    if candidate.vouchers.count < decision.weakQuorum,
+    if candidate.vouchingReplicas.count < decision.weakQuorum,
       !derivation.rulesOff.contains(.vouchedPrepared)
     {
       let replicaList: String =
-        candidate.vouchers.isEmpty ? "no replica" : "only \(list(candidate.vouchers))"
+        candidate.vouchingReplicas.isEmpty
+        ? "no replica" : "only \(list(candidate.vouchingReplicas))"
       return [
         "\(replicaList) pre-prepared \(request) in view \(candidate.entry.view.name) or later, so the claim may be invented",
         "\(replicaList) pre-prepared \(request), so it may be invented",
@@ -173,21 +188,24 @@ extension ViewChangeFormatter {
     if candidate.nonConflictingReplicas.count < decision.quorum,
       !derivation.rulesOff.contains(.noConflict)
     {
-      let others: [ViewChange] = derivation.viewChanges.filter {
+      let unsupportiveViewChanges: [ViewChange] = derivation.viewChanges.filter {
         !candidate.nonConflictingReplicas.contains($0.replica)
       }
-      let rivals: [ReplicaID] = others.filter { $0.low < candidate.entry.sequence }.map(\.replica)
-      guard !rivals.isEmpty else {
-        let replicaList: String = list(others.map(\.replica).sorted())
+      let conflictingReplicas: [ReplicaID] = unsupportiveViewChanges.filter {
+        $0.lowWatermark < candidate.entry.sequence
+      }.map(\.replica)
+      guard !conflictingReplicas.isEmpty else {
+        let replicaList: String = list(unsupportiveViewChanges.map(\.replica).sorted())
         return [
           "\(replicaList) discarded this seq and cannot rule out a conflict",
           "\(replicaList) discarded it",
         ]
       }
-      let replicaList: String = list(rivals.sorted())
+      let replicaList: String = list(conflictingReplicas.sorted())
       return [
         "\(replicaList) prepared something else in that view, or something in a later view",
-        "\(replicaList) prepared something else", "conflicts with \(names(rivals.sorted()))",
+        "\(replicaList) prepared something else",
+        "conflicts with \(spaceSeparatedNames(conflictingReplicas.sorted()))",
         "conflict",
       ]
     }
@@ -198,15 +216,15 @@ extension ViewChangeFormatter {
   ///
   /// If no candidate is chosen, a last line lists the replicas that allow a null request.
   package func supportLines(_ row: ClaimDecision.Row, _ decision: ClaimDecision) -> [String] {
-    let claims: [String] = Self.candidates(row).map { candidate in
+    let candidateLines: [String] = Self.candidates(row).map { candidate in
       "\(formatter.phrase(for: candidate.entry.digest)) from view \(candidate.entry.view.name), "
         + "claimed by \(list(candidate.claimants)): no conflict at "
         + "\(listWithThreshold(candidate.nonConflictingReplicas, decision.quorum)); vouched for by "
-        + listWithThreshold(candidate.vouchers, decision.weakQuorum)
+        + listWithThreshold(candidate.vouchingReplicas, decision.weakQuorum)
     }
-    if case .chosen = row.outcome { return claims }
-    return claims + [
-      "null, which needs replicas that prepared nothing: allowed by \(listWithThreshold(row.unprepared, decision.quorum))"
+    if case .chosen = row.outcome { return candidateLines }
+    return candidateLines + [
+      "null, which needs replicas that prepared nothing: allowed by \(listWithThreshold(row.unpreparedReplicas, decision.quorum))"
     ]
   }
 }

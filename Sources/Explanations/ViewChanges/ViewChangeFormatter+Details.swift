@@ -9,19 +9,19 @@ extension ViewChangeFormatter {
   /// Describes the whole view change, one fact per line.
   package func lines(_ derivations: [NewViewDerivation]) -> [String] {
     let title: String =
-      "the primary of \(name) is \(primary) (\(primaryFormula)), which needs \(need(.newView)) VIEW-CHANGEs"
-    let replicas: [String] = members.flatMap(statusLines)
-    guard hasBegun else { return [title, progressSummary()] + explanation + replicas }
+      "the primary of \(viewName) is \(primary) (\(primaryFormula)), which needs \(voteRequirement(.newView)) VIEW-CHANGEs"
+    let replicaLines: [String] = members.flatMap(statusLines)
+    guard hasBegun else { return [title, progressSummary()] + explanation + replicaLines }
     return [title, progressSummary()] + viewChangeRecord.viewChanges.flatMap(lines)
       + viewChangeRejections
-      + rollbacks.map { $0[0] } + derivations.flatMap(lines) + replicas
+      + rollbackTexts.map { $0[0] } + derivations.flatMap(lines) + replicaLines
   }
 
   /// Describes a replica's progress and timer.
   ///
   /// If a Byzantine replica runs as two copies (twins), a second line describes the second copy.
   package func statusLines(of id: ReplicaID) -> [String] {
-    ["\(id) " + [sentence(id), timer(id)].filter { !$0.isEmpty }.joined(separator: "; ")]
+    ["\(id) " + [progressPhrase(id), timerText(id)].filter { !$0.isEmpty }.joined(separator: "; ")]
       + (twinStatus(id).map { ["\(id)' \($0)"] } ?? [])
   }
 
@@ -31,28 +31,28 @@ extension ViewChangeFormatter {
     let origin: String =
       switch viewChangeRecord.origin(of: message, in: world) {
       case .replica(let initiation):
-        "\(message.copies.isEmpty ? "made" : "sent") at \(initiation.time.rounded) s, "
+        "\(message.copies.isEmpty ? "made" : "sent") at \(initiation.time.roundedSecondsText) s, "
           + initiation.cause.phrase
-      case .twin: "sent at \(message.time.rounded) s"
-      case .forged: "sent at \(message.time.rounded) s, forged"
-      case .altered: "sent at \(message.time.rounded) s, without part of the true report"
+      case .twin: "sent at \(message.time.roundedSecondsText) s"
+      case .forged: "sent at \(message.time.roundedSecondsText) s, forged"
+      case .altered: "sent at \(message.time.roundedSecondsText) s, without part of the true report"
       }
     let contents: [String] =
-      message.content.claims.map { details(of: message, $0) } ?? certificates(in: message)
-    return ([origin] + contents + [deliveries(of: message, to: members)]).map {
-      "VIEW-CHANGE from \(sender(message)): \($0)"
+      message.content.claims.map { details(of: message, $0) } ?? certificateLines(in: message)
+    return ([origin] + contents + [deliverySummary(of: message, to: members)]).map {
+      "VIEW-CHANGE from \(senderLabel(message)): \($0)"
     }
   }
 
-  private func certificates(in message: TrackedMessage<ViewChange>) -> [String] {
-    let stable = message.content.stable
-    let signers: [ReplicaID] = stable.checkpoints.map(\.replica).sorted()
+  private func certificateLines(in message: TrackedMessage<ViewChange>) -> [String] {
+    let stableCheckpoint = message.content.stable
+    let signers: [ReplicaID] = stableCheckpoint.checkpoints.map(\.replica).sorted()
     let proof: String =
       signers.isEmpty
       ? "C is empty, because the initial state needs no proof"
       : "C has CHECKPOINTs from \(list(signers)) for state digest "
-        + (stable.digest.map { String($0.description.prefix(8)) } ?? "(none)")
-    var lines: [String] = ["h = \(stable.sequence.number), \(proof)"]
+        + (stableCheckpoint.digest.map { String($0.description.prefix(8)) } ?? "(none)")
+    var lines: [String] = ["h = \(stableCheckpoint.sequence.number), \(proof)"]
     if message.content.prepared.isEmpty {
       lines.append("P is empty, because no request above h has prepared")
     }
@@ -72,10 +72,13 @@ extension ViewChangeFormatter {
       + "\(proof.prePrepare.replica), PREPAREs from \(list(proof.prepares.map(\.replica).sorted())))"
   }
 
-  private func deliveries<Content>(of message: TrackedMessage<Content>, to replicas: [ReplicaID])
+  private func deliverySummary<Content>(
+    of message: TrackedMessage<Content>, to replicas: [ReplicaID]
+  )
     -> String
   {
-    replicas.map { "\($0) \(deliveryPhrase(message.arrival(at: $0)))" }.joined(separator: ", ")
+    replicas.map { "\($0) \(deliveryPhrase(message.deliveryRecord(at: $0)))" }.joined(
+      separator: ", ")
   }
 
   // MARK: The NEW-VIEW
@@ -86,34 +89,35 @@ extension ViewChangeFormatter {
     guard !derivation.viewChanges.isEmpty || derivation.newView != nil else {
       return [noViewChangesText]
     }
-    var lines: [String] = [heading(derivation)] + bounds(derivation)
+    var lines: [String] = [heading(derivation)] + sequenceRangeLines(derivation)
     if let message = derivation.newView {
       lines.append(
-        "NEW-VIEW: " + deliveries(of: message, to: members.filter { $0 != message.sender }))
+        "NEW-VIEW: " + deliverySummary(of: message, to: members.filter { $0 != message.sender }))
     }
     lines += newViewRejections(derivation)
-    if derivation.rows.isEmpty, derivation.isDecided { lines.append(nothingToPropose) }
+    if derivation.rows.isEmpty, derivation.isDecided { lines.append(nothingToProposeText) }
     lines += derivation.rows.flatMap { self.lines($0, derivation) }
-    let last: SequenceNumber = derivation.decision?.rows.last?.sequence ?? derivation.selection.maxS
-    if let shown = derivation.rows.last, last > shown.sequence {
-      lines.append("and so on up to \(last.label)")
+    let lastSequence: SequenceNumber =
+      derivation.decision?.rows.last?.sequence ?? derivation.selection.maxS
+    if let lastShownRow = derivation.rows.last, lastSequence > lastShownRow.sequence {
+      lines.append("and so on up to \(lastSequence.label)")
     }
     return lines
   }
 
-  var nothingToPropose: String {
+  var nothingToProposeText: String {
     settings.usesMACs
       ? "O is empty: V claims nothing as prepared above the checkpoint"
       : "O is empty: V has no prepared certificate above min-s"
   }
 
   private var noViewChangesText: String {
-    if !viewChangeRecord.heldByPrimary(in: world).isEmpty {
+    if !viewChangeRecord.viewChangesHeldByPrimary(in: world).isEmpty {
       return "The new primary \(primary) has no acknowledged VIEW-CHANGE yet."
     }
     return world.isCrashed(primary)
       ? "\(primary), which would send the NEW-VIEW, has crashed."
-      : "The new primary \(primary) has no VIEW-CHANGE for \(name) yet."
+      : "The new primary \(primary) has no VIEW-CHANGE for \(viewName) yet."
   }
 
   private func heading(_ derivation: NewViewDerivation) -> String {
@@ -121,27 +125,27 @@ extension ViewChangeFormatter {
     if let message = derivation.newView {
       let index: Int =
         viewChangeRecord.newViews.firstIndex {
-          $0.sender == message.sender && $0.version == message.version
+          $0.sender == message.sender && $0.variantIndex == message.variantIndex
         } ?? 0
       let title: String = viewChangeRecord.newViews.count > 1 ? "NEW-VIEW \(index + 1)" : "NEW-VIEW"
       prefix =
         message.isWithheld
         ? "\(title) withheld by \(message.sender)"
-        : "\(title) from \(message.sender) at \(message.time.rounded) s"
+        : "\(title) from \(message.sender) at \(message.time.roundedSecondsText) s"
     } else if !derivation.isDecided {
       prefix = "No NEW-VIEW yet"
     } else {
       let isTooLate: Bool = world.isCrashed(primary) || world.summary(of: primary).view > view
       prefix = isTooLate ? "If \(primary) had sent NEW-VIEW" : "If \(primary) sent NEW-VIEW now"
     }
-    let isFiltered: Bool = derivation.decision != nil && derivation.newView == nil
-    return "\(prefix): V = \(isFiltered ? "acknowledged " : "")VIEW-CHANGEs of "
-      + "\(names(derivation.viewChanges.map(\.replica).sorted())), O = PRE-PREPAREs"
+    let listsOnlyAcknowledged: Bool = derivation.decision != nil && derivation.newView == nil
+    return "\(prefix): V = \(listsOnlyAcknowledged ? "acknowledged " : "")VIEW-CHANGEs of "
+      + "\(spaceSeparatedNames(derivation.viewChanges.map(\.replica).sorted())), O = PRE-PREPAREs"
   }
 
-  private func bounds(_ derivation: NewViewDerivation) -> [String] {
+  private func sequenceRangeLines(_ derivation: NewViewDerivation) -> [String] {
     if let decision = derivation.decision {
-      return checkpointChoice(decision, of: derivation.viewChanges.count).map { $0[0] }
+      return checkpointChoiceReasons(decision, of: derivation.viewChanges.count).map { $0[0] }
     }
     let (low, high): (Int, Int) = (
       derivation.selection.minS.number, derivation.selection.maxS.number
@@ -161,32 +165,32 @@ extension ViewChangeFormatter {
     let prefix: String =
       switch derivation.entry(for: row) {
       case .undecided: "\(label) is undecided"
-      case .proposed(let digest), .wrong(let digest?):
+      case .proposed(let digest), .wrongProposal(let digest?):
         "O has \(formatter.phrase(for: digest)) at \(label)"
       default: "O has nothing at \(label)"
       }
     let reason: String = reasons(row, derivation)[0]
     guard let decision = derivation.decision else {
       let proofs: [String] = row.proofs.map {
-        "\(formatter.name(of: $0.digest)) \($0.view) \(names($0.holders))"
+        "\(formatter.name(of: $0.digest)) \($0.view) \(spaceSeparatedNames($0.holders))"
       }
       let source: String =
         proofs.isEmpty ? "no certificate" : "certificates " + proofs.joined(separator: "; ")
       return ["\(prefix) (\(source)): \(reason)"]
     }
-    let counts: [String] = row.claims.map { self.supportLines($0, decision) } ?? []
+    let supportTexts: [String] = row.claims.map { self.supportLines($0, decision) } ?? []
     return ["\(prefix): \(reason)"]
-      + (counts + objections(row, derivation).map { $0[0] }).map { "\(label): \($0)" }
+      + (supportTexts + objections(row, derivation).map { $0[0] }).map { "\(label): \($0)" }
   }
 
   /// Describes one sequence number of O, including each certificate in V and the replicas that have
   /// already executed it.
   package func details(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
-    let certificates: [String] = derivation.viewChanges.map { member in
-      member.prepared.first { $0.sequence == row.sequence }.map {
-        "\(member.replica) has \(text(of: $0))"
+    let certificates: [String] = derivation.viewChanges.map { viewChange in
+      viewChange.prepared.first { $0.sequence == row.sequence }.map {
+        "\(viewChange.replica) has \(text(of: $0))"
       }
-        ?? "\(member.replica) has no prepared certificate for \(row.sequence.label)"
+        ?? "\(viewChange.replica) has no prepared certificate for \(row.sequence.label)"
     }
     return lines(row, derivation) + (settings.usesMACs ? [] : certificates)
       + [alreadyExecutedNote(row)].compactMap(\.self)

@@ -9,47 +9,52 @@ extension ViewChangeFormatter {
       "2. "
         + stepText(
           .join, "No replica joins, however many VIEW-CHANGEs it receives.",
-          "A replica that receives \(need(.join)) VIEW-CHANGEs sends its own, even if its timer has not expired."
+          "A replica that receives \(voteRequirement(.join)) VIEW-CHANGEs sends its own, even if its timer has not expired."
         ),
       "3. " + thirdStep,
       "4. "
         + stepText(
           .newViewComputed,
-          "Each backup enters \(name) without checking O.",
-          "Each backup recomputes O from V and enters \(name) if the result matches. Otherwise it waits for "
+          "Each backup enters \(viewName) without checking O.",
+          "Each backup recomputes O from V and enters \(viewName) if the result matches. Otherwise it waits for "
             + "the next view."),
     ]
   }
 
   /// The text of step 3, in which the new primary collects VIEW-CHANGEs and sends the NEW-VIEW.
   private var thirdStep: String {
-    let end: String = "O, the PRE-PREPAREs for \(name), and sends both in a NEW-VIEW."
+    let sentenceEnding: String =
+      "O, the PRE-PREPAREs for \(viewName), and sends both in a NEW-VIEW."
     guard settings.usesMACs else {
-      return "The new primary \(primary) collects V, a set of \(need(.newView)) VIEW-CHANGEs. "
-        + "From V it computes \(end)"
+      return
+        "The new primary \(primary) collects V, a set of \(voteRequirement(.newView)) VIEW-CHANGEs. "
+        + "From V it computes \(sentenceEnding)"
     }
-    let acknowledged: String = isOff(.viewChangeAck) ? "" : " that other replicas have acknowledged"
-    return "The new primary \(primary) collects V, at least \(need(.newView)) VIEW-CHANGEs"
-      + "\(acknowledged). Once enough claims in V agree, it computes \(end)"
+    let acknowledgementClause: String =
+      isOff(.viewChangeAck) ? "" : " that other replicas have acknowledged"
+    return
+      "The new primary \(primary) collects V, at least \(voteRequirement(.newView)) VIEW-CHANGEs"
+      + "\(acknowledgementClause). Once enough claims in V agree, it computes \(sentenceEnding)"
   }
 
   /// The text of step 1, which describes what a backup does when its timer expires.
   private var firstStep: String {
-    let votes: String =
+    let acceptanceClause: String =
       isOff(.active)
       ? "keeps accepting PRE-PREPAREs, PREPAREs and COMMITs (rule active is disabled)"
       : "stops accepting PRE-PREPAREs, PREPAREs and COMMITs"
     if settings.usesMACs {
       return
-        "The backup \(votes). It sends a VIEW-CHANGE for \(name) that claims which checkpoints "
+        "The backup \(acceptanceClause). It sends a VIEW-CHANGE for \(viewName) that claims which checkpoints "
         + "it holds (C), what it has prepared (P) and what it has pre-prepared (Q)."
     }
-    let prepared: String =
+    let certificatesPhrase: String =
       isOff(.proofsInViewChange)
       ? "no prepared certificates (rule \(Rule.proofsInViewChange.name) is disabled)"
       : "its prepared certificates above h (P)"
-    return "The backup \(votes). It sends a VIEW-CHANGE for \(name) with its last stable "
-      + "checkpoint (h), the checkpoint proof (C) and \(prepared)."
+    return
+      "The backup \(acceptanceClause). It sends a VIEW-CHANGE for \(viewName) with its last stable "
+      + "checkpoint (h), the checkpoint proof (C) and \(certificatesPhrase)."
   }
 
   /// Returns `text`, or `disabledText` with a note if the rule is disabled.

@@ -7,12 +7,13 @@ internal import Simulation
 extension ViewChangeFormatter {
   /// Names the sender of a VIEW-CHANGE, adding a version number if a Byzantine replica sent several
   /// different ones.
-  package func sender(_ message: TrackedMessage<ViewChange>) -> String {
+  package func senderLabel(_ message: TrackedMessage<ViewChange>) -> String {
     let hasSeveralVersions = viewChangeRecord.viewChanges.contains {
-      $0.sender == message.sender && $0.version > 0
+      $0.sender == message.sender && $0.variantIndex > 0
     }
-    let mark = world.isFaulty(message.sender) ? marks.faulty : ""
-    return "\(message.sender)\(mark)" + (hasSeveralVersions ? " (\(message.version + 1))" : "")
+    let faultySymbol = world.isFaulty(message.sender) ? symbols.faulty : ""
+    return "\(message.sender)\(faultySymbol)"
+      + (hasSeveralVersions ? " (\(message.variantIndex + 1))" : "")
   }
 
   /// Describes the view status of a replica's twin, a second instance with the same identity; nil
@@ -23,9 +24,9 @@ extension ViewChangeFormatter {
         return
           "(the second copy) \(replica.isPrimary ? "is the primary of" : "is a backup in") view \(replica.view.name)"
       }
-      let have: Int = replica.viewChanges.count { $0.view >= replica.view }
+      let viewChangeCount: Int = replica.viewChanges.count { $0.view >= replica.view }
       return
-        "(the second copy) is changing to view \(replica.view.name) and has \(have) of \(settings.needs.quorum) VIEW-CHANGEs"
+        "(the second copy) is changing to view \(replica.view.name) and has \(viewChangeCount) of \(settings.voteThresholds.quorum) VIEW-CHANGEs"
     }
   }
 
@@ -33,8 +34,8 @@ extension ViewChangeFormatter {
   var viewChangeRejections: [String] {
     viewChangeRecord.viewChanges.flatMap { message in
       members.compactMap { id in
-        message.arrival(at: id).status.rejection.map {
-          "\(id) rejects the VIEW-CHANGE from \(sender(message)): \(formatter.sentence($0))"
+        message.deliveryRecord(at: id).status.rejection.map {
+          "\(id) rejects the VIEW-CHANGE from \(senderLabel(message)): \(formatter.sentence($0))"
         }
       }
     }
@@ -47,7 +48,7 @@ extension ViewChangeFormatter {
   func newViewRejections(_ derivation: NewViewDerivation) -> [String] {
     guard let newView = derivation.newView else { return [] }
     let rejections: [(replica: ReplicaID, reason: String)] = members.compactMap { id in
-      newView.arrival(at: id).status.rejection.map { (id, formatter.sentence($0)) }
+      newView.deliveryRecord(at: id).status.rejection.map { (id, formatter.sentence($0)) }
     }
     let texts: [String] = rejections.map(\.reason).uniqued().map { reason in
       "rejected by \(list(rejections.filter { $0.reason == reason }.map(\.replica))): \(reason)"
@@ -65,7 +66,7 @@ extension ViewChangeFormatter {
     let reasons: [String] =
       derivation.decision.flatMap { row.isWrong ? nil : claimReasons(row, $0, derivation) }
       ?? formatter.reasons(row, derivation.rulesOff)
-    guard !row.isWrong, let digest = row.computed?.digest else { return reasons }
+    guard !row.isWrong, let digest = row.expectedProposal?.digest else { return reasons }
     let name = formatter.name(of: digest)
     // With MACs, the new primary fetches missing requests before it sends the NEW-VIEW, so earlier
     // steps count too.
@@ -90,10 +91,10 @@ extension ViewChangeFormatter {
   /// Names the running replicas that have already executed the request that a row re-proposes; nil
   /// if there are none.
   package func alreadyExecutedNote(_ row: NewViewRow) -> String? {
-    let digest = row.proposed ?? row.computed?.digest
+    let digest = row.proposedDigest ?? row.expectedProposal?.digest
     let executors = world.pbftReplicas.filter { replica in
       replica.lastExecuted >= row.sequence && !world.isCrashed(replica.id)
-        && world.executed(insteadOf: digest, at: row.sequence, by: replica.id) == nil
+        && world.executedDigest(insteadOf: digest, at: row.sequence, by: replica.id) == nil
     }.map(\.id)
     return executors.isEmpty
       ? nil
@@ -102,11 +103,11 @@ extension ViewChangeFormatter {
 
   /// Describes a message's delivery to a replica, as a verb phrase to follow the replica's name.
   package func deliveryPhrase(_ arrival: DeliveryRecord) -> String {
-    let time = arrival.time.rounded
+    let time = arrival.time.roundedSecondsText
     return switch arrival.status {
     case .unsent, .unknown: "was sent none"
     case .own: "is the sender"
-    case .onItsWay(let arrivalTime): "receives it at \(arrivalTime.rounded) s"
+    case .onItsWay(let arrivalTime): "receives it at \(arrivalTime.roundedSecondsText) s"
     case .held: "is waiting for it (held back)"
     case .lost(let loss): "never received it (\(formatter.brief(loss)))"
     case .gone: "lost it in a crash"

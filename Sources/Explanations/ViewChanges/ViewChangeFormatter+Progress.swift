@@ -6,33 +6,36 @@ internal import Simulation
 extension ViewChangeFormatter {
   /// Describes a replica's progress and what it is waiting for, as a verb phrase to follow its
   /// name.
-  package func sentence(_ id: ReplicaID) -> String {
+  package func progressPhrase(_ id: ReplicaID) -> String {
     switch viewChangeRecord.progress(of: id, in: world) {
-    case .crashed(let since):
-      return "crashed" + (since.map { " at \($0.rounded) s" } ?? "")
+    case .crashed(let crashTime):
+      return "crashed" + (crashTime.map { " at \($0.roundedSecondsText) s" } ?? "")
     case .inHigherView(let view, let isActive):
       return isActive
         ? "has moved on to view \(view.name)"
         : "has started a further view change, to view \(view.name)"
-    case .active(let since, let isPrimary):
-      let timeSuffix = since.map { " at \($0.rounded) s" } ?? ""
+    case .active(let entryTime, let isPrimary):
+      let timeSuffix = entryTime.map { " at \($0.roundedSecondsText) s" } ?? ""
       if isPrimary {
         if !viewChangeRecord.newViews.isEmpty, viewChangeRecord.newViews.allSatisfy(\.isWithheld) {
-          return "entered \(name) alone\(timeSuffix) and withholds the NEW-VIEW"
+          return "entered \(viewName) alone\(timeSuffix) and withholds the NEW-VIEW"
         }
         return viewChangeRecord.isAloneInView(id, in: world)
-          ? "entered \(name) alone\(timeSuffix), and no backup has accepted its NEW-VIEW"
-          : "sent the NEW-VIEW and became the primary of \(name)\(timeSuffix)"
+          ? "entered \(viewName) alone\(timeSuffix), and no backup has accepted its NEW-VIEW"
+          : "sent the NEW-VIEW and became the primary of \(viewName)\(timeSuffix)"
       }
-      if let accepted = viewChangeRecord.newViews.first(where: { $0.arrival(at: id).isCounted }) {
+      if let acceptedNewView = viewChangeRecord.newViews.first(where: {
+        $0.deliveryRecord(at: id).isCounted
+      }) {
         let verification =
-          !viewChangeRecord.isNewViewVerified(at: accepted.arrival(at: id).step, in: world)
-          ? "accepted \(viewChangeRecord.derivation(of: accepted, in: world).isCorrect ? "the" : "a wrong") NEW-VIEW unchecked (the rule was disabled)"
+          !viewChangeRecord.isNewViewVerified(
+            at: acceptedNewView.deliveryRecord(at: id).step, in: world)
+          ? "accepted \(viewChangeRecord.derivation(of: acceptedNewView, in: world).isCorrect ? "the" : "a wrong") NEW-VIEW unchecked (the rule was disabled)"
           : "verified O against V"
-        return "\(verification) and entered \(name)\(timeSuffix)"
+        return "\(verification) and entered \(viewName)\(timeSuffix)"
       }
-      return "entered \(name)\(timeSuffix)"
-    case .inLowerView(let currentView, let isActive, let have, let need):
+      return "entered \(viewName)\(timeSuffix)"
+    case .inLowerView(let currentView, let isActive, let voteCount, let requirement):
       guard world.settings(of: currentView).members.contains(id) else {
         return "is a new member and has not reached epoch \(view.epoch) yet"
       }
@@ -41,31 +44,34 @@ extension ViewChangeFormatter {
         isActive
         ? "\(isPrimary ? "is the primary of" : "is a backup in") view \(currentView.name)"
         : "is still changing to view \(currentView.name)"
-      guard have > 0 else { return hasBegun ? "\(status) and has not requested \(name)" : status }
+      guard voteCount > 0 else {
+        return hasBegun ? "\(status) and has not requested \(viewName)" : status
+      }
       return isOff(.join)
-        ? "\(status) and has \(have) of \(need) VIEW-CHANGEs, but rule join is disabled"
-        : "\(status) and has \(have) of the \(need.effectiveCount) VIEW-CHANGEs needed to join"
-    case .collectingViewChanges(let have, let need):
-      guard have < need.effectiveCount else {
+        ? "\(status) and has \(voteCount) of \(requirement) VIEW-CHANGEs, but rule join is disabled"
+        : "\(status) and has \(voteCount) of the \(requirement.effectiveCount) VIEW-CHANGEs needed to join"
+    case .collectingViewChanges(let voteCount, let requirement):
+      guard voteCount < requirement.effectiveCount else {
         return
-          "has \(have) of \(need.effectiveCount) VIEW-CHANGEs but sends no NEW-VIEW\(faultySuffix(id))"
+          "has \(voteCount) of \(requirement.effectiveCount) VIEW-CHANGEs but sends no NEW-VIEW\(faultySuffix(id))"
       }
       return
-        "has \(have) of \(need.effectiveCount) VIEW-CHANGEs and waits for \(missingSenders(id, need.effectiveCount - have))"
-    case .obstructed(let obstacle):
+        "has \(voteCount) of \(requirement.effectiveCount) VIEW-CHANGEs and waits for \(missingSendersText(id, requirement.effectiveCount - voteCount))"
+    case .cannotBuildNewView(let obstacle):
       let needsMoreViewChanges: Bool =
         switch obstacle {
         case .checkpoint, .undecided: !viewChangeRecord.missingViewChanges(id, in: world).isEmpty
         case .acknowledgements, .missingBody: false
         }
       return formatter.verbPhrase(obstacle)
-        + (needsMoreViewChanges ? " and waits for the VIEW-CHANGE of \(missingSenders(id, 1))" : "")
+        + (needsMoreViewChanges
+          ? " and waits for the VIEW-CHANGE of \(missingSendersText(id, 1))" : "")
     case .verifyingViewChanges(let authors):
       return
         "cannot verify \(viewChangesPhrase(of: authors)) in the NEW-VIEW and waits for VIEW-CHANGE-ACKs"
-    case .waitsForViewChanges(let have, let need):
+    case .waitsForViewChanges(let voteCount, let requirement):
       return
-        "has \(have) of \(need.effectiveCount) VIEW-CHANGEs and waits for \(missingSenders(id, need.effectiveCount - have))"
+        "has \(voteCount) of \(requirement.effectiveCount) VIEW-CHANGEs and waits for \(missingSendersText(id, requirement.effectiveCount - voteCount))"
     case .waitsForNewView(let arrival): return newViewWaitPhrase(arrival, id)
     }
   }
@@ -79,11 +85,11 @@ extension ViewChangeFormatter {
   ///
   /// Messages in flight come first, in order of arrival. `count` is the number of VIEW-CHANGEs
   /// still needed.
-  private func missingSenders(_ id: ReplicaID, _ count: Int) -> String {
+  private func missingSendersText(_ id: ReplicaID, _ count: Int) -> String {
     let entries = viewChangeRecord.missingViewChanges(id, in: world).map {
       entry -> (due: Instant?, text: String) in
       if let arrivalTime = entry.arrival?.status.arrivalTime {
-        return (arrivalTime, "\(entry.sender) (arrives at \(arrivalTime.rounded) s)")
+        return (arrivalTime, "\(entry.sender) (arrives at \(arrivalTime.roundedSecondsText) s)")
       }
       return (nil, "\(entry.sender) (\(missingReason(for: entry.sender, entry.arrival?.status)))")
     }
@@ -112,10 +118,10 @@ extension ViewChangeFormatter {
   private func newViewWaitPhrase(_ arrival: DeliveryRecord?, _ id: ReplicaID) -> String {
     switch arrival?.status {
     case .judged(let result) where result.verdict == .refused:
-      return "rejected the NEW-VIEW at \(arrival?.time.rounded ?? "") s: "
+      return "rejected the NEW-VIEW at \(arrival?.time.roundedSecondsText ?? "") s: "
         + formatter.sentence(result)
     case .onItsWay(let arrivalTime):
-      return "waits for the NEW-VIEW, which arrives at \(arrivalTime.rounded) s"
+      return "waits for the NEW-VIEW, which arrives at \(arrivalTime.roundedSecondsText) s"
     case .held: return "waits for the NEW-VIEW, which is held back"
     case .lost(.withheld): return "waits for the NEW-VIEW, which \(primary) withholds"
     case .lost: return "waits for the NEW-VIEW, which was lost"

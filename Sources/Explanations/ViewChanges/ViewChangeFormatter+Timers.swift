@@ -14,14 +14,14 @@ extension ViewChangeFormatter {
 
   /// Describes a replica's view-change timer: its deadline, its duration and the effect of its
   /// expiry.
-  package func timer(_ id: ReplicaID) -> String {
+  package func timerText(_ id: ReplicaID) -> String {
     guard let replica = runningReplica(id) else { return "" }
-    guard let due = timerDeadline(id) else {
+    guard let deadline = timerDeadline(id) else {
       return whyNoTimer(replica) + (hasOwnTimeout(replica) ? ", \(baseTimeoutText(replica))" : "")
     }
-    let expiry = "expires at \(due.rounded) s"
-    let base = replica.settings.viewChangeTimeout
-    let doublings = (0..<64).first { base.doubled($0) >= replica.timeout } ?? 0
+    let expiry = "expires at \(deadline.roundedSecondsText) s"
+    let baseTimeout = replica.settings.viewChangeTimeout
+    let doublings = (0..<64).first { baseTimeout.doubled($0) >= replica.timeout } ?? 0
     let timeoutText =
       doublings == 0
       ? baseTimeoutText(replica)
@@ -52,34 +52,35 @@ extension ViewChangeFormatter {
     if case .runs(.change) = replica.timerState { return "its timer for the reconfiguration" }
     guard case .runs(.request(let request)) = replica.timerState else { return "its timer" }
     // The timer outlives the request's execution only if the rule `timer-stops` is disabled (§4.4).
-    return replica.waiting.contains { $0.request == request }
+    return replica.waitingRequests.contains { $0.request == request }
       ? "its timer for \(request)" : "its timer for \(request) (already executed)"
   }
 
   private func whyNoTimer(_ replica: Replica) -> String {
     guard case .rests(let reason) = replica.timerState else { return "timer off" }
     // The preceding progress sentence already gives the number of VIEW-CHANGEs received.
-    if case .fewViewChanges(_, let need) = reason {
-      return "timer off until it has \(need.effectiveCount) VIEW-CHANGEs"
+    if case .fewViewChanges(_, let requirement) = reason {
+      return "timer off until it has \(requirement.effectiveCount) VIEW-CHANGEs"
     }
-    return "timer off (\(formatter.why(reason)))"
+    return "timer off (\(formatter.inactiveTimerExplanation(reason)))"
   }
 
   /// Describes a replica's timeout, its back-off and its pending requests.
   package func timerDetails(_ id: ReplicaID) -> [String] {
     guard let replica = world.pbft(id) else { return [] }
-    let backOff: String =
+    let backOffText: String =
       isOff(.backOff)
       ? "the timeout never grows, because rule back-off is disabled"
       : replica.settings.usesLegacy(.backOffByViews)
         ? "each further view doubles the timeout: \(backOffSequence(replica))"
         : "the timeout doubles each time a view change fails: \(backOffSequence(replica))"
     var texts: [String] = [
-      "\(baseTimeoutText(replica)); its current timeout: \(seconds(replica.timeout))", backOff,
+      "\(baseTimeoutText(replica)); its current timeout: \(seconds(replica.timeout))", backOffText,
     ]
-    if !replica.waiting.isEmpty {
+    if !replica.waitingRequests.isEmpty {
       texts.append(
-        "pending requests: " + replica.waiting.map { "\($0.request)" }.joined(separator: ", "))
+        "pending requests: "
+          + replica.waitingRequests.map { "\($0.request)" }.joined(separator: ", "))
     }
     return texts
   }

@@ -9,11 +9,11 @@ package struct ViewLabels: Hashable, Sendable {
   package let viewLabel: String
   /// The primary, as in `primary R0` or `primary R0 crashed`; `next primary R1` if it has not
   /// entered its view yet.
-  package let leader: String
+  package let primaryLabel: String
   /// The view and primary for narrow layouts, as in `v0 R0`.
-  package let short: String
+  package let shortLabel: String
   /// The view and primary in words, for reading aloud.
-  package let spoken: String
+  package let spokenLabel: String
 }
 
 extension World {
@@ -23,56 +23,64 @@ extension World {
   /// VIEW-CHANGE, and enters the next only with the NEW-VIEW (§4.4).
   package func viewLabels(arrow: String, namesProtocol: Bool = true) -> ViewLabels {
     guard let builtInProtocol = `protocol` else { return customProtocolLabels }
-    let (requested, entered) = highestViews
-    let primary = settings.primary(of: requested)
+    let (requestedView, enteredView) = highestViews
+    let primary = settings.primary(of: requestedView)
     // Multi-Paxos has no shared views, so its labels show the highest ballot that any replica has
     // promised.
-    let view = builtInProtocol.terms.view
+    let viewTerm = builtInProtocol.terms.view
     let protocolPrefix: String =
-      namesProtocol ? builtInProtocol.terms.qualifier.map { "\($0) " } ?? "" : ""
-    if entered == requested {
-      let leader = leader(primary, of: requested)
+      namesProtocol ? builtInProtocol.terms.protocolLabel.map { "\($0) " } ?? "" : ""
+    if enteredView == requestedView {
+      let leader = primaryStatusText(primary, of: requestedView)
       return ViewLabels(
-        viewLabel: "\(protocolPrefix)\(view) \(requested.name)", leader: leader,
-        short: "v\(requested.name) \(primary)",
-        spoken: "\(protocolPrefix)\(view) \(requested.name), \(leader)")
+        viewLabel: "\(protocolPrefix)\(viewTerm) \(requestedView.name)", primaryLabel: leader,
+        shortLabel: "v\(requestedView.name) \(primary)",
+        spokenLabel: "\(protocolPrefix)\(viewTerm) \(requestedView.name), \(leader)")
     }
-    guard let entered else {
+    guard let enteredView else {
       return ViewLabels(
-        viewLabel: "\(protocolPrefix)to \(view) \(requested.name)",
-        leader: "next \(title(primary))",
-        short: "\(arrow)v\(requested.name) \(primary)",
-        spoken: "\(protocolPrefix)changing to \(view) \(requested.name), next \(title(primary))")
+        viewLabel: "\(protocolPrefix)to \(viewTerm) \(requestedView.name)",
+        primaryLabel: "next \(primaryTitle(primary))",
+        shortLabel: "\(arrow)v\(requestedView.name) \(primary)",
+        spokenLabel:
+          "\(protocolPrefix)changing to \(viewTerm) \(requestedView.name), next \(primaryTitle(primary))"
+      )
     }
-    let currentPrimary = settings.primary(of: entered)
-    let hasActivePrimary = leads(currentPrimary, entered)
+    let currentPrimary = settings.primary(of: enteredView)
+    let hasActivePrimary = leads(currentPrimary, enteredView)
     return ViewLabels(
-      viewLabel: "\(protocolPrefix)\(view) \(entered.name) \(arrow) \(requested.name)",
-      leader: hasActivePrimary ? title(currentPrimary) : "next \(title(primary))",
-      short:
-        "v\(entered.name)\(arrow)\(requested.name) \(hasActivePrimary ? currentPrimary : primary)",
-      spoken: "\(protocolPrefix)\(view) \(entered.name), \(leader(currentPrimary, of: entered)); "
-        + "a change to \(view) \(requested.name) has started, next \(title(primary))")
+      viewLabel: "\(protocolPrefix)\(viewTerm) \(enteredView.name) \(arrow) \(requestedView.name)",
+      primaryLabel: hasActivePrimary
+        ? primaryTitle(currentPrimary) : "next \(primaryTitle(primary))",
+      shortLabel:
+        "v\(enteredView.name)\(arrow)\(requestedView.name) \(hasActivePrimary ? currentPrimary : primary)",
+      spokenLabel:
+        "\(protocolPrefix)\(viewTerm) \(enteredView.name), \(primaryStatusText(currentPrimary, of: enteredView)); "
+        + "a change to \(viewTerm) \(requestedView.name) has started, next \(primaryTitle(primary))"
+    )
   }
 
   /// The labels for a custom protocol, which may have no views: the protocol's name and its current
   /// leaders.
   private var customProtocolLabels: ViewLabels {
     let leaders = runningLeaders
-    let words =
+    let leadersText =
       leaders.isEmpty
       ? "no leader" : (leaders.count == 1 ? "leader " : "leaders ") + EventFormatter.list(leaders)
     return ViewLabels(
-      viewLabel: protocolName, leader: words, short: words, spoken: "\(protocolName), \(words)")
+      viewLabel: protocolName, primaryLabel: leadersText, shortLabel: leadersText,
+      spokenLabel: "\(protocolName), \(leadersText)")
   }
 
-  private func title(_ primary: ReplicaID) -> String { "\(formatter.terms.primary) \(primary)" }
+  private func primaryTitle(_ primary: ReplicaID) -> String {
+    "\(formatter.terms.primary) \(primary)"
+  }
 
-  private func leader(_ primary: ReplicaID, of view: View) -> String {
-    if isCrashed(primary) { return "\(title(primary)) crashed" }
+  private func primaryStatusText(_ primary: ReplicaID, of view: View) -> String {
+    if isCrashed(primary) { return "\(primaryTitle(primary)) crashed" }
     if let primaryView = viewStatus(of: primary)?.view, primaryView > view {
-      return "former \(title(primary))"
+      return "former \(primaryTitle(primary))"
     }
-    return leads(primary, view) ? title(primary) : "next \(title(primary))"
+    return leads(primary, view) ? primaryTitle(primary) : "next \(primaryTitle(primary))"
   }
 }

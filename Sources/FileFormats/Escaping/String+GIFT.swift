@@ -12,9 +12,9 @@ extension String {
         output += "\\n"
         continue
       }
-      for part in String(scalar).escapingControls.unicodeScalars {
-        if "~=#{}:\\".unicodeScalars.contains(part) { output += "\\" }
-        output.unicodeScalars.append(part)
+      for escapedScalar in String(scalar).escapingControls.unicodeScalars {
+        if "~=#{}:\\".unicodeScalars.contains(escapedScalar) { output += "\\" }
+        output.unicodeScalars.append(escapedScalar)
       }
     }
     return output

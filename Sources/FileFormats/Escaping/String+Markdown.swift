@@ -6,7 +6,7 @@ extension String {
   /// It covers CommonMark, and GitHub's tables, strikethrough and maths. A line break becomes
   /// `<br>`, and other control characters are spelt out as in `\u{001B}`.
   package var escapedForMarkdown: String {
-    let marker: Index? = markdownBlockMarker
+    let blockMarkerIndex: Index? = markdownBlockMarkerIndex
     var output: String = ""
     for (index, scalar) in zip(unicodeScalars.indices, unicodeScalars) {
       switch scalar {
@@ -16,7 +16,9 @@ extension String {
         output += "&#\(scalar.value);"
       case _ where scalar.isLayoutControl: output += "\\" + String(scalar).escapingControls
       default:
-        if index == marker || "\\`*_[]<>#|&~$".unicodeScalars.contains(scalar) { output += "\\" }
+        if index == blockMarkerIndex || "\\`*_[]<>#|&~$".unicodeScalars.contains(scalar) {
+          output += "\\"
+        }
         output.unicodeScalars.append(scalar)
       }
     }
@@ -25,7 +27,7 @@ extension String {
 
   /// The index of a leading marker that Markdown would read as a list item, a horizontal rule or a
   /// heading's underline; nil if there is none.
-  private var markdownBlockMarker: Index? {
+  private var markdownBlockMarkerIndex: Index? {
     let scalars: UnicodeScalarView = unicodeScalars
     guard let index: Index = scalars.firstIndex(where: { !("0"..."9").contains($0) }) else {
       return nil

@@ -7,31 +7,32 @@ package struct JSONNumber: Hashable, Sendable {
   package let text: String
 
   /// The maximum number of zeros that plain notation may add to the significant digits.
-  private static let paddingLimit: Int = 20
+  private static let maxPaddingZeros: Int = 20
 
   init(_ integer: Int) { text = String(integer) }
 
   /// The number `digits` × 10 ^ `exponent`, from ASCII digits.
   init(isNegative: Bool, digits: [UInt8], exponent: Int) {
     let zero: UInt8 = UInt8(ascii: "0")
-    guard let first: Int = digits.firstIndex(where: { $0 != zero }),
-      let last: Int = digits.lastIndex(where: { $0 != zero })
+    guard let firstNonzeroIndex: Int = digits.firstIndex(where: { $0 != zero }),
+      let lastNonzeroIndex: Int = digits.lastIndex(where: { $0 != zero })
     else {
       text = "0"
       return
     }
-    let significant: String = String(decoding: digits[first...last], as: UTF8.self)
-    let power: Int = exponent + (digits.count - 1 - last)
-    let wholeDigits: Int = last - first + 1 + power
+    let significantDigits: String = String(
+      decoding: digits[firstNonzeroIndex...lastNonzeroIndex], as: UTF8.self)
+    let power: Int = exponent + (digits.count - 1 - lastNonzeroIndex)
+    let integerDigitCount: Int = lastNonzeroIndex - firstNonzeroIndex + 1 + power
     let magnitude: String =
-      if power > Self.paddingLimit || wholeDigits < -Self.paddingLimit {
-        "\(significant)e\(power)"
+      if power > Self.maxPaddingZeros || integerDigitCount < -Self.maxPaddingZeros {
+        "\(significantDigits)e\(power)"
       } else if power >= 0 {
-        significant + String(repeating: "0", count: power)
-      } else if wholeDigits > 0 {
-        "\(significant.prefix(wholeDigits)).\(significant.dropFirst(wholeDigits))"
+        significantDigits + String(repeating: "0", count: power)
+      } else if integerDigitCount > 0 {
+        "\(significantDigits.prefix(integerDigitCount)).\(significantDigits.dropFirst(integerDigitCount))"
       } else {
-        "0." + String(repeating: "0", count: -wholeDigits) + significant
+        "0." + String(repeating: "0", count: -integerDigitCount) + significantDigits
       }
     text = isNegative ? "-" + magnitude : magnitude
   }

@@ -54,7 +54,7 @@ struct JSONReader {
     var members: [(String, JSON)] = []
     // Look up keys by their bytes, because `String` would treat differently encoded but equivalent
     // Unicode text as the same key.
-    var indices: [[UInt8]: Int] = [:]
+    var memberIndexByKey: [[UInt8]: Int] = [:]
     if consumeToken("}") { return .object(members) }
     repeat {
       skipWhiteSpace()
@@ -63,10 +63,10 @@ struct JSONReader {
       guard consumeToken(":") else { throw failure("expected a colon") }
       let member: (String, JSON) = (name, try value(depth: depth))
       let key: [UInt8] = Array(name.utf8)
-      if let index: Int = indices[key] {
+      if let index: Int = memberIndexByKey[key] {
         members[index] = member
       } else {
-        indices[key] = members.count
+        memberIndexByKey[key] = members.count
         members.append(member)
       }
       guard members.count <= Self.keyLimit else {
@@ -105,11 +105,11 @@ struct JSONReader {
   private mutating func exponent() throws(JSONError) -> Int {
     let isNegative: Bool = !consumeIfNext("+") && consumeIfNext("-")
     let start: Int = offset
-    let significant: ArraySlice<UInt8> = try digits().drop { $0 == UInt8(ascii: "0") }
-    guard significant.count <= Self.exponentDigitLimit else {
+    let significantDigits: ArraySlice<UInt8> = try digits().drop { $0 == UInt8(ascii: "0") }
+    guard significantDigits.count <= Self.exponentDigitLimit else {
       throw JSONError(problem: "the exponent is too large", offset: start)
     }
-    let magnitude: Int = significant.reduce(0) { $0 * 10 + Int($1 - UInt8(ascii: "0")) }
+    let magnitude: Int = significantDigits.reduce(0) { $0 * 10 + Int($1 - UInt8(ascii: "0")) }
     return isNegative ? -magnitude : magnitude
   }
 
@@ -163,8 +163,10 @@ struct JSONReader {
     let start: Int = offset - 2
     var code: Int = try codeUnit()
     if (0xd800..<0xdc00).contains(code), consumeIfNext("\\"), consumeIfNext("u") {
-      let low: Int = try codeUnit()
-      if (0xdc00..<0xe000).contains(low) { code = 0x10000 + (code - 0xd800) * 0x400 + low - 0xdc00 }
+      let lowSurrogate: Int = try codeUnit()
+      if (0xdc00..<0xe000).contains(lowSurrogate) {
+        code = 0x10000 + (code - 0xd800) * 0x400 + lowSurrogate - 0xdc00
+      }
     }
     guard let scalar: Unicode.Scalar = Unicode.Scalar(code) else {
       throw JSONError(problem: "unpaired surrogate", offset: start)

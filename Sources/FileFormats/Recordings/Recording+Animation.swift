@@ -10,15 +10,15 @@ extension Recording {
     var body: [String] = []
     for y in 0..<size.rows {
       let changes: [(start: Int, cells: CellBuffer)] = frames.compactMap { frame in
-        frame.changedRows.first { $0.y == y }.map { (frame.start, $0.cells) }
+        frame.changedRows.first { $0.y == y }.map { (frame.startTime, $0.cells) }
       }
-      var drawn: Set<CellBuffer> = []
-      for (_, cells) in changes where drawn.insert(cells).inserted {
+      var drawnRows: Set<CellBuffer> = []
+      for (_, cells) in changes where drawnRows.insert(cells).inserted {
         let content: [String] = SVG.content(of: cells, theme: theme)
         guard !content.isEmpty else { continue }
         let schedule: [(start: Int, isShown: Bool)] = changes.map { ($0.start, $0.cells == cells) }
-        let hidden: String = schedule.last?.isShown == true ? "" : " display=\"none\""
-        body.append("<g transform=\"translate(0 \(y * CellMetrics.height))\"\(hidden)>")
+        let displayAttribute: String = schedule.last?.isShown == true ? "" : " display=\"none\""
+        body.append("<g transform=\"translate(0 \(y * CellMetrics.height))\"\(displayAttribute)>")
         body += (changes.count > 1 ? [animation(schedule)] : []) + content + ["</g>"]
       }
     }
@@ -30,14 +30,14 @@ extension Recording {
   /// Returns an SVG `animate` element that shows and hides its parent element at the scheduled
   /// times.
   private func animation(_ schedule: [(start: Int, isShown: Bool)]) -> String {
-    let switches: [(start: Int, isShown: Bool)] = schedule.indices
+    let visibilityChanges: [(start: Int, isShown: Bool)] = schedule.indices
       .filter { $0 == 0 || schedule[$0].isShown != schedule[$0 - 1].isShown }.map { schedule[$0] }
-    let values: [String] = switches.map { $0.isShown ? "inline" : "none" }
-    let times: [String] = switches.map {
-      "0." + "\($0.start * 100_000 / milliseconds)".leftPadded(5, with: "0")
+    let values: [String] = visibilityChanges.map { $0.isShown ? "inline" : "none" }
+    let times: [String] = visibilityChanges.map {
+      "0." + "\($0.start * 100_000 / durationInMilliseconds)".leftPadded(5, with: "0")
     }
     return "<animate attributeName=\"display\" calcMode=\"discrete\" repeatCount=\"indefinite\" "
-      + "dur=\"\(milliseconds)ms\" values=\"\(values.joined(separator: ";"))\" "
+      + "dur=\"\(durationInMilliseconds)ms\" values=\"\(values.joined(separator: ";"))\" "
       + "keyTimes=\"\(times.joined(separator: ";"))\"/>"
   }
 }

@@ -17,24 +17,24 @@ extension Recording {
     }
     add(0, "o", "\u{1b}[?25l\u{1b}[2J")
     for frame in frames {
-      add(frame.start, "o", frame.changedRows.map { output(of: $0.cells, row: $0.y) }.joined())
+      add(frame.startTime, "o", frame.changedRows.map { output(of: $0.cells, row: $0.y) }.joined())
       // Write the chapter marker after the frame, so that a player that pauses at the marker has
       // already drawn that frame.
-      if let marker = frame.marker { add(frame.start, "m", marker) }
+      if let marker = frame.marker { add(frame.startTime, "m", marker) }
     }
-    add(milliseconds, "o", "\u{1b}[0m\u{1b}[\(size.rows);1H\u{1b}[?25h")
+    add(durationInMilliseconds, "o", "\u{1b}[0m\u{1b}[\(size.rows);1H\u{1b}[?25h")
     return lines.joined(separator: "\n") + "\n"
   }
 
   /// The control sequences and text that paint one row.
   private func output(of cells: CellBuffer, row y: Int) -> String {
     var output: String = "\u{1b}[\(y + 1);1H"
-    var current: TextAttributes?
-    for cell in cells.portable.row(0) {
+    var currentAttributes: TextAttributes?
+    for cell in cells.withPortableWidths.row(0) {
       let attributes: TextAttributes = theme.attributes(for: cell.style, depth: .indexed256)
-      if attributes != current, !cell.isRightHalf {
+      if attributes != currentAttributes, !cell.isRightHalf {
         output += Self.selectGraphicRendition(attributes)
-        current = attributes
+        currentAttributes = attributes
       }
       cell.write(to: &output.unicodeScalars)
     }

@@ -6,7 +6,7 @@ package import Cells
 package struct Recording: Sendable {
   struct Frame: Sendable {
     /// The time at which the frame appears, in milliseconds from the start of the recording.
-    let start: Int
+    let startTime: Int
     let changedRows: [(y: Int, cells: CellBuffer)]
     let marker: String?
   }
@@ -15,7 +15,7 @@ package struct Recording: Sendable {
   let size: Size
   let theme: Theme
   private(set) var frames: [Frame] = []
-  package private(set) var milliseconds: Int = 0
+  package private(set) var durationInMilliseconds: Int = 0
   private var lastScreen: CellBuffer?
 
   package init(title: String, size: Size, theme: Theme) {
@@ -26,12 +26,13 @@ package struct Recording: Sendable {
   ///
   /// `marker` labels the frame as a point that a player can jump to.
   package mutating func append(_ screen: CellBuffer, milliseconds: Int, marker: String? = nil) {
-    let changed: [Int] = (0..<size.rows).filter { lastScreen?.row($0) != screen.row($0) }
+    let changedRowIndices: [Int] = (0..<size.rows).filter { lastScreen?.row($0) != screen.row($0) }
     frames.append(
       Frame(
-        start: self.milliseconds, changedRows: changed.map { ($0, screen.rows($0..<$0 + 1)) },
+        startTime: self.durationInMilliseconds,
+        changedRows: changedRowIndices.map { ($0, screen.rows($0..<$0 + 1)) },
         marker: marker))
-    self.milliseconds += milliseconds
+    self.durationInMilliseconds += milliseconds
     lastScreen = screen
   }
 }

@@ -17,9 +17,9 @@ struct BoxDrawingGlyph {
   var isDashed = false
 
   /// The thin box-drawing characters, in the same order as `heavyGlyphs` and `armsByGlyphIndex`.
-  private static let light = Array("─│┌┐└┘├┤┬┴┼╵╷╴╶".unicodeScalars)
-  private static let heavy = Array("━┃┏┓┗┛┣┫┳┻╋╹╻╸╺".unicodeScalars)
-  private static let arms: [Arms] = [
+  private static let lightGlyphs = Array("─│┌┐└┘├┤┬┴┼╵╷╴╶".unicodeScalars)
+  private static let heavyGlyphs = Array("━┃┏┓┗┛┣┫┳┻╋╹╻╸╺".unicodeScalars)
+  private static let armsByGlyphIndex: [Arms] = [
     [.left, .right], [.up, .down], [.right, .down], [.left, .down], [.right, .up], [.left, .up],
     [.up, .down, .right], [.up, .down, .left], [.left, .right, .down], [.left, .right, .up],
     [.up, .down, .left, .right], .up, .down, .left, .right,
@@ -27,10 +27,10 @@ struct BoxDrawingGlyph {
 
   /// Looks up a box-drawing character, and returns nil for any other character.
   init?(_ glyph: Unicode.Scalar) {
-    if let index = Self.light.firstIndex(of: glyph) {
-      (arms, weight) = (Self.arms[index], 2)
-    } else if let index = Self.heavy.firstIndex(of: glyph) {
-      (arms, weight) = (Self.arms[index], 4)
+    if let index = Self.lightGlyphs.firstIndex(of: glyph) {
+      (arms, weight) = (Self.armsByGlyphIndex[index], 2)
+    } else if let index = Self.heavyGlyphs.firstIndex(of: glyph) {
+      (arms, weight) = (Self.armsByGlyphIndex[index], 4)
     } else if "╌┄┈".unicodeScalars.contains(glyph) {
       (arms, weight, isDashed) = ([.left, .right], 2, true)
     } else if "╎┆┊".unicodeScalars.contains(glyph) {

@@ -15,7 +15,7 @@ package enum SVG {
   ///   - title: The image's title, for screen readers.
   ///   - description: The image's description, for screen readers.
   /// - Returns: The text of the file.
-  package static func picture(
+  package static func render(
     _ buffer: CellBuffer, theme: Theme, title: String, description: String
   ) -> String {
     let canvas: SVGCanvas = SVGCanvas(painting: buffer, theme)

@@ -29,9 +29,9 @@ struct SVGCanvas {
   private static func colours(_ attributes: TextAttributes) -> (
     foreground: String, background: String
   ) {
-    func hexadecimal(_ colour: Colour, _ standard: RGB) -> String {
+    func hexadecimal(_ colour: Colour, _ defaultColour: RGB) -> String {
       switch colour {
-      case .standard: standard.hexadecimal
+      case .terminalDefault: defaultColour.hexadecimal
       case .index(let index): RGB(paletteIndex: index).hexadecimal
       }
     }
@@ -57,15 +57,15 @@ struct SVGCanvas {
         guard let appearance = appearances[cell.style] else { continue }
         let isUnderlined = appearance.attributes.emphasis.contains(.underline)
         guard !(cell.isBlank || cell.isRightHalf) || isUnderlined else { continue }
-        let layer = layer(
+        let layerIndex = indexOfLayer(
           appearance.foreground, isBold: appearance.attributes.emphasis.contains(.bold))
-        if isUnderlined { layers[layer].underline(x, y) }
-        layers[layer].draw(cell, cell.isLeftHalf ? buffer[x + 1, y] : nil, x, y)
+        if isUnderlined { layers[layerIndex].underline(x, y) }
+        layers[layerIndex].draw(cell, cell.isLeftHalf ? buffer[x + 1, y] : nil, x, y)
       }
     }
   }
 
-  private mutating func layer(_ colour: String, isBold: Bool) -> Int {
+  private mutating func indexOfLayer(_ colour: String, isBold: Bool) -> Int {
     if let existingIndex = layers.firstIndex(where: { $0.colour == colour && $0.isBold == isBold })
     {
       return existingIndex
@@ -78,17 +78,18 @@ struct SVGCanvas {
   ///
   /// Identical runs in adjacent rows are merged, so that no seam shows between them.
   private mutating func paintBackgrounds(_ colour: (Style) -> String) {
-    var previousRowRuns: [Run] = []
-    var rectangles: [Run] = []
+    var previousRowRuns: [BackgroundRun] = []
+    var rectangles: [BackgroundRun] = []
     for y in 0...buffer.size.rows {
-      var runs: [Run] = []
+      var runs: [BackgroundRun] = []
       for (x, cell) in buffer.row(y).enumerated() {
         let colour = colour(cell.style)
         guard colour != pageColour else { continue }
-        if let last = runs.last, last.colour == colour, last.end == x {
-          runs[runs.count - 1].end += 1
+        if let last = runs.last, last.colour == colour, last.endColumn == x {
+          runs[runs.count - 1].endColumn += 1
         } else {
-          runs.append(Run(colour: colour, first: x, end: x + 1, top: y, bottom: y + 1))
+          runs.append(
+            BackgroundRun(colour: colour, startColumn: x, endColumn: x + 1, top: y, bottom: y + 1))
         }
       }
       for run in previousRowRuns {
@@ -100,26 +101,27 @@ struct SVGCanvas {
       }
       previousRowRuns = runs
     }
-    rectangles.sort { ($0.top, $0.first) < ($1.top, $1.first) }
+    rectangles.sort { ($0.top, $0.startColumn) < ($1.top, $1.startColumn) }
     if rectangles.isEmpty { return }
     backgrounds =
       ["<g shape-rendering=\"crispEdges\">"] + rectangles.map(\.rectangle) + ["</g>"]
   }
 
-  private struct Run {
+  private struct BackgroundRun {
     let colour: String
-    let first: Int
-    var end: Int
+    let startColumn: Int
+    var endColumn: Int
     var top: Int
     let bottom: Int
 
-    func isBelow(_ other: Run) -> Bool {
-      top == other.bottom && first == other.first && end == other.end && colour == other.colour
+    func isBelow(_ other: BackgroundRun) -> Bool {
+      top == other.bottom && startColumn == other.startColumn && endColumn == other.endColumn
+        && colour == other.colour
     }
 
     var rectangle: String {
-      "<rect x=\"\(first * CellMetrics.width)\" y=\"\(top * CellMetrics.height)\" "
-        + "width=\"\((end - first) * CellMetrics.width)\" "
+      "<rect x=\"\(startColumn * CellMetrics.width)\" y=\"\(top * CellMetrics.height)\" "
+        + "width=\"\((endColumn - startColumn) * CellMetrics.width)\" "
         + "height=\"\((bottom - top) * CellMetrics.height)\" fill=\"\(colour)\"/>"
     }
   }

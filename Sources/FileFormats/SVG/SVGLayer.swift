@@ -6,7 +6,7 @@ struct SVGLayer {
   let isBold: Bool
   private var words: [Word] = []
   private var strokes: [Stroke] = []
-  private var shapes = ""
+  private var shapePathData = ""
 
   init(colour: String, isBold: Bool) {
     self.colour = colour
@@ -28,7 +28,7 @@ struct SVGLayer {
     var text = ""
     let x: Int
     let y: Int
-    var columns = 0
+    var columnCount = 0
   }
 
   /// A straight line segment; segments that touch on the same line are merged before output.
@@ -36,15 +36,15 @@ struct SVGLayer {
     let isHorizontal: Bool
     let weight: Int
     /// The y coordinate of a horizontal stroke or the x coordinate of a vertical one, in SVG units.
-    let line: Int
+    let fixedCoordinate: Int
     var start: Int
     var end: Int
 
     /// The direction, weight and position, which must be equal for two strokes to be merged.
-    var key: (Int, Int, Int) { (isHorizontal ? 0 : 1, weight, line) }
+    var mergeKey: (Int, Int, Int) { (isHorizontal ? 0 : 1, weight, fixedCoordinate) }
 
     var path: String {
-      isHorizontal ? "M\(start) \(line)H\(end)" : "M\(line) \(start)V\(end)"
+      isHorizontal ? "M\(start) \(fixedCoordinate)H\(end)" : "M\(fixedCoordinate) \(start)V\(end)"
     }
   }
 
@@ -52,10 +52,10 @@ struct SVGLayer {
   mutating func draw(_ cell: Cell, _ rightHalf: Cell?, _ x: Int, _ y: Int) {
     let (left, top) = (x * CellMetrics.width, y * CellMetrics.height)
     if cell.isBlank || cell.isRightHalf { return }
-    if !cell.hasMarks, let piece = BoxDrawingGlyph(cell.glyph) {
-      draw(piece, left, top)
-    } else if !cell.hasMarks, let shape = GlyphShapes.path(of: cell.glyph, left, top) {
-      shapes += shape
+    if !cell.hasCombiningMarks, let boxGlyph = BoxDrawingGlyph(cell.glyph) {
+      draw(boxGlyph, left, top)
+    } else if !cell.hasCombiningMarks, let shape = GlyphShapes.path(of: cell.glyph, left, top) {
+      shapePathData += shape
     } else {
       write(cell, rightHalf, x, y)
     }
@@ -64,39 +64,40 @@ struct SVGLayer {
   private mutating func write(_ cell: Cell, _ rightHalf: Cell?, _ x: Int, _ y: Int) {
     let kind: Word.Kind =
       rightHalf != nil ? .wide : cell.glyph.isRightToLeft ? .rightToLeft : .narrow
-    let last = words.last
-    if last?.kind != kind || last?.y != y || last.map({ $0.x + $0.columns }) != x {
+    let lastWord = words.last
+    if lastWord?.kind != kind || lastWord?.y != y || lastWord.map({ $0.x + $0.columnCount }) != x {
       words.append(Word(kind: kind, x: x, y: y))
     }
     cell.write(to: &words[words.count - 1].text.unicodeScalars)
     rightHalf?.write(to: &words[words.count - 1].text.unicodeScalars)
-    words[words.count - 1].columns += rightHalf == nil ? 1 : 2
+    words[words.count - 1].columnCount += rightHalf == nil ? 1 : 2
   }
 
-  private mutating func draw(_ piece: BoxDrawingGlyph, _ left: Int, _ top: Int) {
+  private mutating func draw(_ boxGlyph: BoxDrawingGlyph, _ left: Int, _ top: Int) {
     let (centreX, centreY) = (left + CellMetrics.width / 2, top + CellMetrics.height / 2)
-    func add(_ isHorizontal: Bool, _ line: Int, _ start: Int, _ end: Int) {
+    func addStroke(_ isHorizontal: Bool, _ fixedCoordinate: Int, _ start: Int, _ end: Int) {
       strokes.append(
         Stroke(
-          isHorizontal: isHorizontal, weight: piece.weight, line: line, start: start, end: end))
+          isHorizontal: isHorizontal, weight: boxGlyph.weight, fixedCoordinate: fixedCoordinate,
+          start: start, end: end))
     }
-    let arms = piece.arms
-    if piece.isDashed {
+    let arms = boxGlyph.arms
+    if boxGlyph.isDashed {
       let isHorizontal = arms.contains(.left)
-      let (line, start) = isHorizontal ? (centreY, left) : (centreX, top)
+      let (fixedCoordinate, start) = isHorizontal ? (centreY, left) : (centreX, top)
       let length = isHorizontal ? CellMetrics.width : CellMetrics.height
-      for dash in stride(from: start, to: start + length, by: 9) {
-        add(isHorizontal, line, dash + 2, dash + 7)
+      for dashStart in stride(from: start, to: start + length, by: 9) {
+        addStroke(isHorizontal, fixedCoordinate, dashStart + 2, dashStart + 7)
       }
       return
     }
     if !arms.isDisjoint(with: [.left, .right]) {
-      add(
+      addStroke(
         true, centreY, arms.contains(.left) ? left : centreX,
         arms.contains(.right) ? left + CellMetrics.width : centreX)
     }
     if !arms.isDisjoint(with: [.up, .down]) {
-      add(
+      addStroke(
         false, centreX, arms.contains(.up) ? top : centreY,
         arms.contains(.down) ? top + CellMetrics.height : centreY)
     }
@@ -106,33 +107,36 @@ struct SVGLayer {
     let left = x * CellMetrics.width
     strokes.append(
       Stroke(
-        isHorizontal: true, weight: 2, line: y * CellMetrics.height + CellMetrics.baseline + 4,
+        isHorizontal: true, weight: 2,
+        fixedCoordinate: y * CellMetrics.height + CellMetrics.baseline + 4,
         start: left, end: left + CellMetrics.width))
   }
 
   /// The SVG elements of the layer, one per line.
   var lines: [String] {
-    guard !(words.isEmpty && strokes.isEmpty && shapes.isEmpty) else { return [] }
+    guard !(words.isEmpty && strokes.isEmpty && shapePathData.isEmpty) else { return [] }
     var lines = ["<g fill=\"\(colour)\"" + (isBold ? " font-weight=\"bold\">" : ">")]
-    let joined = joinedStrokes
+    let mergedStrokes = joinedStrokes
     var weights: [Int] = []
-    for stroke in joined where !weights.contains(stroke.weight) { weights.append(stroke.weight) }
+    for stroke in mergedStrokes where !weights.contains(stroke.weight) {
+      weights.append(stroke.weight)
+    }
     for weight in weights {
-      let path = joined.filter { $0.weight == weight }.map(\.path).joined()
+      let path = mergedStrokes.filter { $0.weight == weight }.map(\.path).joined()
       lines.append(
         "<path d=\"\(path)\" fill=\"none\" stroke=\"\(colour)\" stroke-width=\"\(weight)\"/>")
     }
-    if !shapes.isEmpty { lines.append("<path d=\"\(shapes)\"/>") }
+    if !shapePathData.isEmpty { lines.append("<path d=\"\(shapePathData)\"/>") }
     lines += words.map { word in
-      let width =
-        word.columns > 1 ? " textLength=\"\(word.columns * CellMetrics.width)\"" : ""
+      let textLengthAttribute =
+        word.columnCount > 1 ? " textLength=\"\(word.columnCount * CellMetrics.width)\"" : ""
       // A double-width character is drawn narrower than its two columns. Fill the difference with
       // letter spacing, because some viewers ignore `textLength`.
       let spacing =
         word.kind == .wide
         ? " letter-spacing=\"\(2 * CellMetrics.width - CellMetrics.fontSize)\"" : ""
       return "<text x=\"\(word.x * CellMetrics.width)\" "
-        + "y=\"\(word.y * CellMetrics.height + CellMetrics.baseline)\"\(width)\(spacing)>"
+        + "y=\"\(word.y * CellMetrics.height + CellMetrics.baseline)\"\(textLengthAttribute)\(spacing)>"
         + word.text.escapedForXML + "</text>"
     }
     lines.append("</g>")
@@ -143,13 +147,13 @@ struct SVGLayer {
   /// image.
   private var joinedStrokes: [Stroke] {
     let sorted = strokes.sorted { lhs, rhs in
-      lhs.key == rhs.key ? lhs.start < rhs.start : lhs.key < rhs.key
+      lhs.mergeKey == rhs.mergeKey ? lhs.start < rhs.start : lhs.mergeKey < rhs.mergeKey
     }
-    return sorted.reduce(into: []) { joined, stroke in
-      if let last = joined.last, last.key == stroke.key, stroke.start <= last.end {
-        joined[joined.count - 1].end = max(last.end, stroke.end)
+    return sorted.reduce(into: []) { mergedStrokes, stroke in
+      if let last = mergedStrokes.last, last.mergeKey == stroke.mergeKey, stroke.start <= last.end {
+        mergedStrokes[mergedStrokes.count - 1].end = max(last.end, stroke.end)
       } else {
-        joined.append(stroke)
+        mergedStrokes.append(stroke)
       }
     }
   }

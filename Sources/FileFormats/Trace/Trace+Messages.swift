@@ -108,7 +108,7 @@ extension Membership {
   var fields: [(String, JSON)] {
     [
       ("epoch", .number(epoch)), ("since", .number(since.number)),
-      ("members", .array(leaders.map { .name($0) })),
+      ("members", .array(primaryOrder.map { .name($0) })),
     ]
   }
 }
@@ -183,10 +183,10 @@ extension Status {
 
 extension FetchItem {
   fileprivate var fields: [(String, JSON)] {
-    var item = "batch"
-    if case .state = self { item = "state" }
+    var itemKind = "batch"
+    if case .state = self { itemKind = "state" }
     return [
-      ("item", .string(item)), ("sequence", .number(sequence.number)),
+      ("item", .string(itemKind)), ("sequence", .number(sequence.number)),
       ("digest", .digest(digest)),
     ]
   }
@@ -200,7 +200,7 @@ extension DataMessage.Content {
       let state: [JSON] = snapshot.store.entries.map {
         .array([.string($0.key), .string($0.value)])
       }
-      let replies: [JSON] = snapshot.replies.all.map { client, entry in
+      let replies: [JSON] = snapshot.replies.entriesByClient.map { client, entry in
         .array([.name(client), .number(entry.timestamp.number), .string(entry.result)])
       }
       return [("state", .array(state)), ("replies", .array(replies))]
@@ -210,7 +210,7 @@ extension DataMessage.Content {
 
 extension RuleResult {
   var fields: [(String, JSON)] {
-    let numbers = values.all.map { name, number -> (String, JSON) in
+    let valueFields = values.namedNumbers.map { name, number -> (String, JSON) in
       switch name {
       case .held, .offered: (String(describing: name), .string(Self.hexadecimal(number)))
       // The trace uses the one key `held` for any value that the replica already had, whether a
@@ -222,8 +222,8 @@ extension RuleResult {
       }
     }
     return [
-      ("verdict", .string(verdict.word)), ("rule", .string(rule.name)),
-      ("values", .object(numbers)),
+      ("verdict", .string(verdict.keyword)), ("rule", .string(rule.name)),
+      ("values", .object(valueFields)),
     ]
   }
 
@@ -281,7 +281,7 @@ extension Violation {
       fields.append(("client", .name(request.client)))
       fields.append(("timestamp", .number(request.timestamp.number)))
     }
-    if let accepted { fields.append(("accepted", .string(accepted))) }
+    if let acceptedResult { fields.append(("accepted", .string(acceptedResult))) }
     if let operation { fields.append(("operation", .string(operation.description))) }
     if let predecessor {
       fields.append(

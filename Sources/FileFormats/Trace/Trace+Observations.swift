@@ -8,32 +8,35 @@ extension Trace {
   static func content(
     of observation: Observation, at owner: Principal
   ) -> (String, [(String, JSON)]) {
-    let replica = ("replica", JSON.name(owner))
+    let replicaField = ("replica", JSON.name(owner))
     switch observation {
     case .judged(let result): return ("judged", [("at", .name(owner))] + result.fields)
     case .judgedLater(let message, let result):
       return ("judged", [("at", .name(owner))] + message.fields + result.fields)
     case .held(let result): return ("rule", [("at", .name(owner))] + result.fields)
     case .phase(let phase, let view, let n, let digest, let result):
-      let leadingFields = [replica, ("view", .view(view))]
+      let leadingFields = [replicaField, ("view", .view(view))]
       return (
         "phase",
-        leadingFields + sequenceFields(n, digest) + [("phase", .string(phase.word))] + result.fields
+        leadingFields + sequenceFields(n, digest) + [("phase", .string(phase.name))] + result.fields
       )
     case .executed(let n, let index, let request, let result, let skipped):
-      let leadingFields = [replica, ("sequence", .number(n.number)), ("index", .number(index))]
+      let leadingFields = [
+        replicaField, ("sequence", .number(n.number)), ("index", .number(index)),
+      ]
       let outcome = [("result", JSON.string(result)), ("skipped", .bool(skipped))]
       return ("execute", leadingFields + request.fields + outcome)
     case .executedBatch(let n, let digest):
-      return ("executed", [replica] + sequenceFields(n, digest))
+      return ("executed", [replicaField] + sequenceFields(n, digest))
     case .stable(let proof, let low, let high):
       let watermarks = [("h", JSON.number(low.number)), ("H", .number(high.number))]
       let checkpointFields = proof.digest.map { sequenceFields(proof.sequence, $0) } ?? []
-      return ("stable", [replica] + checkpointFields + watermarks)
-    case .transferred(let n, let digest): return ("transfer", [replica] + sequenceFields(n, digest))
+      return ("stable", [replicaField] + checkpointFields + watermarks)
+    case .transferred(let n, let digest):
+      return ("transfer", [replicaField] + sequenceFields(n, digest))
     case .view(let view, let active, let viewEntry):
       let fields = [
-        replica, ("view", .view(view)),
+        replicaField, ("view", .view(view)),
         ("status", .string(active ? "active" : "changing")),
       ]
       let selection = viewEntry.map { [("selection", JSON.object($0.selection.fields))] } ?? []
@@ -48,11 +51,12 @@ extension Trace {
       )
     case .requested(let request): return ("request", request.fields)
     case .epoch(let members): return ("epoch", [("at", .name(owner))] + members.fields)
-    case .executedTentatively(let execution): return ("tentative", [replica] + execution.fields)
-    case .rolledBack(let execution): return ("rollback", [replica] + execution.fields)
+    case .executedTentatively(let execution):
+      return ("tentative", [replicaField] + execution.fields)
+    case .rolledBack(let execution): return ("rollback", [replicaField] + execution.fields)
     case .answeredRead(let request, let result, let n):
       let outcome: [(String, JSON)] = [("result", .string(result)), ("after", .number(n.number))]
-      return ("read", [replica] + request.fields + outcome)
+      return ("read", [replicaField] + request.fields + outcome)
     }
   }
 

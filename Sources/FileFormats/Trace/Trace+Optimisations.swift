@@ -18,20 +18,22 @@ extension Message {
     if case .reply(let reply) = self {
       entries = [(reply.client.description, 0, isFromClaimedSender)]
     }
-    let invalid: [JSON] = entries.filter { !$0.isValid }.map { .string($0.receiver) }
+    let receiversWithInvalidMAC: [JSON] = entries.filter { !$0.isValid }.map {
+      .string($0.receiver)
+    }
     return [(names.all, .object(entries.map { ($0.receiver, .number($0.key)) }))]
-      + (invalid.isEmpty ? [] : [(names.invalid, .array(invalid))])
+      + (receiversWithInvalidMAC.isEmpty ? [] : [(names.invalid, .array(receiversWithInvalidMAC))])
   }
 }
 
 extension Reply {
   /// The extra trace fields that mark a reply as a digest, tentative or read-only.
   var optimisationFields: [(String, JSON)] {
-    let digest: [(String, JSON)] = isDigest ? [("isDigest", .bool(true))] : []
+    let digestFields: [(String, JSON)] = isDigest ? [("isDigest", .bool(true))] : []
     return switch kind {
-    case .committed: digest
-    case .tentative: digest + [("tentative", .bool(true))]
-    case .read: digest + [("read", .bool(true)), ("version", .number(version.number))]
+    case .committed: digestFields
+    case .tentative: digestFields + [("tentative", .bool(true))]
+    case .read: digestFields + [("read", .bool(true)), ("version", .number(version.number))]
     }
   }
 }

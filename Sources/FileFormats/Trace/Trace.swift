@@ -52,8 +52,8 @@ package enum Trace {
       let order = (0..<settings.cluster.replicaCount).map { settings.primary(of: View($0)) }
       fields.append(("primaries", .array(order.map { .name($0) })))
     }
-    if settings.outstanding > 1 {
-      fields.append(("outstanding", .number(settings.outstanding)))
+    if settings.maxOutstanding > 1 {
+      fields.append(("outstanding", .number(settings.maxOutstanding)))
       fields.append(("order", .string(settings.keepsOrder ? "kept" : "any")))
     }
     if configuration.voteWait > .seconds(0) {
@@ -66,17 +66,19 @@ package enum Trace {
     if configuration.timerSpread != 5 {
       fields.append(("timerSpread", .number(configuration.timerSpread)))
     }
-    if let release = settings.compatibility { fields.append(("compat", .string(release.commit))) }
+    if let release = settings.compatibility {
+      fields.append(("compat", .string(release.commitHash)))
+    }
     if settings.spare > 0 { fields.append(("spare", .number(settings.spare))) }
     if let idle = settings.idleInterval {
       fields.append((settings.heartbeat == nil ? "idle" : "heartbeat", .number(idle.microseconds)))
     }
-    return JSON.object(fields + optimisations(settings)).text
+    return JSON.object(fields + optimisationFields(settings)).text
   }
 
   /// Returns the header fields for MACs and the optimisations of section 5, omitting those that are
   /// turned off.
-  private static func optimisations(_ settings: Settings) -> [(String, JSON)] {
+  private static func optimisationFields(_ settings: Settings) -> [(String, JSON)] {
     var fields: [(String, JSON)] = []
     if settings.usesMACs {
       fields += [
@@ -106,23 +108,23 @@ package enum Trace {
   private static func content(of kind: TraceEvent.Kind) -> (String, [(String, JSON)]) {
     switch kind {
     case .command(let command): return ("command", [("line", .string(command.text))])
-    case .send(let id, let message, let from, let to, let arrives):
-      return ("send", envelopeFields(id, message, from, to) + [("arrives", .time(arrives))])
+    case .send(let id, let message, let from, let to, let arrivalTime):
+      return ("send", envelopeFields(id, message, from, to) + [("arrives", .time(arrivalTime))])
     case .receive(let id, let message, let from, let to, let result):
       return ("receive", envelopeFields(id, message, from, to) + result.fields)
     case .drop(let id, let message, let from, let to, let loss):
       return ("drop", envelopeFields(id, message, from, to) + [("why", .string(loss.rawValue))])
-    case .duplicate(let id, let original, let message, let from, let to, let arrives):
+    case .duplicate(let id, let original, let message, let from, let to, let arrivalTime):
       return (
         "duplicate",
         envelopeFields(id, message, from, to) + [
-          ("of", .number(original)), ("arrives", .time(arrives)),
+          ("of", .number(original)), ("arrives", .time(arrivalTime)),
         ]
       )
     case .hold(let id, let message, let from, let to):
       return ("hold", envelopeFields(id, message, from, to))
-    case .release(let id, let message, let from, let to, let arrives):
-      return ("release", envelopeFields(id, message, from, to) + [("arrives", .time(arrives))])
+    case .release(let id, let message, let from, let to, let arrivalTime):
+      return ("release", envelopeFields(id, message, from, to) + [("arrives", .time(arrivalTime))])
     case .alter(let id, let message, let from, let to, let alteration):
       return ("alter", envelopeFields(id, message, from, to) + [("what", .string(alteration.text))])
     case .ofTwin(let kind):
@@ -156,6 +158,6 @@ package enum Trace {
   ) -> [(String, JSON)] {
     var ownerField = ("replica", JSON.name(owner))
     if case .client = owner { ownerField.0 = "client" }
-    return [ownerField, ("name", .string(name.word)), ("what", .string(change))]
+    return [ownerField, ("name", .string(name.keyword)), ("what", .string(change))]
   }
 }

@@ -30,8 +30,8 @@ package enum ClassroomCommand: Hashable, Sendable {
 
   /// Returns whether a line starts with the keyword of a classroom command.
   package static func isClassroomCommand(_ line: String) -> Bool {
-    let first = line.split(separator: " ").first.map { $0.prefix(10).lowercased() }
-    return keywords.contains { $0.text == first }
+    let firstWord = line.split(separator: " ").first.map { $0.prefix(10).lowercased() }
+    return keywords.contains { $0.text == firstWord }
   }
 
   /// Parses a line that starts with the keyword of a classroom command.
@@ -48,13 +48,13 @@ package enum ClassroomCommand: Hashable, Sendable {
     } else if parser.consume("continue") {
       self = .continueLesson
     } else if parser.consume("hands") {
-      var hands: [Int] = []
+      var handCounts: [Int] = []
       repeat {
         let expected = "a number for each choice, such as hands 12 3 5"
-        hands.append(
+        handCounts.append(
           try parser.number(as: "a valid number of hands", expected, in: 0...Self.maxHands))
       } while !parser.isAtEnd
-      self = .hands(hands)
+      self = .hands(handCounts)
     } else {
       parser.skip()
       guard !parser.isAtEnd else { throw parser.unexpected("an answer, such as R2 or 3") }

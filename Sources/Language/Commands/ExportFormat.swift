@@ -45,8 +45,8 @@ package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
 
   /// The advice shown when a file's extension matches no format.
   package static var extensionAdvice: String {
-    let all: [String] = allCases.compactMap(\.extensions.first).map { ".\($0)" }
-    return "expected a name that ends in \(all.dropLast().joined(separator: ", ")) or "
-      + "\(all[all.count - 1]), or the option --format"
+    let usualExtensions: [String] = allCases.compactMap(\.extensions.first).map { ".\($0)" }
+    return "expected a name that ends in \(usualExtensions.dropLast().joined(separator: ", ")) or "
+      + "\(usualExtensions[usualExtensions.count - 1]), or the option --format"
   }
 }

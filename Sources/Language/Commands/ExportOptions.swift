@@ -19,15 +19,15 @@ package struct ExportOptions: Hashable, Sendable {
   /// Parses a view number such as `1` or `v1`, or a view with an epoch, such as `1.2`; nil if the
   /// text is neither.
   package static func view(named text: String) -> View? {
-    let hasLetter: Bool = ["v", "b"].contains(text.first?.lowercased())
-    return Parser.viewOfEpoch(text)
-      ?? naturalNumber(text.dropFirst(hasLetter ? 1 : 0)).flatMap {
-        $0 <= greatestNumber ? View($0) : nil
+    let hasLetterPrefix: Bool = ["v", "b"].contains(text.first?.lowercased())
+    return Parser.epochQualifiedView(text)
+      ?? naturalNumber(text.dropFirst(hasLetterPrefix ? 1 : 0)).flatMap {
+        $0 <= maxNumber ? View($0) : nil
       }
   }
 
   /// The options in command-line form, such as `--seq 1`.
-  package var words: [String] {
+  package var argumentTexts: [String] {
     let values: [(name: String, value: String?)] = [
       ("format", format?.rawValue), ("from", firstStep.map(String.init)),
       ("to", lastStep.map(String.init)), ("seq", sequence.map { "\($0.number)" }),
@@ -65,7 +65,7 @@ extension Parser {
         options.lastStep = try number(as: "a step", "a step number, such as 90")
       } else if consume(option: "seq") {
         options.sequence = SequenceNumber(
-          try number(as: "a sequence number", "a number from 1", in: 1...greatestNumber))
+          try number(as: "a sequence number", "a number from 1", in: 1...maxNumber))
       } else if consume(option: "view") {
         options.view = try word(as: "a view", "a view, such as 1", convert: ExportOptions.view)
       } else if consume(option: "branch") {

@@ -21,7 +21,7 @@ package enum FileCommand: Hashable, Sendable {
   case world(Configuration)
 
   /// The maximum length of a file path, in bytes of UTF-8.
-  package static let longestPath = 4_096
+  package static let maxPathLength = 4_096
 
   /// Returns whether a line is a file command; `load "FILE"` is one, but the simulation command
   /// `load 300ms` is not.
@@ -48,7 +48,7 @@ package enum FileCommand: Hashable, Sendable {
     switch self {
     case .save(let path): "save \(quoted(path))"
     case .export(let path, let options):
-      (["export", quoted(path)] + options.words).joined(separator: " ")
+      (["export", quoted(path)] + options.argumentTexts).joined(separator: " ")
     case .load(let path, nil): "load \(quoted(path))"
     case .open(let name):
       "open \(name.contains { $0 == "/" } || name.lowercased() == "again" ? quoted(name) : quotedIfNeeded(name))"
@@ -64,9 +64,9 @@ extension Parser {
     if consume("save") { return .save(try path()) }
     if consume("export") { return .export(try exportPath(), try exportOptions()) }
     if consume("open") { return try open() }
-    if let first = next, consume("world") {
+    if let keywordToken = next, consume("world") {
       guard !isAtEnd else { throw unexpected("a setting such as n=7") }
-      return .world(try settings(base: Configuration(), at: first))
+      return .world(try settings(base: Configuration(), at: keywordToken))
     }
     guard consume("load") else {
       throw unexpected(
@@ -103,7 +103,7 @@ extension Parser {
     // The path is not Unicode-normalised, because a file system may distinguish characters that
     // look the same.
     let path = token.text
-    try check(path, longest: FileCommand.longestPath, at: token)
+    try checkLength(path, maxBytes: FileCommand.maxPathLength, at: token)
     skip()
     if path.isEmpty { throw parseError("the file name is empty", at: token, expected) }
     if path.unicodeScalars.contains("\0") {
@@ -113,27 +113,27 @@ extension Parser {
   }
 
   private mutating func lineNumber() throws(LanguageError) -> Int {
-    try number(as: "a line number", "a line number, such as 56", in: 1...greatestNumber)
+    try number(as: "a line number", "a line number, such as 56", in: 1...maxNumber)
   }
 }
 
 extension Completer {
   /// Returns the completions for the arguments of a file command; nil if the line is not a file
   /// command.
-  func fileCommand(_ first: String, _ rest: [String]) -> [Completion]? {
-    let name = Completion("\"", "a file name in quotation marks")
-    switch (first, rest.last?.lowercased()) {
+  func fileCommand(_ keyword: String, _ arguments: [String]) -> [Completion]? {
+    let fileNameCompletion = Completion("\"", "a file name in quotation marks")
+    switch (keyword, arguments.last?.lowercased()) {
     case ("open", nil):
       let againCompletion = Completion("again", "restart the current scenario or session")
-      return context.scenarios + [againCompletion, name]
+      return context.scenarios + [againCompletion, fileNameCompletion]
     case ("open", _): return []
-    case ("save", nil), ("export", nil): return [name]
+    case ("save", nil), ("export", nil): return [fileNameCompletion]
     case ("export", "--format"):
       return ExportFormat.allCases.map { Completion($0.rawValue, "the format of the file") }
     case ("export", let last?):
       return last.hasPrefix("--") && last != "--housekeeping" ? [] : ExportOptions.completions
     case ("save", _): return []
-    case ("load", let last?) where rest.first?.hasPrefix("\"") == true:
+    case ("load", let last?) where arguments.first?.hasPrefix("\"") == true:
       if last == "to" { return [Completion("line", "load only the lines before this one")] }
       return last.hasSuffix("\"") ? [Completion("to", "load part of the file: to line 56")] : []
     default: return nil

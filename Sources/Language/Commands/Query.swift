@@ -49,8 +49,8 @@ extension Parser {
 
   mutating func milestone() throws(LanguageError) -> Milestone {
     let milestones: [Milestone] = Milestone.all(in: vocabulary.protocol)
-    let words = milestones.map(\.name)
-    return try word(as: "a phase", words.joined(separator: ", "), among: words) { text in
+    let phaseNames = milestones.map(\.name)
+    return try word(as: "a phase", phaseNames.joined(separator: ", "), among: phaseNames) { text in
       milestones.first { $0.name == text.lowercased() }
     }
   }
@@ -66,10 +66,10 @@ extension Parser {
 
 extension Completer {
   /// Returns the completions for the arguments of `why`.
-  func question(_ rest: [String]) -> [Completion] {
-    switch rest.count {
+  func whyCompletions(_ arguments: [String]) -> [Completion] {
+    switch arguments.count {
     case 0: principals
-    case 1 where context.vocabulary.replica(named: rest[0]) != nil:
+    case 1 where context.vocabulary.replica(named: arguments[0]) != nil:
       Milestone.all(in: context.vocabulary.protocol).map {
         Completion($0.name, "explain why this phase has or has not been reached")
       }

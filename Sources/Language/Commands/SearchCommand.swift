@@ -63,9 +63,9 @@ extension Parser {
     // Hide the options while parsing the condition. Otherwise an option could be read as the
     // condition's optional last argument.
     let allTokens: [Token] = tokens
-    let end: Int =
+    let firstOptionIndex: Int =
       allTokens.indices.first { Self.startsOption(allTokens[$0...]) } ?? allTokens.count
-    tokens = Array(allTokens[..<end])
+    tokens = Array(allTokens[..<firstOptionIndex])
     let goal: Condition = isAtEnd ? SearchCommand.defaultGoal : try condition()
     tokens = allTokens
     let names: [String] = SearchCommand.Option.allCases.map { "--\($0)" }
@@ -75,7 +75,7 @@ extension Parser {
         let option = SearchCommand.Option.allCases.first(where: { consume(option: $0.rawValue) })
       else { throw unexpected("an option: \(names.joined(separator: ", "))", among: names) }
       options[option] = try number(
-        as: "a valid number", "a number after --\(option), from 0 to \(greatestNumber)")
+        as: "a valid number", "a number after --\(option), from 0 to \(maxNumber)")
     }
     return .search(goal, options)
   }
@@ -92,13 +92,14 @@ extension Parser {
 
 extension Completer {
   /// Returns the completions for the arguments of `search`.
-  func search(_ rest: [String]) -> [Completion] {
+  func search(_ arguments: [String]) -> [Completion] {
     let options: [Completion] = SearchCommand.Option.allCases.map {
       Completion("--\($0)", $0.explanation)
-    }.filter { !rest.contains($0.text) }
-    if rest.last?.hasPrefix("--") == true { return [] }
-    if rest.contains(where: { $0.hasPrefix("--") }) { return options }
-    let words: [Completion] = condition(rest, isRun: false)
-    return rest.isEmpty || words.contains { $0.text == "and" } ? words + options : words
+    }.filter { !arguments.contains($0.text) }
+    if arguments.last?.hasPrefix("--") == true { return [] }
+    if arguments.contains(where: { $0.hasPrefix("--") }) { return options }
+    let conditionCompletions: [Completion] = condition(arguments, isRunUntil: false)
+    return arguments.isEmpty || conditionCompletions.contains { $0.text == "and" }
+      ? conditionCompletions + options : conditionCompletions
   }
 }

@@ -6,7 +6,7 @@ extension Completer {
   ///
   /// `isRunUntil` is true in a `run until` command, where a `within` time limit may follow the
   /// condition.
-  func condition(_ words: [String], isRun: Bool) -> [Completion] {
+  func condition(_ words: [String], isRunUntil: Bool) -> [Completion] {
     if let last = words.last?.lowercased(), last == "within" { return durations }
     if words.contains(where: { $0.lowercased() == "within" }) { return [] }
     // The conditions `not yet` and `nothing new` take the same arguments as `refused`, so complete
@@ -20,15 +20,15 @@ extension Completer {
     if words.last == "not", words.dropLast().last.map(context.vocabulary.looksLikeReplica) == true {
       return [Completion("yet", "a rule has had to wait")]
     }
-    let end = words.lastIndex { ["and", "or", "not", "("].contains($0) }
-    let clause = Array(words[(end.map { $0 + 1 } ?? 0)...])
+    let lastOperatorIndex = words.lastIndex { ["and", "or", "not", "("].contains($0) }
+    let clause = Array(words[(lastOperatorIndex.map { $0 + 1 } ?? 0)...])
     guard let first = clause.first else { return conditionStarts }
-    let continuations = operators(isRun)
+    let continuations = operators(isRunUntil)
     if first.contains("/") {
       return clause.count == 1
         ? [Completion("accepted", "the client has accepted a result")] : continuations
     }
-    let names = context.vocabulary.replicas.map { $0.description.lowercased() }
+    let replicaNames = context.vocabulary.replicas.map { $0.description.lowercased() }
     if clients.contains(where: { $0.text == first }) {
       if clause.count > 1 {
         return predicate(Array(clause.dropFirst()), ofReplica: true, continuations)
@@ -38,14 +38,16 @@ extension Completer {
         Completion("timer", "its timer is running: timer retry"),
       ]
     }
-    guard names.contains(first) else { return predicate(clause, ofReplica: false, continuations) }
-    if clause.count == 1 { return states + predicates }
+    guard replicaNames.contains(first) else {
+      return predicate(clause, ofReplica: false, continuations)
+    }
+    if clause.count == 1 { return replicaStateKeywords + predicates }
     return predicate(Array(clause.dropFirst()), ofReplica: true, continuations)
   }
 
-  private func operators(_ isRun: Bool) -> [Completion] {
+  private func operators(_ isRunUntil: Bool) -> [Completion] {
     [Completion("and", "both conditions hold"), Completion("or", "at least one condition holds")]
-      + (isRun ? [Completion("within", "set a time limit: within 60s")] : [])
+      + (isRunUntil ? [Completion("within", "set a time limit: within 60s")] : [])
   }
 
   private var conditionStarts: [Completion] {
@@ -58,7 +60,7 @@ extension Completer {
       ] + principals + context.requests.map { Completion("\($0)", "a request") }
   }
 
-  private var states: [Completion] {
+  private var replicaStateKeywords: [Completion] {
     [
       Completion("crashed", "the replica has crashed"),
       Completion("faulty", "the replica counts against f"),
@@ -96,7 +98,7 @@ extension Completer {
   private func predicate(
     _ clause: [String], ofReplica: Bool, _ continuations: [Completion]
   ) -> [Completion] {
-    let scope =
+    let scopeCompletions =
       ofReplica ? [] : [Completion("at", "choose the replicas: at all correct, at any correct")]
     if clause.last == "at" {
       return [
@@ -116,29 +118,30 @@ extension Completer {
       return Invariant.allCases.map { Completion($0.name, "an invariant") } + continuations
     case "violated", "idle", "crashed", "faulty": return continuations
     case "time": return count == 1 ? durations : continuations
-    case "holds": return count < 3 ? [] : scope + continuations
+    case "holds": return count < 3 ? [] : scopeCompletions + continuations
     case "executed", "prepared", "pre-prepared", "committed", "tentative", "rolled-back":
       if count == 1 { return [Completion("1", "a sequence number")] }
-      return (count == 2 ? digests : []) + scope + continuations
+      return (count == 2 ? digests : []) + scopeCompletions + continuations
     case "view", "changing", "stable":
       if count == 1 {
         return [Completion("1", "at least this number"), Completion("=", "exactly: = 1")]
       }
-      return clause.last == "=" ? [Completion("1", "a number")] : scope + continuations
-    case "refused", "accepted": return scope + continuations
+      return clause.last == "=" ? [Completion("1", "a number")] : scopeCompletions + continuations
+    case "refused", "accepted": return scopeCompletions + continuations
     case "timer": return count == 1 ? timers : continuations
     case "disk":
       guard count == 1 else {
         return predicate(Array(clause.dropFirst()), ofReplica: ofReplica, continuations)
       }
-      let words = ["pre-prepared", "prepared", "committed", "view", "changing", "stable"]
-      return predicates.filter { words.contains($0.text) }
+      let diskKeywords = ["pre-prepared", "prepared", "committed", "view", "changing", "stable"]
+      return predicates.filter { diskKeywords.contains($0.text) }
     case "sent":
       return sentCondition(Array(clause.dropFirst()), hasSender: ofReplica, continuations)
     case "c", "p", "v", "o":
       guard let set = ViewChangeSet(rawValue: word.uppercased()) else { return [] }
       if count == 1 { return entries(of: set) + [Completion("empty", "the set is empty")] }
-      return (count == 2 && set.isKeyedBySequence && clause[1] != "empty" ? digests : []) + scope
+      return (count == 2 && set.isKeyedBySequence && clause[1] != "empty" ? digests : [])
+        + scopeCompletions
         + continuations
     default: return []
     }
@@ -148,7 +151,7 @@ extension Completer {
     -> [Completion]
   {
     var rest = rest[...]
-    guard rest.popFirst() != nil else { return kinds }
+    guard rest.popFirst() != nil else { return messageKinds }
     let isLink = rest.first.map { $0.contains(">") && !$0.contains("=") } ?? false
     let isAfterKind = rest.isEmpty
     if isLink { rest.removeFirst() }

@@ -13,12 +13,13 @@ extension Completer {
     let name = rest[1].lowercased()
     guard let kind = FaultKind.allCases.first(where: { $0.keyword == name }) else { return [] }
     let arguments = rest.dropFirst(2).map { $0.lowercased() }
-    guard let first = arguments.first else {
-      return parameters(of: kind) + (needsParameter(kind) ? [] : target(after: []))
+    guard let firstArgument = arguments.first else {
+      return parameters(of: kind) + (needsParameter(kind) ? [] : faultScopeCompletions(after: []))
     }
-    let words: [String] = if case .words(let words) = kind.parameterForm { words } else { [] }
-    let hasParameter = needsParameter(kind) || words.contains(first)
-    return target(after: Array(arguments.dropFirst(hasParameter ? 1 : 0)))
+    let parameterKeywords: [String] =
+      if case .words(let parameterKeywords) = kind.parameterForm { parameterKeywords } else { [] }
+    let hasParameter = needsParameter(kind) || parameterKeywords.contains(firstArgument)
+    return faultScopeCompletions(after: Array(arguments.dropFirst(hasParameter ? 1 : 0)))
   }
 
   private func needsParameter(_ kind: FaultKind) -> Bool {
@@ -32,7 +33,7 @@ extension Completer {
     let help = kind.parameterHelp
     switch kind.parameterForm {
     case .none: return []
-    case .message: return kinds
+    case .message: return messageKinds
     case .client: return clients.map { Completion($0.text, help) }
     case .time: return ["500ms", "1s", "1.8s"].map { Completion($0, help) }
     case .count: return ["2", "3", "10"].map { Completion($0, help) }
@@ -44,15 +45,15 @@ extension Completer {
 
   /// Completes a partly typed list, such as `R1,`, with each name that it does not contain yet.
   func list(of names: [Completion]) -> [Completion] {
-    guard let end = partial.lastIndex(of: ",") else { return names }
-    let typedPrefix = String(partial[...end])
+    guard let lastCommaIndex = partialWord.lastIndex(of: ",") else { return names }
+    let typedPrefix = String(partialWord[...lastCommaIndex])
     let listedNames = typedPrefix.lowercased().split(separator: ",").map(String.init)
     return names.filter { !listedNames.contains($0.text.lowercased()) }
       .map { Completion(typedPrefix + $0.text, $0.explanation) }
   }
 
   /// Returns the completions for the clauses that limit a fault, as in `to R1,R2 n 1..3 v 0`.
-  private func target(after words: [String]) -> [Completion] {
+  private func faultScopeCompletions(after words: [String]) -> [Completion] {
     switch words.last {
     case "to": return list(of: principals)
     case "n": return ["1", "1..3"].map { Completion($0, "these sequence numbers") }

@@ -8,7 +8,7 @@ extension Completer {
     ["10%", "50%", "100%"].map { Completion($0, "a percentage of the messages") }
   }
 
-  private static func isKind(_ word: String) -> Bool {
+  private static func isMessageKind(_ word: String) -> Bool {
     Message.Kind(rawValue: word.uppercased()) != nil
   }
 
@@ -16,9 +16,9 @@ extension Completer {
   /// `continuations` once the pattern is complete.
   func traffic(_ rest: [String], _ continuations: [Completion] = []) -> [Completion] {
     var rest = rest[...]
-    let hasKind = rest.first.map(Self.isKind) ?? false
+    let hasKind = rest.first.map(Self.isMessageKind) ?? false
     if hasKind { rest.removeFirst() }
-    guard rest.popFirst() != nil else { return links + (hasKind ? [] : kinds) }
+    guard rest.popFirst() != nil else { return links + (hasKind ? [] : messageKinds) }
     return filters(&rest) + (rest.isEmpty ? continuations : [])
   }
 
@@ -42,36 +42,40 @@ extension Completer {
   ///
   /// If the command also accepts another kind of argument, such as a link, `otherCompletions`
   /// supplies the completions for that argument.
-  func message(_ rest: [String], or others: () -> [Completion] = { [] }) -> [Completion] {
-    let ifAny = Completion("if", "if any: do nothing if no message matches")
+  func message(_ rest: [String], or otherCompletions: () -> [Completion] = { [] }) -> [Completion] {
+    let ifAnyCompletion = Completion("if", "if any: do nothing if no message matches")
     if rest.last?.lowercased() == "if" {
       return [Completion("any", "do nothing if no message matches")]
     }
     if rest.contains(where: { $0.lowercased() == "if" }) { return [] }
     guard let first = rest.first else {
-      return context.messages.map { Completion("#\($0.number)", $0.description) } + kinds
+      return context.messages.map { Completion("#\($0.number)", $0.description) } + messageKinds
     }
-    if first.hasPrefix("#") { return rest.count == 1 ? [ifAny] : [] }
-    guard Self.isKind(first) else { return others() }
-    let alternatives = others()
-    let trafficCompletions = traffic(rest, [ifAny])
+    if first.hasPrefix("#") { return rest.count == 1 ? [ifAnyCompletion] : [] }
+    guard Self.isMessageKind(first) else { return otherCompletions() }
+    let alternatives = otherCompletions()
+    let trafficCompletions = traffic(rest, [ifAnyCompletion])
     return trafficCompletions + alternatives.filter { !trafficCompletions.contains($0) }
   }
 
   /// Returns the completions that select one message, or several with `each`.
-  func copies(_ rest: [String], or others: () -> [Completion] = { [] }) -> [Completion] {
+  func messageSelection(_ rest: [String], or otherCompletions: () -> [Completion] = { [] })
+    -> [Completion]
+  {
     guard rest.first?.lowercased() == "each" else {
-      let each: Completion = Completion("each", "every matching copy in flight: each NEW-VIEW")
-      return message(rest, or: others) + (rest.isEmpty ? [each] : [])
+      let eachCompletion: Completion = Completion(
+        "each", "every matching copy in flight: each NEW-VIEW")
+      return message(rest, or: otherCompletions) + (rest.isEmpty ? [eachCompletion] : [])
     }
-    guard rest.count > 1 else { return kinds }
-    return Self.isKind(rest[1]) ? message(Array(rest.dropFirst())) : []
+    guard rest.count > 1 else { return messageKinds }
+    return Self.isMessageKind(rest[1]) ? message(Array(rest.dropFirst())) : []
   }
 
   /// Returns the completions that select a message and then an alteration to it.
   func alteration(_ rest: [String]) -> [Completion] {
-    let words = Alteration.keywords.map { $0.lowercased() }
-    guard let index = rest.firstIndex(where: { words.contains($0.lowercased()) }) else {
+    let alterationKeywords = Alteration.keywords.map { $0.lowercased() }
+    guard let index = rest.firstIndex(where: { alterationKeywords.contains($0.lowercased()) })
+    else {
       let hasSelectedMessage = rest.first?.hasPrefix("#") == true || rest.count > 1
       return hasSelectedMessage
         ? alterations + message(rest).filter { $0.text != "if" } : message(rest)
@@ -125,21 +129,27 @@ extension Completer {
 /// Completions for the contents of a forged VIEW-CHANGE, such as `stable n10 bogus from R0 R1 R2
 /// prepared n11 v0 A`.
 extension Completer {
-  func claims(after words: ArraySlice<String>) -> [Completion] {
-    let prepared = Completion("prepared", "claim a prepared certificate in P: prepared n1 v0 A")
+  func forgedViewChangeContents(after words: ArraySlice<String>) -> [Completion] {
+    let preparedCompletion = Completion(
+      "prepared", "claim a prepared certificate in P: prepared n1 v0 A")
     let words = words.map { $0.lowercased() }
-    guard let last = words.lastIndex(where: { ["stable", "from", "prepared"].contains($0) }) else {
-      return [Completion("stable", "claim a stable checkpoint in C: stable n10 bogus"), prepared]
+    guard
+      let lastKeywordIndex = words.lastIndex(where: { ["stable", "from", "prepared"].contains($0) })
+    else {
+      return [
+        Completion("stable", "claim a stable checkpoint in C: stable n10 bogus"),
+        preparedCompletion,
+      ]
     }
-    switch (words[last], words.count - last - 1) {
+    switch (words[lastKeywordIndex], words.count - lastKeywordIndex - 1) {
     case ("from", 0): return replicas
-    case ("from", _): return replicas + [prepared]
+    case ("from", _): return replicas + [preparedCompletion]
     case (_, 0): return [Completion("n10", "a sequence number")]
     case ("stable", 1), ("prepared", 2): return digests
     case ("prepared", 1): return [Completion("v0", "a view")]
     case ("stable", _):
-      return [Completion("from", "the claimed senders of the CHECKPOINTs"), prepared]
-    default: return [prepared]
+      return [Completion("from", "the claimed senders of the CHECKPOINTs"), preparedCompletion]
+    default: return [preparedCompletion]
     }
   }
 }

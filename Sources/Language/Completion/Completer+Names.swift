@@ -23,11 +23,13 @@ extension Completer {
 
   var timers: [Completion] {
     [
-      Completion(TimerName.viewChange.word, "on expiry, the replica starts a view change"),
-      Completion(TimerName.resend.word, "on expiry, the replica asks again for missing messages"),
-      Completion(TimerName.retry.word, "on expiry, the client sends its request to all replicas"),
-      Completion(TimerName.idle.word, "on expiry, the primary proposes the null request"),
-      Completion(TimerName.keyRefresh.word, "with MACs: on expiry, the replica sends a NEW-KEY"),
+      Completion(TimerName.viewChange.keyword, "on expiry, the replica starts a view change"),
+      Completion(
+        TimerName.resend.keyword, "on expiry, the replica asks again for missing messages"),
+      Completion(
+        TimerName.retry.keyword, "on expiry, the client sends its request to all replicas"),
+      Completion(TimerName.idle.keyword, "on expiry, the primary proposes the null request"),
+      Completion(TimerName.keyRefresh.keyword, "with MACs: on expiry, the replica sends a NEW-KEY"),
     ]
   }
 
@@ -42,19 +44,19 @@ extension Completer {
 
   /// The completions for a link such as `R1>R2`: first the sender, then the recipient.
   var links: [Completion] {
-    let ends = principals + [Completion("*", "any replica or client")]
-    if let end = partial.lastIndex(of: ">") {
-      let typedPrefix = String(partial[...end])
-      return ends.filter {
+    let endpoints = principals + [Completion("*", "any replica or client")]
+    if let arrowIndex = partialWord.lastIndex(of: ">") {
+      let typedPrefix = String(partialWord[...arrowIndex])
+      return endpoints.filter {
         $0.text == "*" || !typedPrefix.lowercased().hasPrefix($0.text.lowercased() + ">")
       }
       .map { Completion(typedPrefix + $0.text, "to \($0.explanation)") }
     }
-    return ends.map { Completion("\($0.text)>", "from \($0.explanation)") }
+    return endpoints.map { Completion("\($0.text)>", "from \($0.explanation)") }
       + principals.map { Completion("\($0.text)<>", "\($0.explanation), in both directions") }
   }
 
-  var kinds: [Completion] {
+  var messageKinds: [Completion] {
     let replicationProtocol = context.vocabulary.protocol
     return (Message.Kind.all(in: replicationProtocol) + context.optionalKinds).map {
       Completion($0.rawValue, Self.explanation(of: $0, in: replicationProtocol.terms))
@@ -95,10 +97,10 @@ extension Completer {
   }
 
   var digests: [Completion] {
-    let letters = (0..<max(0, min(context.digestCount, 26))).map {
+    let letterCompletions = (0..<max(0, min(context.digestCount, 26))).map {
       Completion(DigestLetters.name(of: $0), "the digest with this letter")
     }
-    return letters
+    return letterCompletions
       + context.requests.map { Completion("\($0)", "the digest of this request alone") }
       + [
         Completion("null", "the digest of the null request"),
@@ -126,8 +128,9 @@ extension Completer {
     case 2 where rest[1].lowercased() == "bad-mac":
       return [Completion("to", "for these replicas: to R1,R2")]
     case 3 where rest[1].lowercased() == "bad-mac":
-      let backups: Completion = Completion("backups", "all replicas except the current primary")
-      return list(of: replicas) + (partial.contains(",") ? [] : [backups])
+      let backupsCompletion: Completion = Completion(
+        "backups", "all replicas except the current primary")
+      return list(of: replicas) + (partialWord.contains(",") ? [] : [backupsCompletion])
     case 2 where rest[1].lowercased() == "only-to": return replicas
     case 2 where rest[1].lowercased() == "slow": return durations
     default: return []
@@ -142,42 +145,47 @@ extension Completer {
       if rest.count == 1 { return replicas }
       rest.removeFirst(2)
     }
-    guard let first = rest.first else {
-      return kinds + (mayImpersonate ? [Completion("as", "impersonate another replica")] : [])
+    guard let kindName = rest.first else {
+      return messageKinds
+        + (mayImpersonate ? [Completion("as", "impersonate another replica")] : [])
     }
-    guard let kind = Message.Kind(rawValue: first.uppercased()) else { return [] }
-    if kind == .viewChange, rest.count > 1 { return claims(after: rest.dropFirst(2)) }
-    return content(of: kind, rest.count - 1)
+    guard let kind = Message.Kind(rawValue: kindName.uppercased()) else { return [] }
+    if kind == .viewChange, rest.count > 1 {
+      return forgedViewChangeContents(after: rest.dropFirst(2))
+    }
+    return fieldCompletions(of: kind, rest.count - 1)
   }
 
   /// Returns the completions for the field at `position` in a forged message.
-  private func content(of kind: Message.Kind, _ position: Int) -> [Completion] {
-    let view = [Completion("v0", "a view"), Completion("v1", "a view")]
-    let sequence = [Completion("n1", "a sequence number")]
+  private func fieldCompletions(of kind: Message.Kind, _ position: Int) -> [Completion] {
+    let viewCompletions = [Completion("v0", "a view"), Completion("v1", "a view")]
+    let sequenceCompletions = [Completion("n1", "a sequence number")]
     let requests = context.requests.map { Completion("\($0)", "a request") }
     if context.vocabulary.protocol.usesGenericForgery(for: kind) {
       return position == 0
-        ? view
+        ? viewCompletions
         : digests
           + (position == 1
-            ? sequence + [Completion("of", "the view or ballot that the entries come from")] : [])
+            ? sequenceCompletions + [
+              Completion("of", "the view or ballot that the entries come from")
+            ] : [])
     }
     let completionsByField: [[Completion]] =
       switch kind {
       case .request: [requests]
-      case .prePrepare, .prepare, .commit: [view, sequence, digests]
-      case .checkpoint, .fetch, .data, .decided: [sequence, digests]
-      case .reply: [view, requests, [Completion("LIE", "a result")]]
-      case .viewChange: [view]
+      case .prePrepare, .prepare, .commit: [viewCompletions, sequenceCompletions, digests]
+      case .checkpoint, .fetch, .data, .decided: [sequenceCompletions, digests]
+      case .reply: [viewCompletions, requests, [Completion("LIE", "a result")]]
+      case .viewChange: [viewCompletions]
       case .newView:
         [
-          view,
+          viewCompletions,
           [
             Completion("from", "include only these replicas' VIEW-CHANGEs: from R1 R2 R3"),
             Completion("empty", "include no PRE-PREPAREs (an empty O)"),
           ],
         ]
-      case .status: [view]
+      case .status: [viewCompletions]
       case .epoch: [[Completion("1", "an epoch number")], replicas, replicas]
       default: []
       }

@@ -3,22 +3,23 @@ internal import Simulation
 extension Completer {
   /// Returns the completions for the arguments of a timeline command, such as `back`; nil for any
   /// other command.
-  func timeCommand(_ first: String, _ rest: [String]) -> [Completion]? {
-    switch first {
+  func timeCommand(_ keyword: String, _ rest: [String]) -> [Completion]? {
+    switch keyword {
     case "step": return rest.isEmpty ? [Completion("12", "a number of events")] : []
-    case "back": return back(rest)
+    case "back": return backCompletions(rest)
     case "next": return navigationTarget(rest) ?? []
-    case "goto": return goTo(rest)
+    case "goto": return gotoCompletions(rest)
     case "break":
       if rest.first?.lowercased() == "off" {
-        return condition(Array(rest.dropFirst()), isRun: false)
+        return condition(Array(rest.dropFirst()), isRunUntil: false)
       }
-      let off = Completion("off", "remove all breakpoints, or the one with this condition")
-      return (rest.isEmpty ? [off] : []) + condition(rest, isRun: false)
+      let offCompletion = Completion(
+        "off", "remove all breakpoints, or the one with this condition")
+      return (rest.isEmpty ? [offCompletion] : []) + condition(rest, isRunUntil: false)
     case "watch":
-      let off = Completion("off", "stop watching all values, or one value")
+      let offCompletion = Completion("off", "stop watching all values, or one value")
       if rest.first?.lowercased() == "off" { return watchExpression(Array(rest.dropFirst())) }
-      return (rest.isEmpty ? [off] : []) + watchExpression(rest)
+      return (rest.isEmpty ? [offCompletion] : []) + watchExpression(rest)
     case "name": return []
     case "note": return rest.isEmpty ? [Completion("\"", "a sentence in quotation marks")] : []
     case "forget": return rest.isEmpty ? branches : []
@@ -39,16 +40,16 @@ extension Completer {
     }
   }
 
-  private func back(_ rest: [String]) -> [Completion] {
+  private func backCompletions(_ rest: [String]) -> [Completion] {
     if rest.first?.lowercased() == "until" {
-      return condition(Array(rest.dropFirst()), isRun: false)
+      return condition(Array(rest.dropFirst()), isRunUntil: false)
     }
     guard let targets = navigationTarget(rest) else { return [] }
-    let others = [
+    let untilAndStepCompletions = [
       Completion("until", "go back to the last step where a condition became true"),
       Completion("12", "a number of steps"),
     ]
-    return rest.isEmpty ? others + durations + targets : targets
+    return rest.isEmpty ? untilAndStepCompletions + durations + targets : targets
   }
 
   /// Returns the completions for the kind of event that `next` or `back` jumps to, such as `view`
@@ -83,7 +84,7 @@ extension Completer {
     }
   }
 
-  private func goTo(_ rest: [String]) -> [Completion] {
+  private func gotoCompletions(_ rest: [String]) -> [Completion] {
     switch rest.count {
     case 0:
       return [

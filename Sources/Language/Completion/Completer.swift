@@ -7,40 +7,46 @@ struct Completer {
   /// The words before the one that is being typed.
   let words: [String]
   /// The part of the current word that has been typed.
-  let partial: String
+  let partialWord: String
 
   func candidates() -> [Completion] {
-    guard let first = words.first?.lowercased() else { return commands }
+    guard let keyword = words.first?.lowercased() else { return commands }
     let rest = Array(words.dropFirst())
-    if let completions = timeCommand(first, rest) ?? fileCommand(first, rest) { return completions }
-    switch first {
+    if let completions = timeCommand(keyword, rest) ?? fileCommand(keyword, rest) {
+      return completions
+    }
+    switch keyword {
     case "run":
-      guard let second = rest.first else {
+      guard let firstArgument = rest.first else {
         return [Completion("until", "run until a condition becomes true")] + durations
       }
-      return second.lowercased() == "until" ? condition(Array(rest.dropFirst()), isRun: true) : []
-    case "expect", "control", "needed": return condition(rest, isRun: false)
+      return firstArgument.lowercased() == "until"
+        ? condition(Array(rest.dropFirst()), isRunUntil: true) : []
+    case "expect", "control", "needed": return condition(rest, isRunUntil: false)
     case "search": return search(rest)
-    case "deliver", "drop", "release": return copies(rest)
+    case "deliver", "drop", "release": return messageSelection(rest)
     case "duplicate":
       return rest.isEmpty
         ? message(rest) + links : message(rest) { self.traffic(rest, percentages) }
     case "hold":
       if rest.first?.lowercased() == "every" { return traffic(Array(rest.dropFirst())) }
-      let every = Completion("every", "hold back all future messages: every COMMIT R1>R2")
-      return rest.isEmpty ? copies(rest) + links + [every] : copies(rest) { self.traffic(rest) }
+      let everyCompletion = Completion("every", "hold back all future messages: every COMMIT R1>R2")
+      return rest.isEmpty
+        ? messageSelection(rest) + links + [everyCompletion]
+        : messageSelection(rest) { self.traffic(rest) }
     case "alter": return alteration(rest)
     case "request": return request(rest)
     case "load":
-      let off = Completion("off", "stop the automatic requests")
-      let file = Completion("\"", "load a session from a file")
-      return rest.isEmpty ? durations + [off, file] : []
+      let offCompletion = Completion("off", "stop the automatic requests")
+      let fileNameCompletion = Completion("\"", "load a session from a file")
+      return rest.isEmpty ? durations + [offCompletion, fileNameCompletion] : []
     case "crash", "silence", "corrupt": return rest.isEmpty ? replicas : []
     case "honest": return rest.isEmpty ? principals : []
     case "twin": return rest.isEmpty ? replicas : partition(rest)
     case "restart":
-      let amnesia = Completion("amnesia", "restart with an empty disk; the replica stays faulty")
-      return rest.isEmpty ? replicas : rest.count == 1 ? [amnesia] : []
+      let amnesiaCompletion = Completion(
+        "amnesia", "restart with an empty disk; the replica stays faulty")
+      return rest.isEmpty ? replicas : rest.count == 1 ? [amnesiaCompletion] : []
     case "fire": return rest.isEmpty ? principals : rest.count == 1 ? timers : []
     case "timers":
       if rest.isEmpty { return timerSpreadOptions }
@@ -58,14 +64,14 @@ struct Completer {
     case "misbehave": return faultSpecification(rest)
     case "forge": return forgery(rest)
     case "world": return settings
-    case "why": return question(rest)
+    case "why": return whyCompletions(rest)
     default: return []
     }
   }
 
   private var commands: [Completion] {
     commandWords.map { Completion($0, Self.explanation(ofCommand: $0)) }
-      + timeWords.map { Completion($0, Self.explanation(ofTimeWord: $0)) }
+      + timelineKeywords.map { Completion($0, Self.explanation(ofTimeWord: $0)) }
       + [
         Completion("search", "search for faults that make a condition true"),
         Completion("needed", "find the faults on this branch that a condition needs"),
@@ -130,17 +136,17 @@ struct Completer {
 
   private func partition(_ rest: [String]) -> [Completion] {
     let listedNames = Set(rest.map { $0.lowercased() })
-    let unlisted = principals.filter { !listedNames.contains($0.text.lowercased()) }
+    let unlistedNodes = principals.filter { !listedNames.contains($0.text.lowercased()) }
     return rest.isEmpty || rest.last == "|"
-      ? unlisted : unlisted + [Completion("|", "start the next group")]
+      ? unlistedNodes : unlistedNodes + [Completion("|", "start the next group")]
   }
 
   private func equivocation(_ rest: [String]) -> [Completion] {
     if rest.isEmpty { return replicas }
     if rest.last?.lowercased() == "votes" { return [] }
     if rest.dropFirst().first?.lowercased() == "with" { return rest.count == 2 ? replicas : [] }
-    if let end = partial.lastIndex(where: { $0 == ">" || $0 == "," }) {
-      let typedPrefix = String(partial[...end])
+    if let separatorIndex = partialWord.lastIndex(where: { $0 == ">" || $0 == "," }) {
+      let typedPrefix = String(partialWord[...separatorIndex])
       return replicas.map { Completion(typedPrefix + $0.text, $0.explanation) }
     }
     return context.requests.map { Completion("\($0)>", "propose \($0) to these replicas") }
@@ -149,12 +155,12 @@ struct Completer {
   }
 
   private var settings: [Completion] {
-    if let sign = partial.firstIndex(of: "="),
-      let setting = Setting(named: String(partial[..<sign]))
+    if let equalsIndex = partialWord.firstIndex(of: "="),
+      let setting = Setting(named: String(partialWord[..<equalsIndex]))
     {
-      let typedPrefix = partial[...sign]
-      return setting.values.map { Completion(typedPrefix + $0.text, $0.explanation) }
+      let typedPrefix = partialWord[...equalsIndex]
+      return setting.suggestedValues.map { Completion(typedPrefix + $0.text, $0.explanation) }
     }
-    return Setting.allCases.map { Completion("\($0.word)=", $0.explanation) }
+    return Setting.allCases.map { Completion("\($0.keyword)=", $0.explanation) }
   }
 }

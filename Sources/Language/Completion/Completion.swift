@@ -17,7 +17,7 @@ package struct Completion: Hashable, Sendable {
 /// The names that completion can offer in the simulation's current state.
 package struct CompletionContext: Hashable, Sendable {
   /// A message in flight to one recipient.
-  package struct InFlight: Hashable, Sendable {
+  package struct InFlightMessage: Hashable, Sendable {
     /// The message's identifier, which the user writes as `#31`.
     package let number: Int
     /// A summary of the message, such as `PREPARE R2>R3 v0 n1 A`.
@@ -30,7 +30,7 @@ package struct CompletionContext: Hashable, Sendable {
   }
 
   package var vocabulary: Vocabulary
-  package var messages: [InFlight]
+  package var messages: [InFlightMessage]
   package var requests: [RequestName]
   /// The number of digests that have been given a short name (A, B and so on).
   package var digestCount: Int
@@ -42,7 +42,7 @@ package struct CompletionContext: Hashable, Sendable {
   package var optionalKinds: [Message.Kind]
 
   package init(
-    vocabulary: Vocabulary = Vocabulary(), messages: [InFlight] = [],
+    vocabulary: Vocabulary = Vocabulary(), messages: [InFlightMessage] = [],
     requests: [RequestName] = [], digestCount: Int = 0, branches: [String] = [],
     scenarios: [Completion] = [], optionalKinds: [Message.Kind] = []
   ) {
@@ -61,31 +61,31 @@ package func completions(for line: String, in context: CompletionContext) -> [Co
   var words = line.split(separator: " ", omittingEmptySubsequences: true).map(String.init)
   let endsWithBlank = line.isEmpty || line.hasSuffix(" ")
   var partial = endsWithBlank ? "" : words.popLast() ?? ""
-  var opening = ""
+  var openingParentheses = ""
   while partial.hasPrefix("(") {
-    opening += "("
+    openingParentheses += "("
     partial.removeFirst()
   }
-  if !opening.isEmpty { words.append("(") }
+  if !openingParentheses.isEmpty { words.append("(") }
   words = words.flatMap(splittingParentheses)
-  let completer = Completer(context: context, words: words, partial: partial)
+  let completer = Completer(context: context, words: words, partialWord: partial)
   let prefix = partial.lowercased()
   return completer.candidates().filter { $0.text.lowercased().hasPrefix(prefix) }
-    .map { Completion(opening + $0.text, $0.explanation) }
+    .map { Completion(openingParentheses + $0.text, $0.explanation) }
 }
 
 /// Splits a word's leading and trailing parentheses into words of their own.
 private func splittingParentheses(_ word: String) -> [String] {
   var word = Substring(word)
-  var before: [String] = []
-  var after: [String] = []
+  var leadingParentheses: [String] = []
+  var trailingParentheses: [String] = []
   while word.hasPrefix("(") {
-    before.append("(")
+    leadingParentheses.append("(")
     word.removeFirst()
   }
   while word.hasSuffix(")") {
-    after.append(")")
+    trailingParentheses.append(")")
     word.removeLast()
   }
-  return before + (word.isEmpty ? [] : [String(word)]) + after
+  return leadingParentheses + (word.isEmpty ? [] : [String(word)]) + trailingParentheses
 }

@@ -15,7 +15,7 @@ package enum AnswerExpression: Hashable, Sendable {
   /// `primary 5`: the replica that leads this view.
   case primary(View)
   /// `copies PREPARE R1>*`: the number of matching messages sent, counting one per recipient.
-  case copies(LinkPattern)
+  case sentMessageCount(LinkPattern)
   /// `R1 has COMMIT 1`: the number of votes of this kind that the replica has counted for the
   /// sequence number.
   case votes(ReplicaID, Message.Kind, SequenceNumber)
@@ -52,7 +52,7 @@ extension AnswerExpression {
       case .status, .phase, .value: .word
       }
     case .primary: .replica
-    case .copies, .votes, .missingVotes, .size: .number
+    case .sentMessageCount, .votes, .missingVotes, .size: .number
     case .digest: .digest
     case .proposals: .proposals
     case .literal(let value, _): value.kind

@@ -35,7 +35,7 @@ extension AnswerValue {
     case truth, number, replica, replicas, digest, proposals, rule, word
 
     /// A description of valid input, for the error about an answer of the wrong kind.
-    package var expected: String {
+    package var expectedInputText: String {
       switch self {
       case .truth: "yes or no"
       case .number: "a number, such as 3"
@@ -99,7 +99,9 @@ extension AnswerValue {
 extension Parser {
   /// Parses an answer value of the given kind.
   mutating func answerValue(_ kind: AnswerValue.Kind) throws(LanguageError) -> AnswerValue {
-    guard let token = next, token.kind != .sign else { throw unexpected(kind.expected) }
+    guard let token = next, token.kind != .punctuation else {
+      throw unexpected(kind.expectedInputText)
+    }
     let word = token.text.lowercased()
     switch kind {
     case .truth:
@@ -139,7 +141,7 @@ extension Parser {
   }
 
   private func invalidAnswerError(_ token: Token, _ kind: AnswerValue.Kind) -> LanguageError {
-    parseError("\(token.quotedExcerpt) is not a valid answer", at: token, kind.expected)
+    parseError("\(token.quotedExcerpt) is not a valid answer", at: token, kind.expectedInputText)
   }
 
   /// Normalises a lower-case digest name to its display form, such as `A`, `null` or `none`; nil if

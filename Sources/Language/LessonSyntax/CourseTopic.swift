@@ -48,7 +48,7 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
   }
 
   /// The topic's keyword in a `topic` line.
-  package var word: String { rawValue }
+  package var keyword: String { rawValue }
 
   package var question: String {
     switch self {

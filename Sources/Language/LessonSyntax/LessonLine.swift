@@ -11,7 +11,7 @@ package enum LessonLine: Hashable, Sendable {
   /// `focus R1`: selects this replica.
   case focus(ReplicaID)
   /// `big on`: switches to a layout with fewer, larger elements.
-  case big(Bool)
+  case largeLayout(Bool)
   /// `point R1 prepared 1`: highlights an item on screen until the lesson next pauses.
   ///
   /// `point off` (nil) removes all highlights.
@@ -23,11 +23,11 @@ package enum LessonLine: Hashable, Sendable {
   case choice(Choice)
   /// `answer R1 lacks COMMIT 1`: the correct answer, evaluated on the cluster when it is revealed.
   case answer(AnswerExpression)
-  case because(Cause)
+  case because(AnswerExplanation)
   /// `reveal "…"`: pauses the lesson to show the correct answer.
   case reveal(String?)
   /// `free "…"` lets the learner experiment freely; `task "…"` does so with goals that are scored.
-  case free(String), task(String)
+  case freePlay(String), task(String)
   /// `when R1 changing 1 say "…"`: shows the text once the condition holds.
   case when(Condition, String)
   /// `until R2 executed 3`: the condition that the learner should try to make true while
@@ -46,23 +46,24 @@ package enum LessonLine: Hashable, Sendable {
     package let text: String
     package let correctness: Correctness?
     /// The feedback for this choice, written as `because "…"`.
-    package let remark: String?
+    package let feedback: String?
 
     /// The criterion that makes a choice correct.
     package enum Correctness: Hashable, Sendable {
       /// The scenario declares the choice correct.
-      case right
+      case alwaysCorrect
       /// The choice is correct if the condition holds when the answer is revealed.
-      case given(Condition)
+      case correctIf(Condition)
     }
 
-    package init(_ text: String, _ correctness: Correctness? = nil, because remark: String? = nil) {
-      (self.text, self.correctness, self.remark) = (text, correctness, remark)
+    package init(_ text: String, _ correctness: Correctness? = nil, because feedback: String? = nil)
+    {
+      (self.text, self.correctness, self.feedback) = (text, correctness, feedback)
     }
   }
 
   /// Why an answer is right.
-  package enum Cause: Hashable, Sendable {
+  package enum AnswerExplanation: Hashable, Sendable {
     case text(String)
     /// `because why R1 committed 1`: the explanation is the result of a `why` query.
     case query(Query)
@@ -74,11 +75,14 @@ package enum LessonLine: Hashable, Sendable {
     package let text: String?
     package let condition: Condition
     /// Whether the condition must hold throughout (`keep`), rather than become true once (`goal`).
-    package let isKept: Bool
+    package let mustHoldThroughout: Bool
 
-    package init(_ condition: Condition, points: Int = 1, text: String? = nil, isKept: Bool = false)
-    {
-      (self.points, self.text, self.condition, self.isKept) = (points, text, condition, isKept)
+    package init(
+      _ condition: Condition, points: Int = 1, text: String? = nil, mustHoldThroughout: Bool = false
+    ) {
+      (self.points, self.text, self.condition, self.mustHoldThroughout) = (
+        points, text, condition, mustHoldThroughout
+      )
     }
   }
 
@@ -95,9 +99,9 @@ package enum LessonLine: Hashable, Sendable {
 
 extension LessonLine {
   /// Whether the lesson pauses for the learner at this line.
-  package var isStop: Bool {
+  package var pausesLesson: Bool {
     switch self {
-    case .ask, .reveal, .free, .task: true
+    case .ask, .reveal, .freePlay, .task: true
     default: false
     }
   }
@@ -105,7 +109,7 @@ extension LessonLine {
   /// The text shown while the lesson is paused at this line.
   package var caption: String? {
     switch self {
-    case .ask(let text), .free(let text), .task(let text): text
+    case .ask(let text), .freePlay(let text), .task(let text): text
     case .reveal(let text): text
     default: nil
     }
@@ -120,7 +124,7 @@ extension LessonLine {
     case .choice, .answer, .because, .when, .until, .goal, .allow, .limit, .hint, .solution,
       .presenterNote:
       true
-    case .show, .focus, .big, .point, .ask, .reveal, .free, .task: false
+    case .show, .focus, .largeLayout, .point, .ask, .reveal, .freePlay, .task: false
     }
   }
 
@@ -129,7 +133,7 @@ extension LessonLine {
     switch self {
     case .show(let tabSelection): "show \(tabSelection.text)"
     case .focus(let replica): "focus \(replica)"
-    case .big(let isOn): "big \(isOn ? "on" : "off")"
+    case .largeLayout(let isOn): "big \(isOn ? "on" : "off")"
     case .point(let target): "point \(target?.text ?? "off")"
     case .presenterNote(let text): "speaker \(quoted(text))"
     case .ask(let text): "ask \(quoted(text))"
@@ -138,7 +142,7 @@ extension LessonLine {
     case .because(.text(let text)): "because \(quoted(text))"
     case .because(.query(let query)): "because \(query.text)"
     case .reveal(let text): "reveal" + (text.map { " " + quoted($0) } ?? "")
-    case .free(let text): "free \(quoted(text))"
+    case .freePlay(let text): "free \(quoted(text))"
     case .task(let text): "task \(quoted(text))"
     case .when(let condition, let text): "when \(condition.text) say \(quoted(text))"
     case .until(let condition, let text):
@@ -156,19 +160,20 @@ extension LessonLine {
 
 extension LessonLine.Choice {
   fileprivate var line: String {
-    let mark =
+    let correctnessSuffix =
       switch correctness {
       case nil: ""
-      case .right: " right"
-      case .given(let condition): " if \(condition.text)"
+      case .alwaysCorrect: " right"
+      case .correctIf(let condition): " if \(condition.text)"
       }
-    return "choice \(quoted(text))\(mark)" + (remark.map { " because \(quoted($0))" } ?? "")
+    return "choice \(quoted(text))\(correctnessSuffix)"
+      + (feedback.map { " because \(quoted($0))" } ?? "")
   }
 }
 
 extension LessonLine.Goal {
   fileprivate var line: String {
-    "\(isKept ? "keep" : "goal") \(points == 1 ? "" : "\(points) ")"
+    "\(mustHoldThroughout ? "keep" : "goal") \(points == 1 ? "" : "\(points) ")"
       + (text.map { quoted($0) + " " } ?? "") + condition.text
   }
 }

@@ -10,7 +10,7 @@ extension Parser {
   mutating func expression() throws(LanguageError) -> AnswerExpression {
     let expected =
       "a query such as `R1 lacks COMMIT 1` or `who prepared 1`, or the answer itself"
-    guard let token = next, token.kind != .sign else {
+    guard let token = next, token.kind != .punctuation else {
       throw unexpected(expected, among: expressionWords)
     }
     if token.kind == .quoted { return try literalAnswer(.word(try narration())) }
@@ -27,7 +27,7 @@ extension Parser {
       return .primary(try view())
     case "copies":
       skip()
-      return .copies(try copies())
+      return .sentMessageCount(try sentMessagePattern())
     case "rule":
       skip()
       return try literalAnswer(.rule(try rule()))
@@ -76,7 +76,7 @@ extension Parser {
 
   /// Parses the message pattern after `copies`, such as `PREPARE`, `PREPARE v0 n1` or `PREPARE
   /// R1>R2`.
-  private mutating func copies() throws(LanguageError) -> LinkPattern {
+  private mutating func sentMessagePattern() throws(LanguageError) -> LinkPattern {
     guard case .sent(let pattern, .atLeast, 1) = try sentCondition(nil) else {
       throw unexpected("the end of the line")
     }
@@ -87,9 +87,9 @@ extension Parser {
     let kinds: [Message.Kind] = [
       .prePrepare, .prepare, .commit, .checkpoint, .prepareOk, .accepted,
     ]
-    let words = kinds.map(\.rawValue)
-    let expected = "a vote type: \(words.joined(separator: ", "))"
-    return try word(as: "a vote type", expected, among: words) { text in
+    let kindNames = kinds.map(\.rawValue)
+    let expected = "a vote type: \(kindNames.joined(separator: ", "))"
+    return try word(as: "a vote type", expected, among: kindNames) { text in
       kinds.first { $0.rawValue == text.uppercased() }
     }
   }
@@ -104,7 +104,7 @@ extension AnswerExpression {
     case .who(let condition): "who \(condition.text.dropFirst("R0 ".count))"
     case .watchExpression(let watchExpression): watchExpression.text
     case .primary(let view): "primary \(view.name)"
-    case .copies(let pattern): "copies \(pattern.text)"
+    case .sentMessageCount(let pattern): "copies \(pattern.text)"
     case .votes(let replica, let kind, let n):
       "\(replica) has \(kind.rawValue) \(n.number)"
     case .missingVotes(let replica, let kind, let n):

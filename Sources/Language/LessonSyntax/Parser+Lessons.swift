@@ -17,7 +17,7 @@ extension Parser {
     switch word {
     case "show": return .show(try tabSelection())
     case "focus": return .focus(try replica())
-    case "big": return .big(try onOrOff())
+    case "big": return .largeLayout(try onOrOff())
     case "point": return .point(consume("off") ? nil : try highlightTarget())
     case "speaker": return .presenterNote(try narration())
     case "ask": return .ask(try narration())
@@ -25,7 +25,7 @@ extension Parser {
     case "answer": return .answer(try expression())
     case "because": return .because(nextIs("why") ? .query(try query()) : .text(try narration()))
     case "reveal": return .reveal(isAtEnd ? nil : try narration())
-    case "free": return .free(try narration())
+    case "free": return .freePlay(try narration())
     case "task": return .task(try narration())
     case "when":
       let condition = try condition()
@@ -36,7 +36,7 @@ extension Parser {
     case "until":
       let text: String? = next?.kind == .quoted ? try narration() : nil
       return .until(try condition(), text: text)
-    case "goal", "keep": return .goal(try goal(isKept: word == "keep"))
+    case "goal", "keep": return .goal(try goal(mustHoldThroughout: word == "keep"))
     case "allow": return .allow(try allowedCommands())
     case "limit": return .limit(try limit())
     case "hint": return .hint(try narration())
@@ -49,16 +49,16 @@ extension Parser {
     let text = try narration()
     var correctness: LessonLine.Choice.Correctness?
     if consume("right") {
-      correctness = .right
+      correctness = .alwaysCorrect
     } else if consume("if") {
-      correctness = .given(try condition())
+      correctness = .correctIf(try condition())
     }
     return LessonLine.Choice(text, correctness, because: consume("because") ? try narration() : nil)
   }
 
   /// Parses a goal's optional points, optional text and condition, as in `2 "Alice has her answer"
   /// alice/1 accepted`.
-  private mutating func goal(isKept: Bool) throws(LanguageError) -> LessonLine.Goal {
+  private mutating func goal(mustHoldThroughout: Bool) throws(LanguageError) -> LessonLine.Goal {
     var points = 1
     if let token = next, token.kind == .word, let number = naturalNumber(token.text) {
       guard (1...Self.maxPoints).contains(number) else {
@@ -69,7 +69,8 @@ extension Parser {
       skip()
     }
     let text = next?.kind == .quoted ? try narration() : nil
-    return LessonLine.Goal(try condition(), points: points, text: text, isKept: isKept)
+    return LessonLine.Goal(
+      try condition(), points: points, text: text, mustHoldThroughout: mustHoldThroughout)
   }
 
   /// The maximum number of points for one goal.

@@ -17,14 +17,14 @@ package enum TabSelection: Hashable, Sendable {
 
 extension TabSelection {
   /// The tab names that `show` accepts.
-  package static let words = [
+  package static let tabNames = [
     "cluster", "network", "diagram", "ladder", "quorums", "view-change", "message", "rules",
     "timeline", "compare",
   ]
 
   /// The selection in scenario syntax, without the keyword `show`.
   package var text: String {
-    func words(_ tab: String, _ argument: String?) -> String {
+    func joinedText(_ tab: String, _ argument: String?) -> String {
       argument.map { "\(tab) \($0)" } ?? tab
     }
     return switch self {
@@ -34,10 +34,10 @@ extension TabSelection {
     case .ladder: "ladder"
     case .timeline: "timeline"
     case .compare: "beside"
-    case .quorums(let n): words("quorums", n.map { "\($0.number)" })
-    case .viewChange(let view): words("view-change", view.map(\.name))
-    case .message(let message): words("message", message?.text)
-    case .rules(let rule): words("rules", rule?.name)
+    case .quorums(let n): joinedText("quorums", n.map { "\($0.number)" })
+    case .viewChange(let view): joinedText("view-change", view.map(\.name))
+    case .message(let message): joinedText("message", message?.text)
+    case .rules(let rule): joinedText("rules", rule?.name)
     }
   }
 }
@@ -62,7 +62,7 @@ extension HighlightTarget {
     switch self {
     case .replica(let replica): "\(replica)"
     case .milestone(let replica, let milestone, let n): "\(replica) \(milestone.name) \(n.number)"
-    case .timer(let owner, let timer): "\(owner) timer \(timer.word)"
+    case .timer(let owner, let timer): "\(owner) timer \(timer.keyword)"
     case .message(let message): message.text
     case .rule(let rule): "rule \(rule.name)"
     }
@@ -72,8 +72,8 @@ extension HighlightTarget {
 extension Parser {
   /// Parses the arguments of `show`.
   mutating func tabSelection() throws(LanguageError) -> TabSelection {
-    let expected = "a tab: \(TabSelection.words.joined(separator: ", "))"
-    let token = try word(expected, among: TabSelection.words)
+    let expected = "a tab: \(TabSelection.tabNames.joined(separator: ", "))"
+    let token = try word(expected, among: TabSelection.tabNames)
     switch token.text.lowercased() {
     case "cluster": return .cluster
     case "network": return .network
@@ -87,7 +87,7 @@ extension Parser {
     case "rules": return .rules(isAtEnd ? nil : try rule())
     default:
       throw parseError(
-        "there is no tab \(token.quotedExcerpt)", at: token, expected, among: TabSelection.words)
+        "there is no tab \(token.quotedExcerpt)", at: token, expected, among: TabSelection.tabNames)
     }
   }
 
@@ -97,7 +97,7 @@ extension Parser {
     guard let token = next, token.kind == .word else {
       throw unexpected("a replica, a message, a timer or a rule to point at")
     }
-    if token.text.hasPrefix("#") || nextIsKind { return .message(try messageReference()) }
+    if token.text.hasPrefix("#") || nextIsMessageKind { return .message(try messageReference()) }
     let owner = try principal()
     if consume("timer") { return .timer(owner, try timer()) }
     guard case .replica(let replica) = owner else {

@@ -5,21 +5,21 @@
 /// `AT` or `OR`, are skipped.
 package enum DigestLetters {
   /// The language's keywords that cannot be used as digest names.
-  private static let reserved = [
+  private static let reservedWords = [
     "as", "at", "or", "and", "not", "say", "from", "null", "bogus", "empty", "votes",
   ]
 
   /// The maximum length of a digest name; longer words are rejected.
   static let maxLength = 4
 
-  private static let reservedCodes = reserved.compactMap(code).sorted()
+  private static let reservedOrdinals = reservedWords.compactMap(alphabeticOrdinal).sorted()
 
   /// The name of the digest with this index, counted from zero.
   package static func name(of index: Int) -> String {
-    var code = max(0, min(index, Int.max / 2))
-    for gap in reservedCodes where gap <= code { code += 1 }
+    var ordinal = max(0, min(index, Int.max / 2))
+    for reservedOrdinal in reservedOrdinals where reservedOrdinal <= ordinal { ordinal += 1 }
     var bytes: [UInt8] = []
-    var rest = code + 1
+    var rest = ordinal + 1
     while rest > 0 {
       bytes.append(UInt8(65 + (rest - 1) % 26))
       rest = (rest - 1) / 26
@@ -31,15 +31,15 @@ package enum DigestLetters {
   /// The index of the digest with this name, or nil if the word names none.
   package static func index(of word: String) -> Int? {
     let lowercased = word.lowercased()
-    guard word == lowercased || word == word.uppercased(), !reserved.contains(lowercased),
-      word.unicodeScalars.count <= maxLength, let code = code(lowercased)
+    guard word == lowercased || word == word.uppercased(), !reservedWords.contains(lowercased),
+      word.unicodeScalars.count <= maxLength, let ordinal = alphabeticOrdinal(lowercased)
     else { return nil }
-    return code - reservedCodes.count { $0 < code }
+    return ordinal - reservedOrdinals.count { $0 < ordinal }
   }
 
   /// Returns the word's index in the sequence a, b, …, z, aa, ab, …, including reserved words; nil
   /// if it is not all letters.
-  private static func code(_ word: String) -> Int? {
+  private static func alphabeticOrdinal(_ word: String) -> Int? {
     var number = 0
     for scalar in word.unicodeScalars {
       guard ("a"..."z").contains(scalar) else { return nil }

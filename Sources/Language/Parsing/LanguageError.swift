@@ -9,7 +9,7 @@ package struct LanguageError: Error, Hashable, Sendable, CustomStringConvertible
   /// A description of the input that would have been valid at this position.
   package var expected: String?
   /// The valid word whose spelling is closest to the invalid one, if any is close.
-  package var nearest: String?
+  package var closestValidWord: String?
   /// Complete lines that would work instead.
   package var suggestions: [String] = []
   package private(set) var kind: Kind = .other
@@ -24,20 +24,21 @@ package struct LanguageError: Error, Hashable, Sendable, CustomStringConvertible
   }
 
   package init(
-    line: Int, column: Int, problem: String, expected: String? = nil, nearest: String? = nil
+    line: Int, column: Int, problem: String, expected: String? = nil,
+    closestValidWord: String? = nil
   ) {
     self.line = line
     self.column = column
     self.problem = problem
     self.expected = expected
-    self.nearest = nearest
+    self.closestValidWord = closestValidWord
   }
 
   /// The error without its position, as in `unknown command "crsh"; did you mean "crash"? (expected
   /// …)`.
   package var message: String {
     var text = problem
-    if let nearest { text += "; did you mean \"\(nearest)\"?" }
+    if let closestValidWord { text += "; did you mean \"\(closestValidWord)\"?" }
     if let expected { text += " (expected \(expected))" }
     guard !suggestions.isEmpty else { return text }
     return text + (text.hasSuffix("?") ? " Try " : "; try ")
@@ -78,16 +79,16 @@ package func nearestWord(to misspelling: String, among words: [String]) -> Strin
   guard misspelling.unicodeScalars.count <= 40 else { return nil }
   // A punctuation mark is one edit away from every one-letter word, but resembles none of them.
   if misspelling.count == 1, misspelling.allSatisfy({ !$0.isLetter && !$0.isNumber }) { return nil }
-  var best: (word: String, distance: Int)?
+  var bestMatch: (word: String, distance: Int)?
   for word in words {
     let maxDistance = max(1, min(3, word.unicodeScalars.count / 3))
     guard abs(word.unicodeScalars.count - misspelling.unicodeScalars.count) <= maxDistance else {
       continue
     }
     let distance = editDistance(misspelling, word)
-    if distance > 0, distance <= maxDistance, distance < best?.distance ?? .max {
-      best = (word, distance)
+    if distance > 0, distance <= maxDistance, distance < bestMatch?.distance ?? .max {
+      bestMatch = (word, distance)
     }
   }
-  return best?.word
+  return bestMatch?.word
 }

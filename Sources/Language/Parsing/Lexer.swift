@@ -1,5 +1,5 @@
 /// Returns whether a scalar is punctuation that forms its own token outside quotation marks.
-private func isSign(_ scalar: Unicode.Scalar) -> Bool {
+private func isPunctuation(_ scalar: Unicode.Scalar) -> Bool {
   switch scalar {
   case "(", ")", "<", ">", "|", ",", "*", "+", "=", "%": true
   default: false
@@ -57,14 +57,14 @@ struct Lexer {
         hasComment = true
         break
       } else if Self.isControl(scalar) {
-        throw unprintable(scalar)
-      } else if isQuote(scalar) || (scalar == "‘" && closingSingleQuote != nil) {
-        tokens.append(try quoted())
+        throw unprintableCharacterError(scalar)
+      } else if isQuote(scalar) || (scalar == "‘" && closingSingleQuoteIndex != nil) {
+        tokens.append(try quotedToken())
       } else if let length = arrowLength {
-        tokens.append(Token(kind: .sign, text: scalar == "<" ? "<>" : ">", column: column))
+        tokens.append(Token(kind: .punctuation, text: scalar == "<" ? "<>" : ">", column: column))
         index += length
-      } else if isSign(scalar) {
-        tokens.append(sign(scalar))
+      } else if isPunctuation(scalar) {
+        tokens.append(punctuationToken(scalar))
       } else {
         tokens.append(try word())
       }
@@ -90,58 +90,61 @@ struct Lexer {
     return end > firstDash && end < scalars.count && scalars[end] == ">" ? end + 1 - index : nil
   }
 
-  private mutating func sign(_ scalar: Unicode.Scalar) -> Token {
-    let start = column
+  private mutating func punctuationToken(_ scalar: Unicode.Scalar) -> Token {
+    let startColumn = column
     index += 1
     if scalar == "<", index < scalars.count, scalars[index] == ">" {
       index += 1
-      return Token(kind: .sign, text: "<>", column: start)
+      return Token(kind: .punctuation, text: "<>", column: startColumn)
     }
-    return Token(kind: .sign, text: String(scalar), column: start)
+    return Token(kind: .punctuation, text: String(scalar), column: startColumn)
   }
 
   private mutating func word() throws(LanguageError) -> Token {
-    let start = column
+    let startColumn = column
     var bytes: [UInt8] = []
     while index < scalars.count {
       let scalar = scalars[index]
-      if isBlank(scalar) || Self.isControl(scalar) || isQuote(scalar) || isSign(scalar) { break }
+      if isBlank(scalar) || Self.isControl(scalar) || isQuote(scalar) || isPunctuation(scalar) {
+        break
+      }
       if scalar == "-" || scalar.value > 0x7f, arrowLength != nil { break }
       try append(scalar, to: &bytes, at: column)
       index += 1
     }
     var text: String.UnicodeScalarView = String(decoding: bytes, as: UTF8.self).unicodeScalars
     while !isLiteral, let last = text.last, Typography.isInvisible(last) { text.removeLast() }
-    return Token(kind: .word, text: String(text), column: start)
+    return Token(kind: .word, text: String(text), column: startColumn)
   }
 
-  private mutating func quoted() throws(LanguageError) -> Token {
-    let start = column
-    let isStraight: Bool = scalars[index] == "\""
-    let end: Int? = scalars[index] == "‘" ? closingSingleQuote : closingQuote
+  private mutating func quotedToken() throws(LanguageError) -> Token {
+    let startColumn = column
+    let opensWithStraightQuote: Bool = scalars[index] == "\""
+    let closingIndex: Int? = scalars[index] == "‘" ? closingSingleQuoteIndex : closingQuoteIndex
     index += 1
     var bytes: [UInt8] = []
     while index < scalars.count {
       var scalar = scalars[index]
-      if Self.isControl(scalar) { throw unprintable(scalar) }
-      if !isStraight, scalar != "\t", isBlank(scalar) { scalar = " " }
+      if Self.isControl(scalar) { throw unprintableCharacterError(scalar) }
+      if !opensWithStraightQuote, scalar != "\t", isBlank(scalar) { scalar = " " }
       let scalarColumn = column
       index += 1
-      if index - 1 == end {
-        return Token(kind: .quoted, text: String(decoding: bytes, as: UTF8.self), column: start)
+      if index - 1 == closingIndex {
+        return Token(
+          kind: .quoted, text: String(decoding: bytes, as: UTF8.self), column: startColumn)
       }
-      try append(scalar == "\\" ? try escaped() : scalar, to: &bytes, at: scalarColumn)
+      try append(scalar == "\\" ? try escapedScalar() : scalar, to: &bytes, at: scalarColumn)
     }
-    throw parseError("this quotation mark is never closed", "a closing \"", at: start)
+    throw parseError("this quotation mark is never closed", "a closing \"", at: startColumn)
   }
 
   /// The index of the quotation mark that closes the double quote at the current position.
   ///
   /// A closing mark of the same style (straight or curly) is preferred, so `"a “b”"` is one string.
   /// If there is none, the other style can close the string, as in `"a”`.
-  private var closingQuote: Int? {
-    let opening: Unicode.Scalar = scalars[index]
-    var otherKind: Int?
+  private var closingQuoteIndex: Int? {
+    let openingQuote: Unicode.Scalar = scalars[index]
+    var mismatchedQuoteIndex: Int?
     var depth: Int = 0
     var position: Int = index + 1
     while position < scalars.count {
@@ -149,9 +152,9 @@ struct Lexer {
       if scalar == "\\" {
         position += 1
       } else if isQuote(scalar) {
-        if (scalar == "\"") != (opening == "\"") {
-          otherKind = otherKind ?? position
-        } else if opening == "“", scalar == "“", !endsWord(position) {
+        if (scalar == "\"") != (openingQuote == "\"") {
+          mismatchedQuoteIndex = mismatchedQuoteIndex ?? position
+        } else if openingQuote == "“", scalar == "“", !endsWord(position) {
           depth += 1
         } else {
           if depth == 0 { return position }
@@ -160,15 +163,15 @@ struct Lexer {
       }
       position += 1
     }
-    return otherKind.flatMap { endsWord($0) ? $0 : nil }
+    return mismatchedQuoteIndex.flatMap { endsWord($0) ? $0 : nil }
   }
 
   /// The index of the `’` that closes the `‘` at the current position.
   ///
   /// A `’` inside a word is an apostrophe.
-  private var closingSingleQuote: Int? {
+  private var closingSingleQuoteIndex: Int? {
     guard !isLiteral else { return nil }
-    let end: Int = min(scalars.count, index + 2 * Scenario.longestText)
+    let end: Int = min(scalars.count, index + 2 * Scenario.maxTextLength)
     return (index + 1..<end).first { scalars[$0] == "’" && endsWord($0) }
   }
 
@@ -179,9 +182,9 @@ struct Lexer {
   private mutating func append(
     _ scalar: Unicode.Scalar, to bytes: inout [UInt8], at column: Int
   ) throws(LanguageError) {
-    let isMark =
+    let isCombiningMark =
       scalar.value >= 0x300 && scalar.properties.canonicalCombiningClass != .notReordered
-    combiningMarkCount = isMark ? combiningMarkCount + 1 : 0
+    combiningMarkCount = isCombiningMark ? combiningMarkCount + 1 : 0
     if combiningMarkCount > Self.maxCombiningMarks {
       throw parseError(
         "a letter has too many combining marks", "at most \(Self.maxCombiningMarks) on one letter",
@@ -190,10 +193,10 @@ struct Lexer {
     if scalar.isASCII { bytes.append(UInt8(ascii: scalar)) } else { bytes += scalar.utf8 }
   }
 
-  private mutating func escaped() throws(LanguageError) -> Unicode.Scalar {
-    let start = column - 1
+  private mutating func escapedScalar() throws(LanguageError) -> Unicode.Scalar {
+    let startColumn = column - 1
     guard index < scalars.count else {
-      throw parseError("the line ends after \\", Self.escapes, at: start)
+      throw parseError("the line ends after \\", Self.validEscapesText, at: startColumn)
     }
     let scalar = scalars[index]
     index += 1
@@ -201,13 +204,16 @@ struct Lexer {
     case "\"", "\\": return scalar
     case "n": return "\n"
     case "t": return "\t"
-    case "u": return try unicodeEscape(from: start)
-    default: throw parseError("unknown escape sequence \\\(scalar)", Self.escapes, at: start)
+    case "u": return try unicodeEscape(from: startColumn)
+    default:
+      throw parseError(
+        "unknown escape sequence \\\(scalar)", Self.validEscapesText, at: startColumn)
     }
   }
 
   /// Parses the hexadecimal code point of an escape such as `\u{1f}`.
-  private mutating func unicodeEscape(from start: Int) throws(LanguageError) -> Unicode.Scalar {
+  private mutating func unicodeEscape(from startColumn: Int) throws(LanguageError) -> Unicode.Scalar
+  {
     var digits = ""
     if index < scalars.count, scalars[index] == "{" {
       index += 1
@@ -223,10 +229,10 @@ struct Lexer {
       }
     }
     throw parseError(
-      "\\u is not followed by a valid code point", "an escape such as \\u{e9}", at: start)
+      "\\u is not followed by a valid code point", "an escape such as \\u{e9}", at: startColumn)
   }
 
-  private static let escapes = "\\\", \\\\, \\n, \\t or \\u{…}"
+  private static let validEscapesText = "\\\", \\\\, \\n, \\t or \\u{…}"
 
   private func parseError(_ problem: String, _ expected: String, at column: Int) -> LanguageError {
     LanguageError(line: line, column: column, problem: problem, expected: expected)
@@ -245,7 +251,7 @@ struct Lexer {
     scalar != "\t" && (scalar.value < 0x20 || (scalar.value >= 0x7f && scalar.value <= 0x9f))
   }
 
-  private func unprintable(_ scalar: Unicode.Scalar) -> LanguageError {
+  private func unprintableCharacterError(_ scalar: Unicode.Scalar) -> LanguageError {
     scalar == TextEncoding.substitute
       ? parseError(
         "these bytes are not UTF-8, UTF-16 or Windows-1252", "a file in UTF-8", at: column)

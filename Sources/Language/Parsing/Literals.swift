@@ -75,20 +75,21 @@ package enum TimeLiteral {
       let name = unit.name
       guard word.hasSuffix(name) else { continue }
       let parts = word.dropLast(name.count).split(separator: ".", omittingEmptySubsequences: false)
-      guard let first = parts.first, parts.count <= 2, let integerPart = amount(first),
+      guard let integerDigits = parts.first, parts.count <= 2,
+        let integerPart = integerValue(integerDigits),
         integerPart <= maxMicroseconds / unit.size
       else { return nil }
       var total = integerPart * unit.size
       if parts.count == 2 {
-        guard let part = fractionValue(parts[1], unit: unit.size) else { return nil }
-        total += part
+        guard let fractionalPart = fractionValue(parts[1], unit: unit.size) else { return nil }
+        total += fractionalPart
       }
       return total <= maxMicroseconds ? total : nil
     }
     return nil
   }
 
-  private static func amount(_ digits: Substring) -> Int? {
+  private static func integerValue(_ digits: Substring) -> Int? {
     guard digits.count <= 12, !digits.isEmpty,
       digits.unicodeScalars.allSatisfy({ ("0"..."9").contains($0) })
     else { return nil }
@@ -102,12 +103,12 @@ package enum TimeLiteral {
       return nil
     }
     var value = 0
-    var size = unit
+    var placeValue = unit
     for scalar in digits.unicodeScalars {
       let digit = Int(scalar.value) - 48
-      size /= 10
-      if size == 0, digit != 0 { return nil }
-      value += digit * size
+      placeValue /= 10
+      if placeValue == 0, digit != 0 { return nil }
+      value += digit * placeValue
     }
     return value
   }

@@ -10,34 +10,34 @@ extension Parser {
   }
 
   private mutating func messageAlteration() throws(LanguageError) -> Alteration {
-    let words = Alteration.keywords
-    let expected = "an alteration: \(words.joined(separator: ", "))"
-    let token = try word(expected, among: words)
+    let keywords = Alteration.keywords
+    let expected = "an alteration: \(keywords.joined(separator: ", "))"
+    let token = try word(expected, among: keywords)
     if let set = ViewChangeSet(rawValue: token.text.uppercased()) {
       return .entry(set, try entry(of: set), try alterationOfEntry())
     }
     switch token.text.lowercased() {
     case "result":
-      return .result(try text("a result, such as LIE", longest: KeyValueStore.maxValueLength))
+      return .result(try text("a result, such as LIE", maxBytes: KeyValueStore.maxValueLength))
     case "repeat": return .repeated(after: try duration())
     case "stale": return .stale
     case "corrupt": return .corrupt
     default:
-      if let common = try commonAlteration(token) { return common }
+      if let alteration = try commonAlteration(token) { return alteration }
       throw parseError(
-        "\(token.quotedExcerpt) is not an alteration", at: token, expected, among: words)
+        "\(token.quotedExcerpt) is not an alteration", at: token, expected, among: keywords)
     }
   }
 
   /// Parses an alteration of one entry in the set C, P, V or O of a view-change message.
   private mutating func alterationOfEntry() throws(LanguageError) -> Alteration {
-    let words = Alteration.entryKeywords
-    let expected = "an alteration of the entry: \(words.joined(separator: ", "))"
-    let token = try word(expected, among: words)
-    if let common = try commonAlteration(token) { return common }
+    let keywords = Alteration.entryKeywords
+    let expected = "an alteration of the entry: \(keywords.joined(separator: ", "))"
+    let token = try word(expected, among: keywords)
+    if let alteration = try commonAlteration(token) { return alteration }
     throw parseError(
       "\(token.quotedExcerpt) is not an alteration of a set entry", at: token, expected,
-      among: words)
+      among: keywords)
   }
 
   /// Parses an alteration that applies both to messages and to set entries; nil if the token names

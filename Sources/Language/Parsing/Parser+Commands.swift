@@ -19,7 +19,7 @@ extension Parser {
     case "run": return try run()
     case "deliver": return try messageCommand(.deliver)
     case "drop": return try messageCommand(.drop)
-    case "duplicate": return try duplication()
+    case "duplicate": return try duplicateCommand()
     case "hold": return try hold()
     case "release": return try messageCommand(.release)
     case "alter": return try ifAny(try alterCommand())
@@ -32,18 +32,20 @@ extension Parser {
     case "corrupt": return .corruptState(try replica())
     case "fire": return .fire(try principal(), try timer())
     case "timers": return .spreadTimers(by: try timerSpread())
-    case "delay": return .delay(try traffic(), by: try duration())
-    case "jitter": return .jitter(try traffic(), upTo: try duration())
-    case "cut": return .cut(try traffic())
-    case "lose": return try loss()
-    case "heal": return .heal(isAtEnd ? nil : try traffic())
+    case "delay": return .delay(try trafficPattern(), by: try duration())
+    case "jitter": return .jitter(try trafficPattern(), upTo: try duration())
+    case "cut": return .cut(try trafficPattern())
+    case "lose": return try loseCommand()
+    case "heal": return .heal(isAtEnd ? nil : try trafficPattern())
     case "timeout": return .timeout(try replica(), try duration())
     case "partition": return try partition()
     case "rule":
       let ruleToken = next
       let rule = try rule()
       let isOn = try onOrOff()
-      if let ruleToken, !isOn { try checkMayBeOff(rule, in: vocabulary.protocol, at: ruleToken) }
+      if let ruleToken, !isOn {
+        try checkCanBeDisabled(rule, in: vocabulary.protocol, at: ruleToken)
+      }
       return .rule(rule, isOn: isOn)
     case "silence": return .silence(try replica())
     case "equivocate": return .equivocate(try replica(), try equivocation())
@@ -54,10 +56,11 @@ extension Parser {
     case "twin": return .twin(try replica(), isAtEnd ? [] : try groups("the groups"))
     case "forge": return .forge(try forgery())
     case "in":
-      nesting += 1
-      if nesting > TextLimits.nesting {
+      protocolPrefixCount += 1
+      if protocolPrefixCount > TextLimits.maxProtocolPrefixes {
         throw parseError(
-          "`in` is nested too deeply", at: token, "at most \(TextLimits.nesting) in one command")
+          "`in` is nested too deeply", at: token,
+          "at most \(TextLimits.maxProtocolPrefixes) in one command")
       }
       let protocols = try protocols()
       return .among(
@@ -87,11 +90,11 @@ extension Parser {
   /// `#31` and `COMMIT R1>R2` hold back one message. `R1>R2` and `every COMMIT R1>R2` hold back all
   /// future messages that match.
   private mutating func hold() throws(LanguageError) -> Command {
-    if consume("every") { return .holdLink(try traffic()) }
-    if let next, next.kind == .word, second?.kind != .sign || nextIsKind {
+    if consume("every") { return .holdLink(try trafficPattern()) }
+    if let next, next.kind == .word, secondToken?.kind != .punctuation || nextIsMessageKind {
       return try messageCommand(.hold)
     }
-    return .holdLink(try traffic())
+    return .holdLink(try trafficPattern())
   }
 
   private mutating func positiveDuration() throws(LanguageError) -> Duration {
@@ -105,10 +108,10 @@ extension Parser {
   }
 
   mutating func timer() throws(LanguageError) -> TimerName {
-    let words = TimerName.allCases.map(\.word)
-    let expected = "a timer: \(words.joined(separator: ", "))"
-    return try word(as: "a timer", expected, among: words) { text in
-      TimerName.allCases.first { $0.word == text.lowercased() }
+    let timerNames = TimerName.allCases.map(\.keyword)
+    let expected = "a timer: \(timerNames.joined(separator: ", "))"
+    return try word(as: "a timer", expected, among: timerNames) { text in
+      TimerName.allCases.first { $0.keyword == text.lowercased() }
     }
   }
 
@@ -127,14 +130,14 @@ extension Parser {
   }
 
   private mutating func partition() throws(LanguageError) -> Command {
-    .partition(try groups("the partition", withBridges: true))
+    .partition(try groups("the partition", sharingClients: true))
   }
 
   /// Parses groups of nodes, as in `R0 R1 alice | R2 R3`.
   ///
   /// If `allowsSharedClients` is true, a client may appear in several groups.
   private mutating func groups(
-    _ name: String, withBridges hasBridges: Bool = false
+    _ name: String, sharingClients allowsSharedClients: Bool = false
   ) throws(LanguageError) -> [[Principal]] {
     var groups: [[Principal]] = []
     var listedNodes: Set<Principal> = []
@@ -144,7 +147,7 @@ extension Parser {
         let token = next
         let principal = try principal(after: listedNodes)
         let isClient = if case .client = principal { true } else { false }
-        let mayRepeat = hasBridges && isClient && !group.contains(principal)
+        let mayRepeat = allowsSharedClients && isClient && !group.contains(principal)
         if let token, !listedNodes.insert(principal).inserted, !mayRepeat {
           throw parseError("\(principal) appears twice in \(name)", at: token)
         }
@@ -159,7 +162,7 @@ extension Parser {
   /// Parses the arguments of `equivocate`, such as `alice/1>R1,R2 bob/1>R3 votes` or `with R0`.
   private mutating func equivocation() throws(LanguageError) -> Equivocation {
     if consume("with") { return Equivocation(with: try replica()) }
-    var shares: [Equivocation.Share] = []
+    var shares: [Equivocation.GroupProposal] = []
     while let token = next, !nextIs("votes") {
       guard token.kind == .word, token.text.contains("/") else {
         throw unexpected(
@@ -169,7 +172,7 @@ extension Parser {
       try expect(sign: ">", "> and replicas, as in alice/1>R1,R2")
       var replicas = [try replica()]
       while consume(sign: ",") { replicas.append(try replica()) }
-      shares.append(Equivocation.Share(request, replicas))
+      shares.append(Equivocation.GroupProposal(request, replicas))
     }
     return Equivocation(shares: shares, votes: consume("votes"))
   }

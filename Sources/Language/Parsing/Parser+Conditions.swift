@@ -21,7 +21,7 @@ private let phases = Phase.allCases.filter { $0 != .accepted }
 
 private let ruleNames = Rule.allCases.map(\.name)
 
-private let conditionExpected = "a condition such as R2 prepared 1, view 1 or alice/1 accepted"
+private let expectedConditionText = "a condition such as R2 prepared 1, view 1 or alice/1 accepted"
 
 extension Parser {
   /// The maximum number of operators and parentheses in one condition.
@@ -83,7 +83,7 @@ extension Parser {
 
   private mutating func simpleCondition() throws(LanguageError) -> Condition {
     guard let token = next, token.kind == .word else {
-      throw unexpected(conditionExpected, among: conditionWords)
+      throw unexpected(expectedConditionText, among: conditionWords)
     }
     if token.text.contains("/") { return try acceptedCondition() }
     if let client = vocabulary.client(named: token.text) { return try simpleCondition(of: client) }
@@ -117,12 +117,12 @@ extension Parser {
   private mutating func acceptedCondition() throws(LanguageError) -> Condition {
     let request = try requestName()
     if !consume("accepted") { throw unexpected("accepted", among: ["accepted"]) }
-    guard let token = next, token.kind != .sign,
+    guard let token = next, token.kind != .punctuation,
       token.kind == .quoted || !conditionTerminators.contains(token.text.lowercased())
     else { return .accepted(request, result: nil) }
     // On its own, `at` could be the request's result. If another word follows, as in `at R1`, the
     // user meant to name a replica, which is not allowed here.
-    if nextIs("at"), let scopeToken = second, scopeToken.kind == .word,
+    if nextIs("at"), let scopeToken = secondToken, scopeToken.kind == .word,
       !conditionTerminators.contains(scopeToken.text.lowercased())
     {
       throw parseError(
@@ -131,19 +131,19 @@ extension Parser {
           + "for a replica, write \(scopeToken.excerpt) executed 1 \(request)")
     }
     return .accepted(
-      request, result: try text("a result", longest: KeyValueStore.maxValueLength))
+      request, result: try text("a result", maxBytes: KeyValueStore.maxValueLength))
   }
 
   mutating func predicate(of replica: ReplicaID?) throws(LanguageError) -> Condition {
-    let words = replica == nil ? conditionWords : wordsAfterReplica
-    let token = try word(conditionExpected, among: words)
+    let validKeywords = replica == nil ? conditionWords : wordsAfterReplica
+    let token = try word(expectedConditionText, among: validKeywords)
     let word = token.text.lowercased()
-    if let phase = phases.first(where: { $0.word == word }) {
+    if let phase = phases.first(where: { $0.name == word }) {
       return .phase(phase, try sequence(), try digestIfAny(), try scope(replica))
     }
     if let measure = Measure(rawValue: word) { return try condition(on: measure, replica) }
     if let set = ViewChangeSet(rawValue: token.text.uppercased()) {
-      return try contents(of: set, replica)
+      return try setContentsCondition(of: set, replica)
     }
     switch word {
     case "tentative": return .tentative(try sequence(), try digestIfAny(), try scope(replica))
@@ -160,8 +160,8 @@ extension Parser {
     case "sent": return try sentCondition(replica.map { .replica($0) })
     case "disk": return try diskCondition(replica)
     case "holds":
-      let key = try text("a key, such as x", longest: Operation.maxTextLength)
-      let value = try text("the value of \(key)", longest: KeyValueStore.maxValueLength)
+      let key = try text("a key, such as x", maxBytes: Operation.maxTextLength)
+      let value = try text("the value of \(key)", maxBytes: KeyValueStore.maxValueLength)
       return .value(key: key, value, try scope(replica))
     case "violated" where replica == nil: return .violated(try invariantIfAny())
     case "idle" where replica == nil: return .idle
@@ -176,13 +176,14 @@ extension Parser {
         "\(word) applies to the whole cluster", at: token, "\(word) without a replica before it")
     default:
       throw parseError(
-        "unknown condition \(token.quotedExcerpt)", at: token, conditionExpected, among: words)
+        "unknown condition \(token.quotedExcerpt)", at: token, expectedConditionText,
+        among: validKeywords)
     }
   }
 
   /// Whether the next words are `not yet`, which test that a protocol rule had to wait and do not
   /// negate a condition.
-  private var nextIsNotYet: Bool { nextIs("not") && second?.text.lowercased() == "yet" }
+  private var nextIsNotYet: Bool { nextIs("not") && secondToken?.text.lowercased() == "yet" }
 
   /// Whether the next token is a sequence number.
   ///

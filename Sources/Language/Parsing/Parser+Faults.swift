@@ -5,13 +5,13 @@ extension Parser {
   /// Parses a Byzantine behaviour and the recipients, sequence numbers and views that it applies
   /// to, as in `withhold COMMIT to R1,R2 n 1..3 v 0..2`.
   mutating func faultSpecification() throws(LanguageError) -> FaultSpecification {
-    let words = FaultKind.allCases.map(\.keyword)
-    let expected = "a Byzantine behaviour: \(words.prefix(3).joined(separator: ", ")), …"
-    let kind = try word(as: "a Byzantine behaviour", expected, among: words) { text in
+    let keywords = FaultKind.allCases.map(\.keyword)
+    let expected = "a Byzantine behaviour: \(keywords.prefix(3).joined(separator: ", ")), …"
+    let kind = try word(as: "a Byzantine behaviour", expected, among: keywords) { text in
       FaultKind.allCases.first { $0.keyword == text.lowercased() }
     }
     let parameter = try parameter(of: kind)
-    return FaultSpecification(kind, parameter, target: try target())
+    return FaultSpecification(kind, parameter, target: try faultTarget())
   }
 
   private mutating func parameter(
@@ -28,9 +28,9 @@ extension Parser {
     case .view: return .view(try view())
     case .replica: return .replica(try replica())
     case .count:
-      let counts = FaultKind.repeatCountRange
-      let expected = "a number from \(counts.lowerBound) to \(counts.upperBound)"
-      return .count(try number(as: "a valid count", expected, in: counts))
+      let allowedCounts = FaultKind.repeatCountRange
+      let expected = "a number from \(allowedCounts.lowerBound) to \(allowedCounts.upperBound)"
+      return .count(try number(as: "a valid count", expected, in: allowedCounts))
     case .words(let words):
       guard let token = next, !nextIs("to"), !nextIs("n"), !nextIs("v") else { return nil }
       guard token.kind == .word, words.contains(token.text.lowercased()) else {
@@ -42,7 +42,7 @@ extension Parser {
   }
 
   /// Parses the optional clauses `to R1,R2`, `n 1..3` and `v 0..2`, in this order.
-  private mutating func target() throws(LanguageError) -> FaultTarget {
+  private mutating func faultTarget() throws(LanguageError) -> FaultTarget {
     var recipients: [Principal]?
     if consume("to") {
       var listedNodes = [try principal()]
@@ -68,7 +68,7 @@ extension Parser {
   /// Parses a range of views such as `0..2`, or a single view with its epoch, such as `1.0` for
   /// view 0 of epoch 1.
   private mutating func viewRange() throws(LanguageError) -> ClosedRange<View> {
-    if let view = next.flatMap({ Self.viewOfEpoch($0.text) }) {
+    if let view = next.flatMap({ Self.epochQualifiedView($0.text) }) {
       skip()
       return view...view
     }
@@ -87,9 +87,9 @@ extension Parser {
   /// Parses a client and its fault, as in `alice only-to R2` or `alice mute`.
   mutating func clientFault() throws(LanguageError) -> Command {
     let client = try client()
-    let words = ClientFault.keywords
-    let expected = "a client fault: \(words.joined(separator: ", "))"
-    let token = try word(expected, among: words)
+    let keywords = ClientFault.keywords
+    let expected = "a client fault: \(keywords.joined(separator: ", "))"
+    let token = try word(expected, among: keywords)
     let fault: ClientFault
     switch token.text.lowercased() {
     case "only-to": fault = .onlyTo(try replica())
@@ -104,7 +104,7 @@ extension Parser {
     case "write-as-read": fault = .writeAsRead
     default:
       throw parseError(
-        "\(token.quotedExcerpt) is not a client fault", at: token, expected, among: words)
+        "\(token.quotedExcerpt) is not a client fault", at: token, expected, among: keywords)
     }
     return .misbehaveClient(client, fault)
   }

@@ -12,14 +12,15 @@ extension ReplicationProtocol {
 extension Parser {
   /// Parses the arguments of `forge`, such as `R0>R1 as R2 COMMIT v0 n1 A`.
   mutating func forgery() throws(LanguageError) -> Forgery {
-    let from = try replica()
+    let sender = try replica()
     try expect(sign: ">", "> between sender and recipient, as in R0>R1")
-    let to = try principal()
-    let claim = consume("as") ? try claimedSender() : nil
+    let recipient = try principal()
+    let impersonatedReplica = consume("as") ? try claimedSender() : nil
     let expected = "a message such as COMMIT v0 n1 A"
     let token = try word(expected, among: Message.Kind.allCases.map(\.rawValue))
     let kind = try messageKind(token, expected)
-    return Forgery(from: from, to: to, claim: claim, content: try content(of: kind))
+    return Forgery(
+      from: sender, to: recipient, claim: impersonatedReplica, content: try content(of: kind))
   }
 
   /// Parses the replica that a forgery impersonates, which need not exist in this cluster.
@@ -44,7 +45,7 @@ extension Parser {
     case .reply:
       .reply(
         try view(), try requestName(),
-        result: try text("a result, such as LIE", longest: KeyValueStore.maxValueLength))
+        result: try text("a result, such as LIE", maxBytes: KeyValueStore.maxValueLength))
     case .viewChange:
       .viewChange(try view(), stable: try claimedCheckpoint(), prepared: try claimedProofs())
     case .newView: try newView()
@@ -73,10 +74,10 @@ extension Parser {
     {
       sequence = try self.sequence()
     }
-    let origin = consume("of") ? try self.view() : nil
+    let originView = consume("of") ? try self.view() : nil
     var digests: [DigestName] = []
     while !isAtEnd { digests.append(try digestName()) }
-    return .told(kind, Forgery.CrashTolerantFields(view, sequence, of: origin, digests))
+    return .told(kind, Forgery.CrashTolerantFields(view, sequence, of: originView, digests))
   }
 
   /// Parses a forged EPOCH message, which announces a new membership.
@@ -116,10 +117,10 @@ extension Parser {
   /// Parses the fields of a forged NEW-VIEW, as in `v1 from R1 R2 R3 empty`.
   private mutating func newView() throws(LanguageError) -> Forgery.Content {
     let view = try view()
-    var members: [ReplicaID] = []
+    var viewChangeSenders: [ReplicaID] = []
     if consume("from") {
-      repeat { members.append(try replica()) } while !isAtEnd && !nextIs("empty")
+      repeat { viewChangeSenders.append(try replica()) } while !isAtEnd && !nextIs("empty")
     }
-    return .newView(view, from: members, emptyO: consume("empty"))
+    return .newView(view, from: viewChangeSenders, emptyO: consume("empty"))
   }
 }

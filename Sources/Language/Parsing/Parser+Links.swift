@@ -6,12 +6,12 @@ internal import Simulation
 extension Parser {
   /// Parses a link pattern with optional message filters, such as `R1>R2` or `COMMIT *>R2 v0
   /// n1..3`.
-  mutating func traffic() throws(LanguageError) -> LinkPattern {
+  mutating func trafficPattern() throws(LanguageError) -> LinkPattern {
     let kind = try kindIfAny()
     return try link(kind, compactFiltersOnly: false)
   }
 
-  var nextIsKind: Bool {
+  var nextIsMessageKind: Bool {
     guard let next, next.kind == .word else { return false }
     return Message.Kind(rawValue: next.text.uppercased()) != nil
   }
@@ -21,7 +21,7 @@ extension Parser {
     guard let token = next, token.kind == .word else { return nil }
     let isEndpoint =
       vocabulary.looksLikeReplica(token.text) || vocabulary.looksLikeClient(token.text)
-    guard nextIsKind || (second?.kind == .word && !isEndpoint) else { return nil }
+    guard nextIsMessageKind || (secondToken?.kind == .word && !isEndpoint) else { return nil }
     skip()
     return try messageKind(token, "a link such as R1>R2, optionally after a message type")
   }
@@ -64,9 +64,9 @@ extension Parser {
   ) throws(LanguageError) -> MessageFilter {
     var views: ClosedRange<View>?
     var sequences: ClosedRange<SequenceNumber>?
-    while let token = next, token.kind == .word, let first = token.text.lowercased().first {
-      let isView: Bool = first == vocabulary.protocol.terms.viewLetter && token.text.count > 1
-      let letter = isView ? "v" : first
+    while let token = next, token.kind == .word, let firstLetter = token.text.lowercased().first {
+      let isView: Bool = firstLetter == vocabulary.protocol.terms.viewLetter && token.text.count > 1
+      let letter = isView ? "v" : firstLetter
       guard letter == "v" || letter == "n" else { break }
       let digits = token.text.dropFirst()
       guard digits.isEmpty ? !compactFiltersOnly : digits.first?.isNumber == true else { break }
@@ -74,7 +74,7 @@ extension Parser {
         throw unexpected("at most one view, such as v0, and one sequence number, such as n1")
       }
       skip()
-      if letter == "v", let view = Self.viewOfEpoch(token.text) {
+      if letter == "v", let view = Self.epochQualifiedView(token.text) {
         views = view...view
         continue
       }
@@ -102,10 +102,10 @@ extension Parser {
   private func range(
     _ text: Substring, _ expected: String, _ token: Token
   ) throws(LanguageError) -> ClosedRange<Int> {
-    let ends = text.split(separator: ".", omittingEmptySubsequences: false)
-    let isPair = ends.count == 3 && ends[1].isEmpty
-    guard ends.count == 1 || isPair, let low = ends.first.flatMap({ naturalNumber($0) }),
-      let high = ends.last.flatMap({ naturalNumber($0) })
+    let parts = text.split(separator: ".", omittingEmptySubsequences: false)
+    let hasTwoBounds = parts.count == 3 && parts[1].isEmpty
+    guard parts.count == 1 || hasTwoBounds, let low = parts.first.flatMap({ naturalNumber($0) }),
+      let high = parts.last.flatMap({ naturalNumber($0) })
     else { throw parseError("\(token.quotedExcerpt) is not a range", at: token, expected) }
     guard low <= high else {
       throw parseError("\(low) is greater than \(high)", at: token, "the lower number first")
@@ -141,7 +141,7 @@ extension Parser {
     let expected: String = "a message type such as NEW-VIEW, optionally followed by a link"
     let token: Token = try word(expected, among: Message.Kind.allCases.map(\.rawValue))
     let kind: Message.Kind = try messageKind(token, expected)
-    let hasLink: Bool = nextIs(sign: "*") || second?.kind == .sign
+    let hasLink: Bool = nextIs(sign: "*") || secondToken?.kind == .punctuation
     let pattern: LinkPattern =
       hasLink
       ? try link(kind, compactFiltersOnly: false)
@@ -168,14 +168,16 @@ extension Parser {
   // MARK: Percentages
 
   /// Whether a percentage such as `10%` is next.
-  private var nextIsPercentage: Bool { second?.kind == .sign && second?.text == "%" }
+  private var nextIsPercentage: Bool {
+    secondToken?.kind == .punctuation && secondToken?.text == "%"
+  }
 
   /// Parses the arguments of `lose`: `R1>R2 10%` or `10% R1>R2`.
   ///
   /// The default is 100%.
-  mutating func loss() throws(LanguageError) -> Command {
+  mutating func loseCommand() throws(LanguageError) -> Command {
     let leadingPercent = nextIsPercentage ? try percent() : nil
-    let traffic = try traffic()
+    let traffic = try trafficPattern()
     if let leadingPercent { return .lose(traffic, percent: leadingPercent) }
     return .lose(traffic, percent: isAtEnd ? 100 : try percent())
   }
@@ -184,21 +186,21 @@ extension Parser {
   ///
   /// `#31` or `COMMIT R1>R2` duplicates one message. `R1>R2 20%` duplicates that share of all
   /// future messages on the link.
-  mutating func duplication() throws(LanguageError) -> Command {
+  mutating func duplicateCommand() throws(LanguageError) -> Command {
     if nextIsPercentage {
       let percent = try percent()
-      return .duplicateLink(try traffic(), percent: percent)
+      return .duplicateLink(try trafficPattern(), percent: percent)
     }
     if let token = next, token.kind == .word, token.text.hasPrefix("#") {
       return try ifAny(.duplicate(try messageReference()))
     }
-    let start = next
-    let traffic = try traffic()
+    let firstToken = next
+    let traffic = try trafficPattern()
     if nextIsPercentage { return .duplicateLink(traffic, percent: try percent()) }
-    guard traffic.only.kind != nil else {
-      if let start, isAtEnd {
+    guard traffic.filter.kind != nil else {
+      if let firstToken, isAtEnd {
         throw parseError(
-          "`duplicate` needs a message type or a percentage", at: start,
+          "`duplicate` needs a message type or a percentage", at: firstToken,
           "a type before the link to copy one message, or a percentage such as 20% after it")
       }
       throw unexpected("a percentage such as 20%")

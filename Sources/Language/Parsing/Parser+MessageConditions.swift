@@ -46,13 +46,14 @@ extension Parser {
 
   private var nextIsLink: Bool {
     // The `>` in `PREPARE >= 9` is part of a comparison, not of a link.
-    nextIs(sign: "*") || second?.text == "<>" || (second?.text == ">" && third?.text != "=")
+    nextIs(sign: "*") || secondToken?.text == "<>"
+      || (secondToken?.text == ">" && thirdToken?.text != "=")
   }
 
   /// Parses a condition on the set C or P of a VIEW-CHANGE, or V or O of a NEW-VIEW.
   ///
   /// The argument is an entry, such as `2 A` or `R3`, or the word `empty`.
-  mutating func contents(
+  mutating func setContentsCondition(
     of set: ViewChangeSet, _ replica: ReplicaID?
   ) throws(LanguageError) -> Condition {
     if consume("empty") { return .contains(set, nil, nil, try scope(replica)) }
@@ -64,12 +65,12 @@ extension Parser {
   /// Parses the condition after `disk`, which applies to a replica's stored state instead of its
   /// memory.
   mutating func diskCondition(_ replica: ReplicaID?) throws(LanguageError) -> Condition {
-    let words = ["pre-prepared", "prepared", "committed", "view", "changing", "stable"]
-    let expected = "a state that is stored on disk: \(words.joined(separator: ", "))"
+    let diskKeywords = ["pre-prepared", "prepared", "committed", "view", "changing", "stable"]
+    let expected = "a state that is stored on disk: \(diskKeywords.joined(separator: ", "))"
     guard let token = next else { throw unexpected(expected) }
-    guard words.contains(token.text.lowercased()) else {
+    guard diskKeywords.contains(token.text.lowercased()) else {
       throw parseError(
-        "\(token.quotedExcerpt) is not stored on disk", at: token, expected, among: words)
+        "\(token.quotedExcerpt) is not stored on disk", at: token, expected, among: diskKeywords)
     }
     let condition = try predicate(of: replica)
     if case .measure = condition {

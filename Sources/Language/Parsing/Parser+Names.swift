@@ -63,10 +63,10 @@ extension Parser {
         at: token
       ).withKind(.unknownNode)
     }
-    let nearest = nearestWord(to: token.text, among: vocabulary.clients.map(\.description))
+    let closestName = nearestWord(to: token.text, among: vocabulary.clients.map(\.description))
     return LanguageError(
       line: line, column: token.column, problem: "\(token.quotedExcerpt) is not a client",
-      expected: expected, nearest: nearest.map { $0 + suffix })
+      expected: expected, closestValidWord: closestName.map { $0 + suffix })
   }
 
   /// Parses a request's client and timestamp, as in `alice/3`.
@@ -76,18 +76,18 @@ extension Parser {
 
   func requestName(_ token: Token) throws(LanguageError) -> RequestName {
     let parts = token.text.split(separator: "/", omittingEmptySubsequences: false)
-    guard parts.count == 2, let name = parts.first, let number = parts.last else {
+    guard parts.count == 2, let name = parts.first, let timestampText = parts.last else {
       throw parseError(
         "\(token.quotedExcerpt) is not a request", at: token, "a request such as alice/1")
     }
     let clientToken = Token(kind: .word, text: String(name), column: token.column)
     guard let client = vocabulary.client(named: clientToken.text) else {
-      throw unknownClientError(clientToken, "a request such as alice/1", "/\(number)")
+      throw unknownClientError(clientToken, "a request such as alice/1", "/\(timestampText)")
     }
-    guard let timestamp = naturalNumber(number) else {
+    guard let timestamp = naturalNumber(timestampText) else {
       throw parseError(
-        "\(Token(kind: .word, text: String(number), column: 0).quotedExcerpt) is not a request number",
-        at: token, "0 to \(greatestNumber)")
+        "\(Token(kind: .word, text: String(timestampText), column: 0).quotedExcerpt) is not a request number",
+        at: token, "0 to \(maxNumber)")
     }
     return RequestName(client, Timestamp(timestamp))
   }
@@ -121,7 +121,7 @@ extension Parser {
   /// Parses a view: `1` or `v1`, `1.0` or `v1.0` for view 0 of epoch 1, or `b1.0` for a Multi-Paxos
   /// ballot.
   mutating func view() throws(LanguageError) -> View {
-    if let token = next, token.kind == .word, let view = Self.viewOfEpoch(token.text) {
+    if let token = next, token.kind == .word, let view = Self.epochQualifiedView(token.text) {
       skip()
       return view
     }
@@ -131,7 +131,7 @@ extension Parser {
   }
 
   /// Parses a view that is written with its epoch, such as `1.2` or `v1.2`; nil for any other text.
-  static func viewOfEpoch(_ text: String) -> View? {
+  static func epochQualifiedView(_ text: String) -> View? {
     let parts = (["v", "b"].contains(text.first?.lowercased()) ? text.dropFirst() : text[...])
       .split(separator: ".", omittingEmptySubsequences: false)
     guard parts.count == 2, let epoch = naturalNumber(parts[0]),
@@ -150,7 +150,7 @@ extension Parser {
     if let number = naturalNumber(digits) { return number }
     let isDigits = !digits.isEmpty && digits.allSatisfy { ("0"..."9").contains($0) }
     throw isDigits
-      ? parseError("\(token.quotedExcerpt) is too large", at: token, "at most \(greatestNumber)")
+      ? parseError("\(token.quotedExcerpt) is too large", at: token, "at most \(maxNumber)")
       : parseError("\(token.quotedExcerpt) is not a number", at: token, expected)
   }
 
@@ -158,32 +158,32 @@ extension Parser {
   mutating func duration() throws(LanguageError) -> Duration {
     let expected = "a time such as 500ms, 1.5s or 800us"
     let token = try word(expected)
-    guard let time = TimeLiteral.microseconds(token.text) else {
+    guard let microseconds = TimeLiteral.microseconds(token.text) else {
       throw LanguageError(
         line: line, column: token.column, problem: "\(token.quotedExcerpt) is not a time",
-        expected: expected, nearest: naturalNumber(token.text).map { "\($0)ms" })
+        expected: expected, closestValidWord: naturalNumber(token.text).map { "\($0)ms" })
     }
-    return Duration(microseconds: time)
+    return Duration(microseconds: microseconds)
   }
 
   /// Parses a word or quoted string of at most `maxBytes` bytes of UTF-8.
   ///
   /// The result is in Unicode's composed form unless `skipsNormalisation` is set.
-  mutating func text(_ expected: String, longest: Int) throws(LanguageError) -> String {
-    guard let token = next, token.kind != .sign else { throw unexpected(expected) }
+  mutating func text(_ expected: String, maxBytes: Int) throws(LanguageError) -> String {
+    guard let token = next, token.kind != .punctuation else { throw unexpected(expected) }
     // Unicode composition leaves at least a third of the bytes, so a string over three times the
     // limit can be rejected without composing it.
-    let keepsOriginal = skipsNormalisation || token.text.utf8.count > 3 * longest
-    let text = keepsOriginal ? token.text : composed(token.text)
-    try check(text, longest: longest, at: token)
+    let keepsOriginal = skipsNormalisation || token.text.utf8.count > 3 * maxBytes
+    let text = keepsOriginal ? token.text : normalisedToNFC(token.text)
+    try checkLength(text, maxBytes: maxBytes, at: token)
     skip()
     return text
   }
 
-  func check(_ text: String, longest: Int, at token: Token) throws(LanguageError) {
+  func checkLength(_ text: String, maxBytes: Int, at token: Token) throws(LanguageError) {
     let count = text.utf8.count
-    if count > longest {
-      throw parseError("this text is too long at \(count) bytes", at: token, "at most \(longest)")
+    if count > maxBytes {
+      throw parseError("this text is too long at \(count) bytes", at: token, "at most \(maxBytes)")
     }
   }
 }

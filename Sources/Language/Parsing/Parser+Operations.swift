@@ -9,12 +9,12 @@ extension Parser {
     let expected = "an operation: \(operationWords.joined(separator: ", "))"
     if let token = next, token.kind == .quoted {
       skip()
-      var inner = try Parser(
+      var innerParser = try Parser(
         token.text, in: vocabulary, line: line, firstColumn: token.column + 1, isLiteral: true)
-      inner.skipsNormalisation = skipsNormalisation
-      if inner.next?.kind == .quoted { throw inner.unexpected(expected) }
-      let operation = try inner.operation()
-      try inner.expectEnd()
+      innerParser.skipsNormalisation = skipsNormalisation
+      if innerParser.next?.kind == .quoted { throw innerParser.unexpected(expected) }
+      let operation = try innerParser.operation()
+      try innerParser.expectEnd()
       return operation
     }
     let token = try word(expected, among: operationWords)
@@ -69,11 +69,11 @@ extension Parser {
   }
 
   private mutating func key() throws(LanguageError) -> String {
-    try text("a key, such as x", longest: Operation.maxTextLength)
+    try text("a key, such as x", maxBytes: Operation.maxTextLength)
   }
 
   private mutating func value() throws(LanguageError) -> String {
-    try text("a value, such as 1 or \"a b\"", longest: Operation.maxTextLength)
+    try text("a value, such as 1 or \"a b\"", maxBytes: Operation.maxTextLength)
   }
 
   private mutating func amount() throws(LanguageError) -> Int {

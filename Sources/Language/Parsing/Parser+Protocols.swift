@@ -28,9 +28,9 @@ extension Parser {
     of protocols: [ReplicationProtocol],
     _ read: (inout Parser) throws(LanguageError) -> Value
   ) throws(LanguageError) -> Value {
-    let original = vocabulary
-    defer { vocabulary = original }
-    if let first = protocols.first { vocabulary = original.equivalent(in: first) }
+    let originalVocabulary = vocabulary
+    defer { vocabulary = originalVocabulary }
+    if let first = protocols.first { vocabulary = originalVocabulary.equivalent(in: first) }
     return try read(&self)
   }
 }
@@ -40,8 +40,9 @@ extension Vocabulary {
   /// of faults.
   package func equivalent(in other: ReplicationProtocol) -> Vocabulary {
     guard other != `protocol` else { return self }
-    let faults = max(1, (replicaCount - 1) / (`protocol`.replicas(tolerating: 1) - 1))
+    let toleratedFaultCount = max(1, (replicaCount - 1) / (`protocol`.replicas(tolerating: 1) - 1))
     return Vocabulary(
-      replicaCount: other.replicas(tolerating: faults), clientCount: clientCount, of: other)
+      replicaCount: other.replicas(tolerating: toleratedFaultCount), clientCount: clientCount,
+      of: other)
   }
 }

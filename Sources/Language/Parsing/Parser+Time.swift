@@ -5,7 +5,7 @@ package import Simulation
 /// which help shows them.
 ///
 /// `step` is not listed, because it is a timeline command only when a count follows it.
-package let timeWords = ["back", "next", "goto", "name", "note", "break", "watch", "forget"]
+package let timelineKeywords = ["back", "next", "goto", "name", "note", "break", "watch", "forget"]
 
 extension TimeCommand {
   /// Parses a timeline command, such as `back until R2 prepared 1`.
@@ -19,17 +19,17 @@ extension TimeCommand {
 extension Parser {
   /// Whether a timeline command is next, rather than a command that changes the simulation.
   var nextIsTimeCommand: Bool {
-    nextIs("step") ? second != nil : timeWords.contains { nextIs($0) }
+    nextIs("step") ? secondToken != nil : timelineKeywords.contains { nextIs($0) }
   }
 
   mutating func timeCommand() throws(LanguageError) -> TimeCommand {
-    let words = ["step"] + timeWords
-    let token = try word(words.joined(separator: ", "), among: words)
+    let keywords = ["step"] + timelineKeywords
+    let token = try word(keywords.joined(separator: ", "), among: keywords)
     switch token.text.lowercased() {
-    case "step": return .forward(try count())
-    case "back": return try back()
+    case "step": return .forward(try stepCount())
+    case "back": return try backCommand()
     case "next": return .next(try navigationTarget("the kind of event to jump to"))
-    case "goto": return try goTo()
+    case "goto": return try gotoCommand()
     case "name": return .name(try branchName())
     case "note": return .note(try narration())
     case "break":
@@ -42,17 +42,17 @@ extension Parser {
     default:
       throw parseError(
         "\(token.quotedExcerpt) is not a timeline command", at: token,
-        words.joined(separator: ", "),
-        among: words)
+        keywords.joined(separator: ", "),
+        among: keywords)
     }
   }
 
   /// Parses the argument of `back`: a number of steps, a time, `until` with a condition, or a kind
   /// of event.
-  private mutating func back() throws(LanguageError) -> TimeCommand {
+  private mutating func backCommand() throws(LanguageError) -> TimeCommand {
     guard let next else { return .back(1) }
     if consume("until") { return .backUntil(try condition()) }
-    if next.kind == .word, isDigits(next.text) { return .back(try count()) }
+    if next.kind == .word, isDigits(next.text) { return .back(try stepCount()) }
     if next.kind == .word, next.text.first?.isNumber == true { return .backFor(try duration()) }
     return .previous(
       try navigationTarget(
@@ -63,10 +63,10 @@ extension Parser {
   private mutating func navigationTarget(
     _ expected: String, _ otherKeywords: [String] = []
   ) throws(LanguageError) -> NavigationTarget {
-    let words = NavigationTarget.withoutArguments.map(\.keyword) + ["at", "change"]
+    let keywords = NavigationTarget.withoutArguments.map(\.keyword) + ["at", "change"]
     let expected =
-      "\(expected): \(words.dropLast(2).joined(separator: ", ")), at R2, change R1 view"
-    let token = try word(expected, among: words + otherKeywords)
+      "\(expected): \(keywords.dropLast(2).joined(separator: ", ")), at R2, change R1 view"
+    let token = try word(expected, among: keywords + otherKeywords)
     if token.text.lowercased() == "at" { return .at(try replica()) }
     if token.text.lowercased() == "change" { return .change(try watchExpression()) }
     guard
@@ -76,14 +76,14 @@ extension Parser {
     else {
       throw parseError(
         "\(token.quotedExcerpt) is not a kind of event", at: token, expected,
-        among: words + otherKeywords)
+        among: keywords + otherKeywords)
     }
     return target
   }
 
   /// Parses the argument of `goto`, such as `41`, `41 of crash-R2`, `start`, `end`, `crash-R2` or
   /// `3.2s`.
-  private mutating func goTo() throws(LanguageError) -> TimeCommand {
+  private mutating func gotoCommand() throws(LanguageError) -> TimeCommand {
     guard let token = next, token.kind == .word else {
       throw unexpected("a step such as 41, a time such as 3.2s, a branch name, start or end")
     }
@@ -108,13 +108,13 @@ extension Parser {
     let expected =
       "1 to \(Branch.maxNameLength) letters, digits, - or _, but not digits alone, as in crash-R2"
     return try word(as: "a valid branch name", expected) { text in
-      let name: String = composed(text)
+      let name: String = normalisedToNFC(text)
       return Branch.isValidName(name) ? name : nil
     }
   }
 
   /// Parses a positive number of steps.
-  private mutating func count() throws(LanguageError) -> Int {
+  private mutating func stepCount() throws(LanguageError) -> Int {
     let token = next
     let count = try stepNumber("a number of steps, such as 12")
     if count == 0, let token {
@@ -130,7 +130,7 @@ extension Parser {
     let token = try word(expected)
     if let number = naturalNumber(token.text) { return number }
     throw isDigits(token.text)
-      ? parseError("\(token.quotedExcerpt) is too large", at: token, "at most \(greatestNumber)")
+      ? parseError("\(token.quotedExcerpt) is too large", at: token, "at most \(maxNumber)")
       : parseError("\(token.quotedExcerpt) is not a number", at: token, expected)
   }
 

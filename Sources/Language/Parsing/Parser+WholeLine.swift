@@ -1,7 +1,7 @@
 /// Parsing of a whole line, with retries that convert Unicode arrows and full-width characters to
 /// ASCII.
 extension Parser {
-  typealias Production<Value> = (inout Parser) throws(LanguageError) -> Value
+  typealias ParseFunction<Value> = (inout Parser) throws(LanguageError) -> Value
 
   /// The maximum number of times that one line is reparsed with some of its words converted to
   /// ASCII.
@@ -14,23 +14,23 @@ extension Parser {
   /// If parsing fails, words near the error are converted to ASCII and the line is parsed again. A
   /// conversion is kept only if parsing then gets further, so valid non-ASCII text, such as the
   /// value in `put x 你好，世界`, is never changed.
-  func parseLine<Value>(_ read: Production<Value>) throws(LanguageError) -> Value {
+  func parseLine<Value>(_ read: ParseFunction<Value>) throws(LanguageError) -> Value {
     var parser: Parser = self
     var result: Result<Value, LanguageError> = attempt(read)
     for _ in 0..<Self.maxConversions {
       guard case .failure(let error) = result, tokens.count <= 5 * Self.maxConversions,
-        let improvement = parser.retryWithASCII(after: error, read)
+        let betterAttempt = parser.retryWithASCII(after: error, read)
       else { break }
-      (parser, result) = improvement
+      (parser, result) = betterAttempt
     }
     switch result {
     case .success(let value): return value
     case .failure(let error):
-      throw parser.decimalCommaError(at: error, read) ?? parser.namingCharacter(in: error)
+      throw parser.decimalCommaError(at: error, read) ?? parser.addingCharacterName(in: error)
     }
   }
 
-  private func attempt<Value>(_ read: Production<Value>) -> Result<Value, LanguageError> {
+  private func attempt<Value>(_ read: ParseFunction<Value>) -> Result<Value, LanguageError> {
     var parser: Parser = self
     do throws(LanguageError) {
       let value: Value = try read(&parser)
@@ -42,19 +42,19 @@ extension Parser {
   /// Converts words near the error to ASCII, and returns the first attempt that parses past the
   /// error.
   private func retryWithASCII<Value>(
-    after error: LanguageError, _ read: Production<Value>
+    after error: LanguageError, _ read: ParseFunction<Value>
   ) -> (Parser, Result<Value, LanguageError>)? {
     guard let tokenIndex = tokens.lastIndex(where: { $0.column <= error.column }) else {
       return nil
     }
     let nearbyIndices: Range<Int> = (tokenIndex - 3..<tokenIndex + 4).clamped(to: tokens.indices)
-    let order: [Int] = nearbyIndices.sorted {
+    let indicesByDistance: [Int] = nearbyIndices.sorted {
       (abs($0 - tokenIndex), $1) < (abs($1 - tokenIndex), $0)
     }
-    guard order.contains(where: { tokens[$0].firstNonASCII != nil }) else { return nil }
-    for range in order.map({ $0..<$0 + 1 }) + [tokenIndex..<nearbyIndices.upperBound] {
+    guard indicesByDistance.contains(where: { tokens[$0].firstNonASCII != nil }) else { return nil }
+    for range in indicesByDistance.map({ $0..<$0 + 1 }) + [tokenIndex..<nearbyIndices.upperBound] {
       for withLetters in [false, true] {
-        let parser: Parser = converting(range, withLetters: withLetters)
+        let parser: Parser = convertingToASCII(range, withLetters: withLetters)
         guard parser.tokens != tokens else { continue }
         let result: Result<Value, LanguageError> = parser.attempt(read)
         if case .failure(let newError) = result, newError.column <= error.column { continue }
@@ -66,18 +66,18 @@ extension Parser {
 
   /// Returns a parser whose tokens in `range` have ASCII punctuation and, if `withLetters` is true,
   /// ASCII letters and digits.
-  private func converting(_ range: Range<Int>, withLetters: Bool) -> Parser {
+  private func convertingToASCII(_ range: Range<Int>, withLetters: Bool) -> Parser {
     var parser: Parser = self
     for tokenIndex in range.reversed() where tokens[tokenIndex].firstNonASCII != nil {
       let ascii: [String] = tokens[tokenIndex].text.unicodeScalars.map { scalar in
-        let letter: Character? = withLetters ? Typography.fullWidth(scalar) : nil
+        let letter: Character? = withLetters ? Typography.asciiFromFullWidth(scalar) : nil
         return Typography.asciiPunctuation(scalar) ?? String(letter ?? Character(scalar))
       }
       var lexer: Lexer = Lexer(
         ascii.joined(), line: line, firstColumn: tokens[tokenIndex].column, isLiteral: true)
-      guard let parts = try? lexer.tokens() else { continue }
+      guard let convertedTokens = try? lexer.tokens() else { continue }
       parser.tokens[tokenIndex..<(lexer.hasComment ? parser.tokens.count : tokenIndex + 1)] =
-        parts[...]
+        convertedTokens[...]
     }
     return parser
   }
@@ -86,37 +86,42 @@ extension Parser {
   ///
   /// Commas are rejected because `1,500s` is ambiguous.
   private func decimalCommaError<Value>(
-    at error: LanguageError, _ read: Production<Value>
+    at error: LanguageError, _ read: ParseFunction<Value>
   ) -> LanguageError? {
     guard let tokenIndex = tokens.lastIndex(where: { $0.column <= error.column }) else {
       return nil
     }
-    for comma in tokenIndex...tokenIndex + 1 where comma > 0 && comma + 1 < tokens.count {
-      let (before, after): (Token, Token) = (tokens[comma - 1], tokens[comma + 1])
-      guard tokens[comma].kind == .sign, tokens[comma].text == ",",
-        naturalNumber(before.text) != nil, after.column == before.column + before.text.count + 1
+    for commaIndex in tokenIndex...tokenIndex + 1
+    where commaIndex > 0 && commaIndex + 1 < tokens.count {
+      let (tokenBefore, tokenAfter): (Token, Token) = (
+        tokens[commaIndex - 1], tokens[commaIndex + 1]
+      )
+      guard tokens[commaIndex].kind == .punctuation, tokens[commaIndex].text == ",",
+        naturalNumber(tokenBefore.text) != nil,
+        tokenAfter.column == tokenBefore.column + tokenBefore.text.count + 1
       else { continue }
-      let digits: Int = after.text.prefix(while: \.isNumber).count
-      let separators: [String] = digits == 3 && before.text != "0" ? ["", "."] : ["."]
-      let numbers: [String] = separators.map { before.text + $0 + after.text }.filter { number in
-        var parser: Parser = self
-        parser.tokens[comma - 1...comma + 1] = [
-          Token(kind: .word, text: number, column: before.column)
-        ]
-        return digits > 0 && (try? parser.attempt(read).get()) != nil
-      }
-      guard let first = numbers.first else { continue }
+      let digitCount: Int = tokenAfter.text.prefix(while: \.isNumber).count
+      let separators: [String] = digitCount == 3 && tokenBefore.text != "0" ? ["", "."] : ["."]
+      let validSpellings: [String] = separators.map { tokenBefore.text + $0 + tokenAfter.text }
+        .filter { number in
+          var parser: Parser = self
+          parser.tokens[commaIndex - 1...commaIndex + 1] = [
+            Token(kind: .word, text: number, column: tokenBefore.column)
+          ]
+          return digitCount > 0 && (try? parser.attempt(read).get()) != nil
+        }
+      guard let firstSpelling = validSpellings.first else { continue }
       return LanguageError(
-        line: line, column: before.column, problem: "a number cannot contain a comma",
-        expected: numbers.count > 1 ? numbers.joined(separator: " or ") : nil,
-        nearest: numbers.count > 1 ? nil : first)
+        line: line, column: tokenBefore.column, problem: "a number cannot contain a comma",
+        expected: validSpellings.count > 1 ? validSpellings.joined(separator: " or ") : nil,
+        closestValidWord: validSpellings.count > 1 ? nil : firstSpelling)
     }
     return nil
   }
 
   /// Extends an error with the name of an invisible or look-alike character in the word, such as a
   /// Cyrillic letter in `сrash`.
-  private func namingCharacter(in error: LanguageError) -> LanguageError {
+  private func addingCharacterName(in error: LanguageError) -> LanguageError {
     guard let token = tokens.first(where: { $0.column == error.column }),
       error.problem.contains(token.quotedExcerpt), let scalar = token.firstNonASCII,
       !scalar.properties.isAlphabetic
@@ -126,7 +131,7 @@ extension Parser {
     return LanguageError(
       line: line, column: error.column,
       problem: "\(error.problem) (it contains U+\(Lexer.hexadecimal(scalar))\(name))",
-      expected: error.expected, nearest: error.nearest)
+      expected: error.expected, closestValidWord: error.closestValidWord)
   }
 }
 

@@ -15,7 +15,7 @@ package struct Parser {
   /// The number of operators parsed so far in the current condition.
   var operatorCount = 0
   /// How many `in PROTOCOL` prefixes the command has so far.
-  var nesting: Int = 0
+  var protocolPrefixCount: Int = 0
 
   package init(
     _ text: String, in vocabulary: Vocabulary, line: Int = 1, firstColumn: Int = 1,
@@ -35,10 +35,10 @@ package struct Parser {
   package var next: Token? { isAtEnd ? nil : tokens[index] }
 
   /// The token after the next.
-  var second: Token? { index + 1 < tokens.count ? tokens[index + 1] : nil }
+  var secondToken: Token? { index + 1 < tokens.count ? tokens[index + 1] : nil }
 
   /// The third unread token, if there is one.
-  var third: Token? { index + 2 < tokens.count ? tokens[index + 2] : nil }
+  var thirdToken: Token? { index + 2 < tokens.count ? tokens[index + 2] : nil }
 
   /// The column of the next token, or of the end of the line.
   package var column: Int { next?.column ?? endColumn }
@@ -56,7 +56,7 @@ package struct Parser {
   }
 
   func nextIs(sign: String) -> Bool {
-    guard let next, next.kind == .sign else { return false }
+    guard let next, next.kind == .punctuation else { return false }
     return next.text == sign
   }
 
@@ -100,7 +100,7 @@ package struct Parser {
   ///
   /// For any other word, the error says that the word is not `noun`, as in `"x" is not a step`.
   mutating func number(
-    as noun: String, _ expected: String, in range: ClosedRange<Int> = 0...greatestNumber
+    as noun: String, _ expected: String, in range: ClosedRange<Int> = 0...maxNumber
   ) throws(LanguageError) -> Int {
     try word(as: noun, expected) { naturalNumber($0).flatMap { range.contains($0) ? $0 : nil } }
   }
@@ -130,6 +130,6 @@ package struct Parser {
   ) -> LanguageError {
     LanguageError(
       line: line, column: token.column, problem: problem, expected: expected,
-      nearest: nearestWord(to: token.text, among: words))
+      closestValidWord: nearestWord(to: token.text, among: words))
   }
 }

@@ -5,7 +5,7 @@ package struct Token: Hashable, Sendable {
     /// A quoted string, with the quotation marks removed and the escapes resolved.
     case quoted
     /// A punctuation mark, such as `>` or `,`.
-    case sign
+    case punctuation
   }
 
   package let kind: Kind
@@ -18,10 +18,10 @@ package struct Token: Hashable, Sendable {
 
   /// The token's text, truncated if it is long.
   var excerpt: String {
-    let beginning = text.unicodeScalars.prefix(Self.longestExcerpt)
+    let beginning = text.unicodeScalars.prefix(Self.maxExcerptLength)
     return beginning.endIndex == text.endIndex ? text : String(beginning.dropLast()) + "…"
   }
 
   /// The maximum number of a token's scalars that an error message quotes.
-  private static let longestExcerpt = 60
+  private static let maxExcerptLength = 60
 }

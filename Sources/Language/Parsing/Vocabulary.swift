@@ -88,12 +88,12 @@ package struct Vocabulary: Hashable, Sendable {
 }
 
 /// The largest view, sequence number, timestamp or message number that the language takes.
-let greatestNumber = 1_000_000_000
+let maxNumber = 1_000_000_000
 
 /// Parses decimal digits; nil for any other text or a number above `greatestNumber`.
 package func naturalNumber(_ text: some StringProtocol) -> Int? {
   let digits = text.unicodeScalars
   guard !digits.isEmpty, digits.allSatisfy({ ("0"..."9").contains($0) }) else { return nil }
-  guard let number = Int(text), number <= greatestNumber else { return nil }
+  guard let number = Int(text), number <= maxNumber else { return nil }
   return number
 }

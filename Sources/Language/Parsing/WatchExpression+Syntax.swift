@@ -70,7 +70,7 @@ extension Parser {
       case "executed": quantity = .executed
       case "phase": quantity = .phase(try sequence())
       case "holds":
-        quantity = .value(key: try text("a key, such as x", longest: Operation.maxTextLength))
+        quantity = .value(key: try text("a key, such as x", maxBytes: Operation.maxTextLength))
       default:
         throw parseError(
           "\(token.quotedExcerpt) cannot be watched", at: token, expected,

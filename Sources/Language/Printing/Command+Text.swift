@@ -24,24 +24,24 @@ extension Command {
     case .restart(let replica): "restart \(replica)"
     case .restartEmpty(let replica): "restart \(replica) amnesia"
     case .corruptState(let replica): "corrupt \(replica)"
-    case .fire(let principal, let timer): "fire \(principal) \(timer.word)"
+    case .fire(let principal, let timer): "fire \(principal) \(timer.keyword)"
     case .spreadTimers(let time):
       time > .seconds(0) ? "timers spread \(time.text)" : "timers tie"
     case .delay(let link, let time): "delay \(link.text) \(time.text)"
     case .jitter(let link, let time): "jitter \(link.text) \(time.text)"
     case .holdLink(let link):
-      link.only.kind == nil ? "hold \(link.text)" : "hold every \(link.text)"
+      link.filter.kind == nil ? "hold \(link.text)" : "hold every \(link.text)"
     case .cut(let link): "cut \(link.text)"
     case .lose(let link, let percent): "lose \(link.text) \(percent)%"
     case .duplicateLink(let link, let percent): "duplicate \(link.text) \(percent)%"
     case .heal(nil): "heal"
     case .heal(let link?): "heal \(link.text)"
-    case .partition(let groups): "partition " + groups.map(Self.group).joined(separator: " | ")
+    case .partition(let groups): "partition " + groups.map(Self.groupText).joined(separator: " | ")
     case .timeout(let replica, let time): "timeout \(replica) \(time.text)"
     case .rule(let rule, let isOn): "rule \(rule.name) \(isOn ? "on" : "off")"
     case .twin(let replica, []): "twin \(replica)"
     case .twin(let replica, let groups):
-      "twin \(replica) " + groups.map(Self.group).joined(separator: " | ")
+      "twin \(replica) " + groups.map(Self.groupText).joined(separator: " | ")
     case .silence(let replica): "silence \(replica)"
     case .equivocate(let replica, let equivocation): "equivocate \(replica)\(equivocation.text)"
     case .misbehave(let replica, let fault): "misbehave \(replica) \(fault.text)"
@@ -52,7 +52,7 @@ extension Command {
     }
   }
 
-  private static func group(_ members: [Principal]) -> String {
+  private static func groupText(_ members: [Principal]) -> String {
     members.map(\.description).joined(separator: " ")
   }
 }
@@ -147,7 +147,8 @@ extension Alteration {
     case .repeated(let duration): "repeat \(duration.text)"
     case .stale: "stale"
     case .corrupt: "corrupt"
-    case .entry(let set, let entry, let inner): "\(set.rawValue) \(entry.text) \(inner.text)"
+    case .entry(let set, let entry, let entryAlteration):
+      "\(set.rawValue) \(entry.text) \(entryAlteration.text)"
     }
   }
 }

@@ -3,17 +3,17 @@ package import Simulation
 
 extension Condition {
   /// The precedence of the operators, from lowest to highest.
-  private enum Precedence: Int { case among, or, and, not }
+  private enum Precedence: Int { case protocolPrefix, or, and, not }
 
   /// The condition in scenario syntax, which parses back to the same condition.
-  package var text: String { text(within: .among) }
+  package var text: String { text(within: .protocolPrefix) }
 
   /// Prints the condition, in parentheses if its operator has lower precedence than `outer`.
   private func text(within outer: Precedence) -> String {
     switch self {
     case .or(let left, let right):
       let text = "\(left.text(within: .or)) or \(right.text(within: .and))"
-      return outer == .or || outer == .among ? text : "(\(text))"
+      return outer == .or || outer == .protocolPrefix ? text : "(\(text))"
     case .and(let left, let right):
       let text = "\(left.text(within: .and)) and \(right.text(within: .not))"
       return outer == .not ? "(\(text))" : text
@@ -21,8 +21,8 @@ extension Condition {
     case .among(let protocols, let condition):
       // An `in` prefix applies to everything after it, so it needs parentheses inside any other
       // operator.
-      let text = "\(Language.protocolPrefix(protocols)) \(condition.text(within: .among))"
-      return outer == .among ? text : "(\(text))"
+      let text = "\(Language.protocolPrefix(protocols)) \(condition.text(within: .protocolPrefix))"
+      return outer == .protocolPrefix ? text : "(\(text))"
     default: return simpleText
     }
   }
@@ -37,20 +37,20 @@ extension Condition {
   private func simpleText(with prefix: String) -> String {
     switch self {
     case .phase(let phase, let n, let digest, let scope):
-      scope.qualifying(prefix + "\(phase.word) \(n.number)\(Self.suffix(digest?.text))")
+      scope.qualifying(prefix + "\(phase.name) \(n.number)\(Self.withLeadingSpace(digest?.text))")
     case .tentative(let n, let digest, let scope):
-      scope.qualifying("tentative \(n.number)\(Self.suffix(digest?.text))")
+      scope.qualifying("tentative \(n.number)\(Self.withLeadingSpace(digest?.text))")
     case .rolledBack(let n, let digest, let scope):
-      scope.qualifying("rolled-back \(n.number)\(Self.suffix(digest?.text))")
+      scope.qualifying("rolled-back \(n.number)\(Self.withLeadingSpace(digest?.text))")
     case .executed(let n, let digest, let scope):
-      scope.qualifying("executed \(n.number)\(Self.suffix(digest?.text))")
+      scope.qualifying("executed \(n.number)\(Self.withLeadingSpace(digest?.text))")
     case .view(let view, let scope): scope.qualifying(prefix + "view \(view.name)")
     case .changing(let view, let scope): scope.qualifying(prefix + "changing \(view.name)")
     case .stable(let n, let scope): scope.qualifying(prefix + "stable \(n.number)")
     case .value(let key, let value, let scope):
       scope.qualifying("holds \(quotedIfNeeded(key)) \(quotedIfNeeded(value))")
     case .accepted(let name, let result):
-      "\(name) accepted\(Self.suffix(result.map(quotedIfNeeded)))"
+      "\(name) accepted\(Self.withLeadingSpace(result.map(quotedIfNeeded)))"
     case .crashed(let replica): "\(replica) crashed"
     case .faulty(let replica): "\(replica) faulty"
     case .measure(let measure, let relation, let number, let scope):
@@ -66,10 +66,10 @@ extension Condition {
         + (relation == .atLeast && number == 1 ? "" : " \(relation.rawValue) \(number)")
     case .contains(let set, nil, _, let scope): scope.qualifying("\(set.rawValue) empty")
     case .contains(let set, let entry?, let digest, let scope):
-      scope.qualifying("\(set.rawValue) \(entry.text)\(Self.suffix(digest?.text))")
+      scope.qualifying("\(set.rawValue) \(entry.text)\(Self.withLeadingSpace(digest?.text))")
     case .disk(let inner): inner.simpleText(with: "disk ")
-    case .timer(let owner, let name): "\(owner) timer \(name.word)"
-    case .violated(let invariant): "violated\(Self.suffix(invariant?.name))"
+    case .timer(let owner, let name): "\(owner) timer \(name.keyword)"
+    case .violated(let invariant): "violated\(Self.withLeadingSpace(invariant?.name))"
     case .idle: "idle"
     case .time(let instant): "time \(instant.text)"
     case .not, .and, .or, .among: text
@@ -79,25 +79,25 @@ extension Condition {
   /// Prints a `sent` condition without its count, as in `R1 sent VIEW-CHANGE v2` or `sent COMMIT
   /// R1>R2`.
   private static func sentText(_ pattern: LinkPattern) -> String {
-    let kind = pattern.only.kind.map { " \($0.rawValue)" } ?? ""
-    let isToAnyRecipient = pattern == LinkPattern(from: pattern.from, to: nil, only: pattern.only)
+    let kind = pattern.filter.kind.map { " \($0.rawValue)" } ?? ""
+    let isToAnyRecipient = pattern == LinkPattern(from: pattern.from, to: nil, only: pattern.filter)
     if isToAnyRecipient, pattern.from != nil || !kind.isEmpty {
       let sender = pattern.from.map { "\($0) " } ?? ""
-      return "\(sender)sent\(kind)\(pattern.only.suffix)"
+      return "\(sender)sent\(kind)\(pattern.filter.suffix)"
     }
     return "sent \(pattern.text)"
   }
 
-  private static func suffix(_ text: String?) -> String { text.map { " " + $0 } ?? "" }
+  private static func withLeadingSpace(_ text: String?) -> String { text.map { " " + $0 } ?? "" }
 }
 
 extension Scope {
   /// Adds this scope to a condition's text, as a leading replica name or a trailing `at` clause.
-  fileprivate func qualifying(_ sentence: String) -> String {
+  fileprivate func qualifying(_ conditionText: String) -> String {
     switch self {
-    case .replica(let replica): "\(replica) \(sentence)"
-    case .allCorrect: "\(sentence) at all correct"
-    case .anyCorrect: "\(sentence) at any correct"
+    case .replica(let replica): "\(replica) \(conditionText)"
+    case .allCorrect: "\(conditionText) at all correct"
+    case .anyCorrect: "\(conditionText) at any correct"
     }
   }
 }

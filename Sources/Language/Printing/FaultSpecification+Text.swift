@@ -31,19 +31,19 @@ extension FaultTarget {
     if let recipients {
       text += " to " + recipients.map(\.description).joined(separator: ",")
     }
-    if let numbers {
-      text += " n " + Self.range(numbers.lowerBound.number, numbers.upperBound.number)
+    if let sequences {
+      text += " n " + Self.rangeText(sequences.lowerBound.number, sequences.upperBound.number)
     }
     if let views {
       // The range syntax covers only views of epoch 0, so for a later epoch print a single view,
       // such as `1.2`.
       let (first, last): (View, View) = (views.lowerBound, views.upperBound)
-      text += " v " + (first.epoch > 0 ? first.name : Self.range(first.number, last.number))
+      text += " v " + (first.epoch > 0 ? first.name : Self.rangeText(first.number, last.number))
     }
     return text
   }
 
-  private static func range(_ low: Int, _ high: Int) -> String {
+  private static func rangeText(_ low: Int, _ high: Int) -> String {
     low == high ? "\(low)" : "\(low)..\(high)"
   }
 }

@@ -40,8 +40,9 @@ extension DigestName {
 extension LinkPattern {
   /// The pattern in scenario syntax, such as `R1>R2`, `R3'<>*` or `COMMIT *>R2 v0 n1..3`.
   package var text: String {
-    let ends = "\(Self.text(from, fromTwin))\(bothWays ? "<>" : ">")\(Self.text(to, toTwin))"
-    return (only.kind.map { "\($0.rawValue) " } ?? "") + ends + only.suffix
+    let endpointsText =
+      "\(Self.text(from, fromTwin))\(bothWays ? "<>" : ">")\(Self.text(to, toTwin))"
+    return (filter.kind.map { "\($0.rawValue) " } ?? "") + endpointsText + filter.suffix
   }
 
   private static func text(_ end: Principal?, _ isTwin: Bool) -> String {
@@ -59,7 +60,7 @@ extension MessageFilter {
         ? views.lowerBound.name : text(views.lowerBound.number, views.upperBound.number)
     }
     return (views.map { " v" + text($0) } ?? "")
-      + (numbers.map { " n" + text($0.lowerBound.number, $0.upperBound.number) } ?? "")
+      + (sequences.map { " n" + text($0.lowerBound.number, $0.upperBound.number) } ?? "")
   }
 }
 

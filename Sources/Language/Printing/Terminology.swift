@@ -4,7 +4,7 @@ package import PBFT
 /// text that all protocols share.
 package struct Terminology: Sendable {
   /// The protocol's name for use in labels; nil for PBFT, which is assumed if no protocol is named.
-  package let qualifier: String?
+  package let protocolLabel: String?
   /// The term for the period in which one replica leads: `view` or `ballot`.
   package let view: String
   /// The letter before a view's number, as in `v1` or `b1.1`.
@@ -16,13 +16,13 @@ package struct Terminology: Sendable {
   /// The term for the replica that a view belongs to, as in `the owner of ballot 1.1`.
   package let viewOwner: String
   /// The verb for becoming active in a view.
-  package let enters: String
+  package let enterViewVerb: String
   /// The verb that describes a replica asking to move to a new view: `requests` or `starts`.
-  package let requests: String
+  package let requestViewVerb: String
   /// The longer phrase for asking for a view, such as `starts a view change to`.
-  package let startsViewChange: String
+  package let startViewChangePhrase: String
   /// A phrase for the messages that a waiting replica resends.
-  package let resentMessages: String
+  package let resentMessagesPhrase: String
   /// A short description of the protocol's PREPARE message.
   package let prepareSummary: String
   /// A short description of the protocol's COMMIT message.
@@ -37,26 +37,28 @@ extension ReplicationProtocol {
     switch self {
     case .pbft:
       Terminology(
-        qualifier: nil, view: "view", viewLetter: "v", primary: "primary", backup: "backup",
-        viewOwner: "primary", enters: "enters", requests: "requests",
-        startsViewChange: "starts a view change to",
-        resentMessages: "its STATUS and its unanswered messages",
+        protocolLabel: nil, view: "view", viewLetter: "v", primary: "primary", backup: "backup",
+        viewOwner: "primary", enterViewVerb: "enters", requestViewVerb: "requests",
+        startViewChangePhrase: "starts a view change to",
+        resentMessagesPhrase: "its STATUS and its unanswered messages",
         prepareSummary: "a backup has accepted the PRE-PREPARE",
         commitSummary: "the sender has prepared the request",
         replySummary: "a result for a client")
     case .vr:
       Terminology(
-        qualifier: name, view: "view", viewLetter: "v", primary: "primary", backup: "backup",
-        viewOwner: "primary", enters: "enters", requests: "requests",
-        startsViewChange: "starts a view change to", resentMessages: "its unanswered messages",
+        protocolLabel: name, view: "view", viewLetter: "v", primary: "primary", backup: "backup",
+        viewOwner: "primary", enterViewVerb: "enters", requestViewVerb: "requests",
+        startViewChangePhrase: "starts a view change to",
+        resentMessagesPhrase: "its unanswered messages",
         prepareSummary: "the primary proposes a request for a sequence number",
         commitSummary: "the leader announces which requests are committed",
         replySummary: "the result for a client")
     case .paxos:
       Terminology(
-        qualifier: name, view: "ballot", viewLetter: "b", primary: "leader", backup: "follower",
-        viewOwner: "owner", enters: "adopts", requests: "starts", startsViewChange: "starts",
-        resentMessages: "its unanswered messages",
+        protocolLabel: name, view: "ballot", viewLetter: "b", primary: "leader", backup: "follower",
+        viewOwner: "owner", enterViewVerb: "adopts", requestViewVerb: "starts",
+        startViewChangePhrase: "starts",
+        resentMessagesPhrase: "its unanswered messages",
         prepareSummary: "a candidate asks for promises",
         commitSummary: "the leader announces which requests are committed",
         replySummary: "the result for a client")

@@ -24,13 +24,13 @@ extension Scenario {
     }
 
     /// The metadata as lines of a scenario file.
-    var text: [String] {
+    var textLines: [String] {
       [
         audience.map { "audience \(quoted($0))" },
         prerequisites.isEmpty
           ? nil : "needs \(prerequisites.map(quotedIfNeeded).joined(separator: " "))",
         sections.isEmpty ? nil : "section \(sections.joined(separator: " "))",
-        topics.isEmpty ? nil : "topic \(topics.map(\.word).joined(separator: " "))",
+        topics.isEmpty ? nil : "topic \(topics.map(\.keyword).joined(separator: " "))",
         minutes.map { "minutes \($0)" },
       ].compactMap { $0 }
     }
@@ -47,46 +47,48 @@ private let sectionsOfPaper = [
 
 extension Parser {
   /// Parses a metadata line into `metadata`; returns false if the line is of another kind.
-  mutating func metadata(_ about: inout Scenario.Metadata) throws(LanguageError) -> Bool {
-    guard let first = next, first.kind == .word else { return false }
-    let word = first.text.lowercased()
+  mutating func metadata(_ metadata: inout Scenario.Metadata) throws(LanguageError) -> Bool {
+    guard let keywordToken = next, keywordToken.kind == .word else { return false }
+    let word = keywordToken.text.lowercased()
     guard metadataWords.contains(word) else { return false }
     skip()
     let isAlreadySet =
       switch word {
-      case "audience": about.audience != nil
-      case "needs": !about.prerequisites.isEmpty
-      case "section": !about.sections.isEmpty
-      case "topic": !about.topics.isEmpty
-      default: about.minutes != nil
+      case "audience": metadata.audience != nil
+      case "needs": !metadata.prerequisites.isEmpty
+      case "section": !metadata.sections.isEmpty
+      case "topic": !metadata.topics.isEmpty
+      default: metadata.minutes != nil
       }
-    if isAlreadySet { throw parseError("the scenario has more than one `\(word)` line", at: first) }
+    if isAlreadySet {
+      throw parseError("the scenario has more than one `\(word)` line", at: keywordToken)
+    }
     switch word {
-    case "audience": about.audience = try narration()
+    case "audience": metadata.audience = try narration()
     case "needs":
       repeat {
-        about.prerequisites.append(
-          try text("the name of a lesson, such as 1-normal-case", longest: 100))
+        metadata.prerequisites.append(
+          try text("the name of a lesson, such as 1-normal-case", maxBytes: 100))
       } while !isAtEnd
     case "section":
-      repeat { about.sections.append(try section()) } while !isAtEnd
+      repeat { metadata.sections.append(try section()) } while !isAtEnd
     case "topic":
-      repeat { about.topics.append(try topic()) } while !isAtEnd
+      repeat { metadata.topics.append(try topic()) } while !isAtEnd
     default:
       let token = try self.word("a number of minutes")
       guard let minutes = naturalNumber(token.text), (1...600).contains(minutes) else {
         throw parseError(
           "\(token.quotedExcerpt) is not a valid number of minutes", at: token, "1 to 600")
       }
-      about.minutes = minutes
+      metadata.minutes = minutes
     }
     return true
   }
 
   private mutating func topic() throws(LanguageError) -> CourseTopic {
-    let words = CourseTopic.allCases.map(\.word)
+    let keywords = CourseTopic.allCases.map(\.keyword)
     let expected = "a course topic, such as vote-counts or new-view"
-    return try word(as: "a topic", expected, among: words) {
+    return try word(as: "a topic", expected, among: keywords) {
       CourseTopic(keyword: $0.lowercased())
     }
   }

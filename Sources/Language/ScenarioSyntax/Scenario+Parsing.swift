@@ -3,19 +3,19 @@ internal import Simulation
 
 extension Scenario {
   /// The longest text of a title, a narration or a caption, in bytes of UTF-8.
-  package static let longestText = 1_000
+  package static let maxTextLength = 1_000
 
   /// Parses a scenario file, including any saved session, and throws the first error with its
   /// position.
   package init(
     parsing text: String, advice: @escaping ScenarioParser.Advice = { error, _, _ in error }
   ) throws(LanguageError) {
-    var reader = ScenarioParser(advice: advice)
+    var parser = ScenarioParser(advice: advice)
     var lines: TextLines = TextLines(text)
     while let line = lines.next() {
-      try reader.read(line, number: lines.number, hasEnding: lines.hadLineEnding)
+      try parser.read(line, number: lines.lineNumber, hasEnding: lines.hadLineEnding)
     }
-    self = try reader.finish()
+    self = try parser.finish()
   }
 }
 
@@ -46,7 +46,7 @@ extension Parser {
       let word = next.text.lowercased()
       // `compare` followed by protocol names is a header line. Without names it compares two
       // timeline branches, and the command prompt handles it.
-      if word == "compare", let name = second,
+      if word == "compare", let name = secondToken,
         ReplicationProtocol(rawValue: name.text.lowercased()) != nil
       {
         throw parseError(
@@ -68,7 +68,7 @@ extension Parser {
     if !commandWords.contains(token.text.lowercased()) {
       throw parseError(
         "unknown command \(token.quotedExcerpt)", at: token, "a command: step, run, deliver, …",
-        among: commandWords + timeWords + words
+        among: commandWords + timelineKeywords + words
       ).withKind(.unknownCommand)
     }
   }
@@ -76,6 +76,6 @@ extension Parser {
   /// Parses a quoted string of prose, such as a title or caption.
   mutating func narration() throws(LanguageError) -> String {
     if let next, next.kind == .word { throw unexpected("text in quotation marks") }
-    return try text("text in quotation marks", longest: Scenario.longestText)
+    return try text("text in quotation marks", maxBytes: Scenario.maxTextLength)
   }
 }

@@ -78,22 +78,22 @@ package struct Scenario: Hashable, Sendable {
 
   /// The number of points at which the lesson pauses, including the end of the scenario.
   package var stopCount: Int {
-    let isEndAStop = statements.last { !$0.belongsToPreviousStop }?.isStop == true
-    return statements.count(where: \.isStop) + (isEndAStop ? 0 : 1)
+    let endsWithPause = statements.last { !$0.belongsToPreviousStop }?.pausesLesson == true
+    return statements.count(where: \.pausesLesson) + (endsWithPause ? 0 : 1)
   }
 
   /// The scenario as the text of a file, which parses back to an equivalent scenario.
   package var text: String {
     var lines: [String] = []
     if let title { lines.append("title \(quoted(title))") }
-    lines += metadata.text
+    lines += metadata.textLines
     if !otherProtocols.isEmpty {
       let names = [configuration.settings.protocol] + otherProtocols
       lines.append("beside " + names.map(\.rawValue).joined(separator: " "))
     }
     lines.append("world \(configuration.text)")
     lines += statements.map(\.text)
-    if let session { lines += session.text }
+    if let session { lines += session.textLines }
     return lines.joined(separator: "\n") + "\n"
   }
 }
@@ -114,10 +114,10 @@ extension Scenario.Statement {
   }
 
   /// Whether the lesson pauses at this statement.
-  package var isStop: Bool {
+  package var pausesLesson: Bool {
     switch self {
     case .stop: true
-    case .lesson(let line): line.isStop
+    case .lesson(let line): line.pausesLesson
     case .command, .time, .expect, .control, .say: false
     }
   }

@@ -6,7 +6,7 @@ package struct ScenarioParser: Sendable {
   package private(set) var scenario = Scenario(lines: [])
   /// Whether the text contained comments, which the parsed scenario does not keep.
   package private(set) var hasComments = false
-  private var isWorldSet = false
+  private var hasWorldLine = false
   private var commandCount: Int = 0
   private var checksum: TextChecksum = TextChecksum()
 
@@ -34,24 +34,24 @@ package struct ScenarioParser: Sendable {
         throw advice(error, line, scenario.configuration)
       }
     }
-    let parsed: (entry: Session.Entry?, hasComment: Bool)
+    let parsedLine: (entry: Session.Entry?, hasComment: Bool)
     do throws(LanguageError) {
-      parsed = try heading.entry(in: line, number: number, vocabulary)
+      parsedLine = try heading.entry(in: line, number: number, vocabulary)
     } catch {
       guard !hasEnding else { throw error }
       scenario.session?.ignoredLine = Session.IgnoredLine(number, line)
       return
     }
-    if parsed.hasComment { hasComments = true }
-    guard let entry = parsed.entry else { return }
-    guard hasEnding || parsed.hasComment || entry.isComplete(as: line, in: vocabulary) else {
+    if parsedLine.hasComment { hasComments = true }
+    guard let entry = parsedLine.entry else { return }
+    guard hasEnding || parsedLine.hasComment || entry.isComplete(as: line, in: vocabulary) else {
       scenario.session?.ignoredLine = Session.IgnoredLine(number, line)
       return
     }
     if case .command = entry { try countCommand(line: number) }
     scenario.session?.lines.append(Session.Line(number, entry))
-    if case .checksum(let saved) = entry {
-      checksum.verify(saved, line: number)
+    if case .checksum(let savedChecksum) = entry {
+      checksum.verify(savedChecksum, line: number)
     } else {
       checksum.add(line)
     }
@@ -62,30 +62,33 @@ package struct ScenarioParser: Sendable {
 
   private mutating func countCommand(line: Int) throws(LanguageError) {
     commandCount += 1
-    guard commandCount > TextLimits.commandCount else { return }
+    guard commandCount > TextLimits.maxCommandCount else { return }
     throw LanguageError(
       line: line, column: 1, problem: "the file has too many commands",
-      expected: "at most \(TextLimits.commandCount / 1_000_000) million")
+      expected: "at most \(TextLimits.maxCommandCount / 1_000_000) million")
   }
 
   private mutating func readScenarioLine(_ line: String, _ number: Int) throws(LanguageError) {
     let parser: Parser = try Parser(line, in: vocabulary, line: number)
     if parser.hasComment { hasComments = true }
-    guard let first = parser.next else { return }
+    guard let firstToken = parser.next else { return }
     // The parser may try a line several times, so the scenario is changed only after parsing
     // succeeds.
-    switch try parser.parseLine({ parser throws(LanguageError) in try scenarioLine(&parser, first) }
+    switch try parser.parseLine({ parser throws(LanguageError) in
+      try scenarioLine(&parser, firstToken)
+    }
     ) {
     case .title(let title): scenario.title = title
     case .metadata(let metadata): scenario.metadata = metadata
-    case .compare(let names):
-      scenario.configuration = scenario.configuration.adapted(to: names[0])
-      scenario.otherProtocols = Array(names.dropFirst())
-    case .world(let configuration): (scenario.configuration, isWorldSet) = (configuration, true)
+    case .compare(let protocols):
+      scenario.configuration = scenario.configuration.adapted(to: protocols[0])
+      scenario.otherProtocols = Array(protocols.dropFirst())
+    case .world(let configuration): (scenario.configuration, hasWorldLine) = (configuration, true)
     case .statement(let statement):
       try countCommand(line: number)
       scenario.lines.append(Scenario.Line(number, statement))
-    case .heading(let heading): scenario.session = Session(heading: heading, number: number)
+    case .heading(let heading):
+      scenario.session = Session(heading: heading, headingLineNumber: number)
     }
     checksum.add(line)
     scenario.session?.checksum = checksum
@@ -101,55 +104,59 @@ package struct ScenarioParser: Sendable {
     case heading(Session.Heading)
   }
 
-  private func scenarioLine(_ parser: inout Parser, _ first: Token) throws(LanguageError)
+  private func scenarioLine(_ parser: inout Parser, _ firstToken: Token) throws(LanguageError)
     -> ParsedLine
   {
     if parser.consume("session") { return .heading(try parser.heading()) }
     if parser.consume("title") {
       if scenario.title != nil {
-        throw parser.parseError("the scenario already has a title", at: first)
+        throw parser.parseError("the scenario already has a title", at: firstToken)
       }
       return .title(try parser.narration())
     }
     var metadata: Scenario.Metadata = scenario.metadata
     if try parser.metadata(&metadata) { return .metadata(metadata) }
     if parser.consume("compare") || parser.consume("beside") {
-      return .compare(try comparedProtocols(&parser, first))
+      return .compare(try comparedProtocols(&parser, firstToken))
     }
     guard parser.consume("world") else { return .statement(try parser.statement()) }
-    if isWorldSet { throw parser.parseError("the scenario already has a `world` line", at: first) }
+    if hasWorldLine {
+      throw parser.parseError("the scenario already has a `world` line", at: firstToken)
+    }
     if !scenario.lines.allSatisfy(\.isNarration) {
       throw parser.parseError(
-        "the `world` line comes too late", at: first, "`world` before the first command")
+        "the `world` line comes too late", at: firstToken, "`world` before the first command")
     }
-    return .world(try parser.settings(base: scenario.configuration, at: first))
+    return .world(try parser.settings(base: scenario.configuration, at: firstToken))
   }
 
   /// Parses the protocols after `compare` or `beside`.
   ///
   /// The rest of the scenario refers to the first protocol's cluster.
   private func comparedProtocols(
-    _ parser: inout Parser, _ first: Token
+    _ parser: inout Parser, _ firstToken: Token
   ) throws(LanguageError) -> [ReplicationProtocol] {
     if !scenario.otherProtocols.isEmpty {
-      throw parser.parseError("the protocols to compare are already listed", at: first)
+      throw parser.parseError("the protocols to compare are already listed", at: firstToken)
     }
-    if isWorldSet || !scenario.lines.isEmpty {
+    if hasWorldLine || !scenario.lines.isEmpty {
       throw parser.parseError(
-        "the protocols to compare are listed too late", at: first,
+        "the protocols to compare are listed too late", at: firstToken,
         "`compare` before `world` and before the first command")
     }
-    var names: [ReplicationProtocol] = []
+    var protocols: [ReplicationProtocol] = []
     repeat {
       let token = parser.next
       let name = try parser.protocolName()
-      if let token, names.contains(name) {
+      if let token, protocols.contains(name) {
         throw parser.parseError("\(name.rawValue) is named twice", at: token)
       }
-      names.append(name)
+      protocols.append(name)
     } while !parser.isAtEnd
-    guard names.count > 1 else { throw parser.unexpected("another protocol: pbft, vr or paxos") }
-    return names
+    guard protocols.count > 1 else {
+      throw parser.unexpected("another protocol: pbft, vr or paxos")
+    }
+    return protocols
   }
 
   /// Returns the parsed scenario, or throws if it has neither statements nor a saved session.

@@ -17,22 +17,24 @@ extension EventCheck {
   private static let alphabet: [UInt8] = Array(
     "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz".utf8)
 
-  private static func code(_ hash: UInt64) -> UInt8 { alphabet[Int(hash % UInt64(alphabet.count))] }
+  private static func stepCode(_ hash: UInt64) -> UInt8 {
+    alphabet[Int(hash % UInt64(alphabet.count))]
+  }
 
   package init(_ steps: ClosedRange<Int>, of branch: Int, in history: History) {
     let hashes: [UInt64] = steps.map { history.eventHash(at: Moment(branch: branch, step: $0)) }
     self.init(
       step: steps.upperBound, hash: StateHash(bits: hashes[hashes.count - 1]),
-      stepCodes: String(decoding: hashes.map(Self.code), as: UTF8.self))
+      stepCodes: String(decoding: hashes.map(Self.stepCode), as: UTF8.self))
   }
 
   /// Returns the first step at which a replay differs from the saved run, or nil if they match.
   ///
   /// Only one character of each step's hash is saved, so a differing step is missed with
   /// probability 1/62, and a later step is then reported.
-  package func firstDifference(from replayed: (Int) -> UInt64) -> Int? {
-    if replayed(step) == hash.bits { return nil }
+  package func firstDifference(from replayedHash: (Int) -> UInt64) -> Int? {
+    if replayedHash(step) == hash.bits { return nil }
     return zip((step - stepCodes.utf8.count + 1)..., stepCodes.utf8)
-      .first { Self.code(replayed($0)) != $1 }?.0 ?? step
+      .first { Self.stepCode(replayedHash($0)) != $1 }?.0 ?? step
   }
 }

@@ -5,22 +5,22 @@ extension Session {
   /// A last line that was not replayed, because it may have been cut off: `step 1` may have been `step 12`.
   package struct IgnoredLine: Hashable, Sendable {
     package let number: Int
-    private let beginning: String
+    private let excerpt: String
 
     init(_ number: Int, _ line: String) {
       self.number = number
-      beginning = String(line.unicodeScalars.prefix { !$0.isLayoutControl }.prefix(60))
+      excerpt = String(line.unicodeScalars.prefix { !$0.isLayoutControl }.prefix(60))
     }
 
     package var warning: String {
-      "line \(number): ignored the last line\(beginning.isEmpty ? "" : ", `\(beginning)`"), "
+      "line \(number): ignored the last line\(excerpt.isEmpty ? "" : ", `\(excerpt)`"), "
         + "because it may be cut off; if it is complete, add a line break after it"
     }
   }
 
   /// Returns whether the text contains a saved session, which starts with a complete `session`
   /// line.
-  package static func begins(in text: String) -> Bool {
+  package static func hasHeading(in text: String) -> Bool {
     var lines: TextLines = TextLines(text)
     while let line = lines.next() {
       if !line.isEmpty, ScenarioParser.isHeading(line) { return lines.hadLineEnding }

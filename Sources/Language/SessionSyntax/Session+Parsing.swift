@@ -5,7 +5,7 @@ internal import Simulation
 private let sessionWords = ["state", "reached", "check", "checksum", "skipped"]
 
 /// The maximum length of the program version in a `session` line, in bytes of UTF-8.
-private let longestVersion = 100
+private let maxVersionLength = 100
 
 extension Session.Heading {
   /// Parses a line of the session that this heading starts; the entry is nil for a blank or comment
@@ -24,7 +24,7 @@ extension Session.Heading {
     }
     // Releases that wrote session format 1 treated curly quotes and no-break spaces as part of a
     // value.
-    if version == 1, let literal = try? read(isLiteral: true) { return literal }
+    if formatVersion == 1, let literalResult = try? read(isLiteral: true) { return literalResult }
     return try read(isLiteral: false)
   }
 }
@@ -33,23 +33,23 @@ extension Parser {
   /// Parses the arguments of `session`: the versions of the format, the program and the engine, and
   /// the protocol.
   mutating func heading() throws(LanguageError) -> Session.Heading {
-    let expected = "the format version, such as \(Session.version)"
+    let expected = "the format version, such as \(Session.currentFormatVersion)"
     let token = try word(expected)
     guard let version = naturalNumber(token.text) else {
       throw parseError("\(token.quotedExcerpt) is not a version number", at: token, expected)
     }
     // Check the version first, because a later format may define the rest of the line differently.
-    guard (1...Session.version).contains(version) else {
+    guard (1...Session.currentFormatVersion).contains(version) else {
       throw parseError(
-        "this session has format version \(version); this program reads versions 1 to \(Session.version)",
+        "this session has format version \(version); this program reads versions 1 to \(Session.currentFormatVersion)",
         at: token)
     }
-    let program = try text(
-      "the program version in quotation marks, such as \"0.4\"", longest: longestVersion)
-    var engine: Int?
+    let programVersion = try text(
+      "the program version in quotation marks, such as \"0.4\"", maxBytes: maxVersionLength)
+    var recordedEngineRevision: Int?
     if version > 1 {
       if !consume("engine") { throw unexpected("engine \(engineRevision)", among: ["engine"]) }
-      engine = try stepNumber("the engine revision, such as \(engineRevision)")
+      recordedEngineRevision = try stepNumber("the engine revision, such as \(engineRevision)")
     }
     let scenarioProtocol = vocabulary.protocol
     let protocolToken = next ?? token
@@ -60,7 +60,8 @@ extension Parser {
           + scenarioProtocol.name, at: protocolToken, "world protocol=\(recordedProtocol.rawValue)")
     }
     return Session.Heading(
-      version: version, program: program, engine: engine, protocol: recordedProtocol)
+      formatVersion: version, programVersion: programVersion,
+      recordedEngineRevision: recordedEngineRevision, protocol: recordedProtocol)
   }
 
   /// Parses one line of a saved session.
@@ -69,14 +70,14 @@ extension Parser {
     if consume("check") { return .check(try eventCheck()) }
     if consume("checksum") { return .checksum(try stateHash()) }
     if consume("skipped") { return .skipped(try command()) }
-    if let first = next, consume("session") {
+    if let keywordToken = next, consume("session") {
       let heading: Session.Heading = try heading()
-      if heading.version == 1 {
-        throw parseError("the file already has a `session` line", at: first)
+      if heading.formatVersion == 1 {
+        throw parseError("the file already has a `session` line", at: keywordToken)
       }
       return .heading(heading)
     }
-    if consume("reached") { return .reached(try stepNumber("a stop number, such as 3")) }
+    if consume("reached") { return .reachedLessonStop(try stepNumber("a stop number, such as 3")) }
     if nextIsTimeCommand { return .time(try timeCommand()) }
     if let next, next.kind == .word {
       let word = next.text.lowercased()
@@ -94,11 +95,11 @@ extension Parser {
     let step: Int = try stepNumber()
     let hash: StateHash = try stateHash()
     let expected: String = "one letter or digit for each step"
-    let codes: Token = try word(expected)
-    guard codes.text.utf8.count <= step else {
-      throw parseError("there are more step codes than steps", at: codes, expected)
+    let stepCodesToken: Token = try word(expected)
+    guard stepCodesToken.text.utf8.count <= step else {
+      throw parseError("there are more step codes than steps", at: stepCodesToken, expected)
     }
-    return EventCheck(step: step, hash: hash, stepCodes: codes.text)
+    return EventCheck(step: step, hash: hash, stepCodes: stepCodesToken.text)
   }
 
   private mutating func stateHash() throws(LanguageError) -> StateHash {

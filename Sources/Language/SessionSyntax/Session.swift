@@ -9,28 +9,32 @@ package struct Session: Hashable, Sendable {
   /// The version of the session format that this program writes.
   ///
   /// It also reads all earlier versions.
-  package static let version: Int = 2
+  package static let currentFormatVersion: Int = 2
 
   /// The line that starts a session and records its versions and protocol, such as `session 2 "0.1"
   /// engine 2 vr`.
   package struct Heading: Hashable, Sendable {
-    package let version: Int
+    package let formatVersion: Int
     /// The version of the program that wrote the session.
-    package let program: String
+    package let programVersion: String
     /// The revision of the simulation engine; nil in session format 1.
-    package let engine: Int?
+    package let recordedEngineRevision: Int?
     package let `protocol`: ReplicationProtocol
 
     package init(
-      version: Int = Session.version, program: String, engine: Int? = engineRevision,
+      formatVersion: Int = Session.currentFormatVersion, programVersion: String,
+      recordedEngineRevision: Int? = engineRevision,
       protocol: ReplicationProtocol
     ) {
-      (self.version, self.program, self.engine) = (version, program, engine)
+      (self.formatVersion, self.programVersion, self.recordedEngineRevision) = (
+        formatVersion, programVersion, recordedEngineRevision
+      )
       self.protocol = `protocol`
     }
 
     package var text: String {
-      "session \(version) \(quoted(program))" + (engine.map { " engine \($0)" } ?? "")
+      "session \(formatVersion) \(quoted(programVersion))"
+        + (recordedEngineRevision.map { " engine \($0)" } ?? "")
         + (`protocol`.formatTag.map { " \($0)" } ?? "")
     }
   }
@@ -45,7 +49,7 @@ package struct Session: Hashable, Sendable {
     /// `reached 3`: the lesson reached its third pause at this point.
     ///
     /// `reached 0` clears the pauses recorded so far.
-    case reached(Int)
+    case reachedLessonStop(Int)
     /// `state 57 ~a41f09c21b7733d0`: the hash of the simulation's internal state at step 57, used
     /// by version 1 of the session format.
     case state(step: Int, StateHash)
@@ -73,28 +77,28 @@ package struct Session: Hashable, Sendable {
 
   package let heading: Heading
   /// The line number of the heading, counted from one.
-  package let number: Int
+  package let headingLineNumber: Int
   package var lines: [Line] = []
   /// The state of the checksum at the end of the file.
   package internal(set) var checksum: TextChecksum = TextChecksum()
   package internal(set) var ignoredLine: IgnoredLine?
 
-  package init(heading: Heading, number: Int) {
+  package init(heading: Heading, headingLineNumber: Int) {
     self.heading = heading
-    self.number = number
+    self.headingLineNumber = headingLineNumber
   }
 
   /// The last `session` line in the file, which identifies the program that wrote to it most
   /// recently.
   package var lastHeading: Heading {
     for line in lines.reversed() {
-      if case .heading(let later) = line.entry { return later }
+      if case .heading(let laterHeading) = line.entry { return laterHeading }
     }
     return heading
   }
 
   /// The session as lines of a file.
-  package var text: [String] { [heading.text] + lines.map(\.entry.text) }
+  package var textLines: [String] { [heading.text] + lines.map(\.entry.text) }
 }
 
 extension Session.Entry {
@@ -104,7 +108,7 @@ extension Session.Entry {
     case .command(let command): command.text
     case .time(let command): command.text
     case .skipped(let command): "skipped \(command.text)"
-    case .reached(let stop): "reached \(stop)"
+    case .reachedLessonStop(let stopNumber): "reached \(stopNumber)"
     case .state(let step, let hash): "state \(step) \(hash)"
     case .check(let check): "check \(check.step) \(check.hash) \(check.stepCodes)"
     case .checksum(let hash): "checksum \(hash)"

@@ -9,16 +9,16 @@ package import Simulation
 package struct TextChecksum: Hashable, Sendable {
   private var fingerprint: Fingerprint = Fingerprint()
   /// The number of the last `checksum` line read; 0 if there was none.
-  package private(set) var lastLine: Int = 0
+  package private(set) var lastChecksumLine: Int = 0
   /// Whether lines were added after the last `checksum` line.
   package private(set) var hasUncoveredLines: Bool = false
   /// The line numbers of the first block of lines that did not match its checksum; nil if all
   /// blocks matched.
-  package private(set) var mismatch: ClosedRange<Int>?
+  package private(set) var mismatchedLines: ClosedRange<Int>?
 
   package init() {}
 
-  package var isIntact: Bool { mismatch == nil && !hasUncoveredLines }
+  package var isIntact: Bool { mismatchedLines == nil && !hasUncoveredLines }
 
   package mutating func add(_ line: String) {
     let blanks: [UInt8] = [UInt8(ascii: " "), UInt8(ascii: "\t")]
@@ -36,10 +36,12 @@ package struct TextChecksum: Hashable, Sendable {
   }
 
   /// Compares the lines added so far with a checksum that was read.
-  mutating func verify(_ saved: StateHash, line: Int) {
-    if saved.bits != fingerprint.bits, mismatch == nil { mismatch = (lastLine + 1)...line }
-    lastLine = line
-    restart(from: saved)
+  mutating func verify(_ savedChecksum: StateHash, line: Int) {
+    if savedChecksum.bits != fingerprint.bits, mismatchedLines == nil {
+      mismatchedLines = (lastChecksumLine + 1)...line
+    }
+    lastChecksumLine = line
+    restart(from: savedChecksum)
   }
 
   private mutating func restart(from previous: StateHash) {

@@ -5,22 +5,23 @@ extension Configuration {
   /// Creates a copy of `base` with the settings in `text` applied, such as `n=7 seed=3`.
   package init(parsing text: String, base: Configuration) throws(LanguageError) {
     let parser = try Parser(text, in: Vocabulary(base))
-    guard let first = parser.next else {
+    guard let firstToken = parser.next else {
       throw parser.unexpected("a setting such as n=7")
     }
     self = try parser.parseLine { parser throws(LanguageError) in
-      try parser.settings(base: base, at: first)
+      try parser.settings(base: base, at: firstToken)
     }
   }
 
   /// The settings as the arguments of a `world` line.
   package var text: String {
-    func word(_ setting: Setting) -> String? {
-      setting.writtenValue(in: self).map { "\(setting.word)=\($0)" }
+    func assignmentText(_ setting: Setting) -> String? {
+      setting.writtenValue(in: self).map { "\(setting.keyword)=\($0)" }
     }
-    let values: [String?] = Setting.allCases.filter { $0 != .without }.map(word)
-    let release: String? = settings.compatibility.map { "compat=\($0.rawValue)" }
-    return (values + [release, word(.without)]).compactMap { $0 }.joined(separator: " ")
+    let assignments: [String?] = Setting.allCases.filter { $0 != .without }.map(assignmentText)
+    let compatAssignment: String? = settings.compatibility.map { "compat=\($0.rawValue)" }
+    return (assignments + [compatAssignment, assignmentText(.without)]).compactMap { $0 }.joined(
+      separator: " ")
   }
 }
 
@@ -33,7 +34,7 @@ extension Parser {
   ) throws(LanguageError) -> Configuration {
     var configuration = base
     // Apply `protocol=` first, wherever it is in the line, because the other settings depend on it.
-    if let newProtocol = try protocolAhead(), newProtocol != base.settings.protocol {
+    if let newProtocol = try peekProtocolSetting(), newProtocol != base.settings.protocol {
       configuration.settings = Settings(of: newProtocol, like: base.settings)
     }
     var settingTokens: [Token] = []
@@ -45,7 +46,7 @@ extension Parser {
           supporting: configuration.settings.protocol)
         continue
       }
-      let settingWords = Setting.all(in: configuration.settings.protocol).map(\.word)
+      let settingWords = Setting.all(in: configuration.settings.protocol).map(\.keyword)
       let expected = "a setting: \(settingWords.joined(separator: ", "))"
       guard token.kind == .word, let setting = Setting(named: token.text) else {
         throw token.kind == .word
@@ -55,19 +56,19 @@ extension Parser {
       }
       skip()
       if settingTokens.contains(where: { Setting(named: $0.text) == setting }) {
-        throw parseError("\(setting.word) is set twice", at: token)
+        throw parseError("\(setting.keyword) is set twice", at: token)
       }
       settingTokens.append(token)
       let replicationProtocol = configuration.settings.protocol
       if let reason = setting.inapplicableReason(in: replicationProtocol) {
         throw parseError(
-          "\(replicationProtocol.name) has no \(setting.word) setting: \(reason)", at: token)
+          "\(replicationProtocol.name) has no \(setting.keyword) setting: \(reason)", at: token)
       }
-      try expect(sign: "=", "= after \(setting.word)")
+      try expect(sign: "=", "= after \(setting.keyword)")
       try set(setting, in: &configuration)
     }
     // Limit the window W to the log size, unless the line sets W explicitly.
-    if !settingTokens.contains(where: { Setting(named: $0.text) == .assignAhead }) {
+    if !settingTokens.contains(where: { Setting(named: $0.text) == .proposalWindow }) {
       let settings = configuration.settings
       configuration.settings.assignAhead = max(1, min(settings.assignAhead, settings.logSize))
     }
@@ -78,9 +79,10 @@ extension Parser {
     }
     try reconcileOptimisations(in: &configuration.settings, named: settingTokens)
     if let problem = configuration.problem {
-      let word = problem.prefix { $0 != " " }
-      let name = word == "client" ? "client-timeout" : String(word)
-      let errorToken = settingTokens.first { Setting(named: $0.text)?.word == name } ?? start
+      let firstWord = problem.prefix { $0 != " " }
+      let settingName = firstWord == "client" ? "client-timeout" : String(firstWord)
+      let errorToken =
+        settingTokens.first { Setting(named: $0.text)?.keyword == settingName } ?? start
       throw LanguageError(line: line, column: errorToken.column, problem: problem)
     }
     return configuration
@@ -124,9 +126,9 @@ extension Parser {
     case .replicas:
       configuration.settings.cluster = try clusterFromReplicaCount(
         in: configuration.settings.protocol)
-    case .checkpoints: configuration.settings.checkpointInterval = try count("K")
-    case .log: configuration.settings.logSize = try count("L")
-    case .assignAhead: configuration.settings.assignAhead = try count("W")
+    case .checkpointInterval: configuration.settings.checkpointInterval = try count("K")
+    case .logSize: configuration.settings.logSize = try count("L")
+    case .proposalWindow: configuration.settings.assignAhead = try count("W")
     case .batch: configuration.settings.batchSize = try count("batch")
     case .timeout: configuration.settings.viewChangeTimeout = try duration()
     case .clientTimeout: configuration.settings.clientTimeout = try duration()
@@ -139,22 +141,24 @@ extension Parser {
     case .idle, .heartbeat:
       configuration.settings.idleInterval = consume("off") ? nil : try duration()
     case .spare: configuration.settings.spare = try count("spare")
-    case .outstanding: configuration.settings.outstanding = try count("outstanding")
+    case .outstanding: configuration.settings.maxOutstanding = try count("outstanding")
     case .order:
-      configuration.settings.keepsOrder = try either("kept", or: "any")
+      configuration.settings.keepsOrder = try consumeEither("kept", or: "any")
     case .voteWait: configuration.voteWait = try duration()
     case .clock: configuration.settings.clockBound = consume("off") ? nil : try duration()
     case .skew: configuration.skew = try duration()
     case .timerSpread:
       configuration.timerSpread = try count("timer-spread")
       _ = consume(sign: "%")
-    case .auth: configuration.settings.usesMACs = try !either("signatures", or: "macs")
-    case .requests: configuration.settings.signsRequests = try !either("macs", or: "signed")
+    case .auth: configuration.settings.usesMACs = try !consumeEither("signatures", or: "macs")
+    case .requests: configuration.settings.signsRequests = try !consumeEither("macs", or: "signed")
     case .keyRefresh: configuration.settings.keyRefresh = consume("off") ? nil : try duration()
-    case .tentative: configuration.settings.executesTentatively = try either("on", or: "off")
-    case .reads: configuration.settings.hasFastReads = try !either("ordered", or: "fast")
-    case .replies: configuration.settings.waitsForReplyQuorum = try !either("weak", or: "quorum")
-    case .digestReplies: configuration.settings.usesDigestReplies = try either("on", or: "off")
+    case .tentative: configuration.settings.executesTentatively = try consumeEither("on", or: "off")
+    case .reads: configuration.settings.hasFastReads = try !consumeEither("ordered", or: "fast")
+    case .replies:
+      configuration.settings.waitsForReplyQuorum = try !consumeEither("weak", or: "quorum")
+    case .digestReplies:
+      configuration.settings.usesDigestReplies = try consumeEither("on", or: "off")
     case .without:
       configuration.settings.rulesOff = try rulesOff(in: configuration.settings.protocol)
     case .scheme: configuration.scheme = try scheme()
@@ -162,7 +166,9 @@ extension Parser {
   }
 
   /// Consumes one of two keywords, and returns true for the first.
-  private mutating func either(_ first: String, or other: String) throws(LanguageError) -> Bool {
+  private mutating func consumeEither(_ first: String, or other: String) throws(LanguageError)
+    -> Bool
+  {
     if consume(first) { return true }
     if consume(other) { return false }
     throw unexpected("\(first) or \(other)", among: [first, other])
@@ -175,7 +181,7 @@ extension Parser {
     throws(LanguageError) -> Release?
   {
     let releases: [Release] = replicationProtocol == .pbft ? Release.allCases : [.second, .third]
-    for release in releases where consume(release.rawValue) || consume(release.commit) {
+    for release in releases where consume(release.rawValue) || consume(release.commitHash) {
       return release
     }
     if consume("off") { return nil }
@@ -190,7 +196,7 @@ extension Parser {
   }
 
   /// Looks ahead for a `protocol=` setting without consuming any tokens.
-  private func protocolAhead() throws(LanguageError) -> ReplicationProtocol? {
+  private func peekProtocolSetting() throws(LanguageError) -> ReplicationProtocol? {
     var lookahead = self
     while let token = lookahead.next {
       lookahead.skip()
@@ -210,14 +216,14 @@ extension Parser {
     repeat {
       let ruleToken = next
       let rule = try rule()
-      if let ruleToken { try checkMayBeOff(rule, in: `protocol`, at: ruleToken) }
+      if let ruleToken { try checkCanBeDisabled(rule, in: `protocol`, at: ruleToken) }
       rules.insert(rule)
     } while consume(sign: ",")
     return rules
   }
 
   /// Throws an error with the reason if the rule cannot be disabled in this protocol.
-  func checkMayBeOff(
+  func checkCanBeDisabled(
     _ rule: Rule, in protocol: ReplicationProtocol, at token: Token
   ) throws(LanguageError) {
     if let reason = rule.reasonCannotBeDisabled(in: `protocol`) {
@@ -229,7 +235,8 @@ extension Parser {
   private mutating func clusterFromReplicaCount(
     in protocol: ReplicationProtocol
   ) throws(LanguageError) -> Cluster {
-    let expected = "\(`protocol`.sizes.lowerBound) to \(`protocol`.sizes.upperBound)"
+    let expected =
+      "\(`protocol`.supportedSizes.lowerBound) to \(`protocol`.supportedSizes.upperBound)"
     let token = try word("\(expected) replicas")
     // Accept 3 replicas for now, because a later `without=` on the line may disable the
     // cluster-size rule.
@@ -237,7 +244,7 @@ extension Parser {
     guard let number = naturalNumber(token.text),
       let cluster = Cluster(replicaCount: number, of: `protocol`)
     else {
-      let noun = `protocol`.terms.qualifier.map { "cluster size for \($0)" } ?? "cluster size"
+      let noun = `protocol`.terms.protocolLabel.map { "cluster size for \($0)" } ?? "cluster size"
       throw parseError("n = \(token.excerpt) is not a valid \(noun)", at: token, expected)
     }
     return cluster
@@ -247,11 +254,13 @@ extension Parser {
   private mutating func clusterFromFaultCount(
     of protocol: ReplicationProtocol
   ) throws(LanguageError) -> Cluster {
-    let maxFaults = (`protocol`.sizes.upperBound - 1) / (`protocol`.replicas(tolerating: 1) - 1)
+    let maxFaults =
+      (`protocol`.supportedSizes.upperBound - 1) / (`protocol`.replicas(tolerating: 1) - 1)
     let expected = "1 to \(maxFaults)"
     let token = try word("\(expected) faults")
-    guard let faults = naturalNumber(token.text), faults > 0,
-      let cluster = Cluster(replicaCount: `protocol`.replicas(tolerating: faults), of: `protocol`)
+    guard let faultCount = naturalNumber(token.text), faultCount > 0,
+      let cluster = Cluster(
+        replicaCount: `protocol`.replicas(tolerating: faultCount), of: `protocol`)
     else {
       throw parseError(
         "f = \(token.excerpt) is not a supported number of faults for \(`protocol`.name)",
@@ -286,7 +295,7 @@ extension Parser {
   private mutating func latency() throws(LanguageError) -> (Duration, Duration) {
     let expected = "times such as 50ms..100ms"
     let token = try word(expected)
-    guard let (minimum, maximum) = Self.range(token.text),
+    guard let (minimum, maximum) = Self.splitRange(token.text),
       let minimum = TimeLiteral.microseconds(minimum),
       let maximum = TimeLiteral.microseconds(maximum)
     else { throw parseError("\(token.quotedExcerpt) is not a time range", at: token, expected) }
@@ -294,22 +303,22 @@ extension Parser {
   }
 
   /// Splits the text at `..`; a text without `..` is returned as both bounds.
-  private static func range(_ text: String) -> (String, String)? {
+  private static func splitRange(_ text: String) -> (String, String)? {
     var parts: [String] = []
     var part = ""
-    var dots = 0
+    var consecutiveDotCount = 0
     for character in text {
       if character == "." {
-        dots += 1
-        if dots == 2 {
+        consecutiveDotCount += 1
+        if consecutiveDotCount == 2 {
           part.removeLast()
           parts.append(part)
           part = ""
-          dots = 0
+          consecutiveDotCount = 0
           continue
         }
       } else {
-        dots = 0
+        consecutiveDotCount = 0
       }
       part.append(character)
     }

@@ -16,7 +16,7 @@ package enum Preference: Hashable, Sendable {
   case key(String, column: Int, action: String)
 
   /// The keyword of a preference that may be set only once; nil for key bindings, which may repeat.
-  var word: String? {
+  var uniqueKeyword: String? {
     switch self {
     case .theme: "theme"
     case .ascii: "ascii"
@@ -28,7 +28,7 @@ package enum Preference: Hashable, Sendable {
   }
 
   /// The keywords of all preferences, in the order in which error messages list them.
-  static let words = ["theme", "ascii", "motion", "mouse", "pace", "key"]
+  static let keywords = ["theme", "ascii", "motion", "mouse", "pace", "key"]
 }
 
 /// The parsed settings file.
@@ -36,7 +36,7 @@ package enum Preference: Hashable, Sendable {
 /// Each line is parsed by itself, so an error in one does not affect the others.
 package struct PreferenceList: Sendable {
   /// The valid names of themes, playback speeds and key actions, which the user interface defines.
-  package struct Names: Sendable {
+  package struct ValidNames: Sendable {
     let themes, paces, actions: [String]
 
     /// Creates the lists of valid names, each spelt as in the settings file.
@@ -52,7 +52,7 @@ package struct PreferenceList: Sendable {
 
   /// Parses a settings file, collecting the errors of invalid lines in `parseErrors` instead of
   /// throwing.
-  package init(parsing text: String, among names: Names) {
+  package init(parsing text: String, among names: ValidNames) {
     for (index, line) in TextLines(text).enumerated() {
       do throws(LanguageError) {
         let parser = try Parser(line, in: Vocabulary(), line: index + 1)
@@ -60,12 +60,12 @@ package struct PreferenceList: Sendable {
         let preference = try parser.parseLine { parser throws(LanguageError) in
           try parser.preference(among: names)
         }
-        if let word = preference.word,
-          let first = entries.first(where: { $0.preference.word == word })
+        if let word = preference.uniqueKeyword,
+          let earlierEntry = entries.first(where: { $0.preference.uniqueKeyword == word })
         {
           throw LanguageError(
             line: index + 1, column: 1,
-            problem: "\(word) is already set on line \(first.line)",
+            problem: "\(word) is already set on line \(earlierEntry.line)",
             expected: "one line per setting")
         }
         entries.append((index + 1, preference))
@@ -77,11 +77,11 @@ package struct PreferenceList: Sendable {
 }
 
 extension Parser {
-  fileprivate mutating func preference(among names: PreferenceList.Names) throws(LanguageError)
+  fileprivate mutating func preference(among names: PreferenceList.ValidNames) throws(LanguageError)
     -> Preference
   {
-    let expected = Preference.words.listed(with: "or")
-    let token = try word(expected, among: Preference.words)
+    let expected = Preference.keywords.listed(with: "or")
+    let token = try word(expected, among: Preference.keywords)
     switch token.text.lowercased() {
     case "theme": return .theme(try name("theme", among: names.themes))
     case "ascii": return .ascii(try onOrOff())
@@ -95,7 +95,7 @@ extension Parser {
       return .key(key.text, column: key.column, action: try keyActionName(among: names.actions))
     default:
       throw parseError(
-        "unknown setting \(token.quotedExcerpt)", at: token, expected, among: Preference.words)
+        "unknown setting \(token.quotedExcerpt)", at: token, expected, among: Preference.keywords)
     }
   }
 

@@ -6,9 +6,9 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   case `protocol`
   case faults = "f"
   case replicas = "n"
-  case checkpoints = "K"
-  case log = "L"
-  case assignAhead = "W"
+  case checkpointInterval = "K"
+  case logSize = "L"
+  case proposalWindow = "W"
   case batch
   case timeout = "T"
   case clientTimeout = "client-timeout"
@@ -31,16 +31,16 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   ]
 
   /// The setting's name on a `world` line.
-  package var word: String { rawValue }
+  package var keyword: String { rawValue }
 
   /// Looks up a setting by name, ignoring case.
-  init?(named word: String) {
-    guard let found = Self.byName[word.lowercased()] else { return nil }
-    self = found
+  init?(named keyword: String) {
+    guard let setting = Self.byName[keyword.lowercased()] else { return nil }
+    self = setting
   }
 
   private static let byName: [String: Setting] = Dictionary(
-    allCases.map { ($0.word.lowercased(), $0) }, uniquingKeysWith: { first, _ in first })
+    allCases.map { ($0.keyword.lowercased(), $0) }, uniquingKeysWith: { first, _ in first })
 
   /// A short description of the setting.
   package var explanation: String {
@@ -48,9 +48,9 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .protocol: "the protocol: pbft, vr or paxos (the last two tolerate only crashes)"
     case .faults: "faults to tolerate, using the fewest replicas possible"
     case .replicas: "the number of replicas: 4 to 16, or from 3 in vr and paxos"
-    case .checkpoints: "checkpoint interval, in sequence numbers"
-    case .log: "log size: high watermark = low watermark + L"
-    case .assignAhead:
+    case .checkpointInterval: "checkpoint interval, in sequence numbers"
+    case .logSize: "log size: high watermark = low watermark + L"
+    case .proposalWindow:
       "window of requests in progress: the primary proposes up to last executed + W"
     case .batch: "maximum requests per PRE-PREPARE"
     case .timeout: "view-change timeout: how long a backup waits"
@@ -81,7 +81,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   }
 
   /// Suggested values with their explanations; other values may be valid too.
-  package var values: [Completion] {
+  package var suggestedValues: [Completion] {
     switch self {
     case .protocol:
       [
@@ -98,20 +98,20 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
       .map(Completion.init)
     case .replicas:
       [4, 5, 6, 7, 10, 13, 16].map { Completion("\($0)", Self.explanation(ofCluster: $0)) }
-    case .checkpoints:
+    case .checkpointInterval:
       [
         ("1", "after every sequence number"), ("2", "frequent checkpoints"), ("5", "the default"),
         ("10", "infrequent checkpoints"),
       ]
       .map(Completion.init)
-    case .log:
+    case .logSize:
       [
         ("2", "the log fills immediately"), ("4", "the log fills quickly"), ("10", "the default"),
         ("20", "a large log"),
         ("40", ""),
       ]
       .map { Completion($0.0, $0.1.isEmpty ? "more than most lessons need" : $0.1) }
-    case .assignAhead:
+    case .proposalWindow:
       [
         ("1", "one sequence number at a time"), ("2", "up to two in progress"),
         ("5", "up to five in progress"),
@@ -262,9 +262,9 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .protocol: settings.protocol.formatTag
     case .faults: nil
     case .replicas: "\(settings.cluster.replicaCount)"
-    case .checkpoints: "\(settings.checkpointInterval)"
-    case .log: "\(settings.logSize)"
-    case .assignAhead: "\(settings.assignAhead)"
+    case .checkpointInterval: "\(settings.checkpointInterval)"
+    case .logSize: "\(settings.logSize)"
+    case .proposalWindow: "\(settings.assignAhead)"
     case .batch: "\(settings.batchSize)"
     case .timeout: settings.viewChangeTimeout.text
     case .clientTimeout: settings.clientTimeout.text
@@ -275,7 +275,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .primaries: settings.primaries == .inTurn ? nil : "random"
     case .idle, .heartbeat: settings.idleInterval?.text
     case .spare: settings.spare > 0 ? "\(settings.spare)" : nil
-    case .outstanding: settings.outstanding > 1 ? "\(settings.outstanding)" : nil
+    case .outstanding: settings.maxOutstanding > 1 ? "\(settings.maxOutstanding)" : nil
     case .order: settings.keepsOrder ? nil : "any"
     case .voteWait: configuration.voteWait > .seconds(0) ? configuration.voteWait.text : nil
     case .clock: settings.clockBound?.text
@@ -298,7 +298,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
 
   /// Returns the setting's value in a configuration, even if a `world` line would omit it.
   package func text(in configuration: Configuration) -> String {
-    if let written = writtenValue(in: configuration) { return written }
+    if let explicitValue = writtenValue(in: configuration) { return explicitValue }
     let settings: Settings = configuration.settings
     return switch self {
     case .protocol: settings.protocol.rawValue
@@ -331,7 +331,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   package func set(
     to text: String, in configuration: Configuration
   ) throws(LanguageError) -> Configuration {
-    try Configuration(parsing: "\(word)=\(text)", base: configuration)
+    try Configuration(parsing: "\(keyword)=\(text)", base: configuration)
   }
 }
 
@@ -346,7 +346,7 @@ extension Setting {
     case .protocol, .faults, .replicas, .timeout, .clientTimeout, .seed, .clients, .latency,
       .scheme, .timerSpread, .heartbeat, .without:
       nil
-    case .checkpoints, .log, .assignAhead:
+    case .checkpointInterval, .logSize, .proposalWindow:
       "it takes no checkpoints and does not limit sequence numbers"
     case .batch: "each sequence number holds one request"
     case .primaries: "its replicas become leader in turn"

@@ -7,19 +7,19 @@ package struct DecodedText: Sendable {
   /// Whether the file is valid UTF-8, so that more UTF-8 can be appended to it.
   package let isUTF8: Bool
 
-  private static let pieceLength: Int = 1 << 16
+  private static let chunkLength: Int = 1 << 16
 
   package init(_ bytes: [UInt8]) throws(TextProblem) {
     var reader: TextReader = TextReader()
     var output: [UInt8] = []
     var offset: Int = 0
     while !reader.isFinished {
-      let end: Int = min(bytes.count, offset + Self.pieceLength)
+      let end: Int = min(bytes.count, offset + Self.chunkLength)
       if offset < end { try reader.append(Array(bytes[offset..<end])) } else { try reader.finish() }
       offset = end
       while let line = try reader.nextLine() {
-        if reader.lineNumber > TextLimits.lineCount {
-          throw .tooManyLines(limit: TextLimits.lineCount)
+        if reader.lineNumber > TextLimits.maxLineCount {
+          throw .tooManyLines(limit: TextLimits.maxLineCount)
         }
         if !line.isEmpty { output += line }
         if reader.hadLineEnding { output.append(0x0A) }

@@ -9,7 +9,7 @@ struct LineScanner: Sendable {
 
   private var context: Context = .command
   /// How many bytes of the line have been scanned, including its ending.
-  private(set) var length: Int = 0
+  private(set) var scannedByteCount: Int = 0
   /// The byte offset at which the line's comment begins, if it has one.
   private(set) var commentStart: Int?
   private(set) var isASCII: Bool = true
@@ -18,9 +18,9 @@ struct LineScanner: Sendable {
   ///
   /// Returns the length of the line ending, or nil if none has been found yet.
   mutating func scan(_ line: UnsafePointer<UInt8>, count: Int) -> Int? {
-    while length < count {
-      let byte: UInt8 = line[length]
-      length += 1
+    while scannedByteCount < count {
+      let byte: UInt8 = line[scannedByteCount]
+      scannedByteCount += 1
       if byte == 0x0A || byte == 0x0D { return 1 }
       if byte >= 0x80 { isASCII = false }
       switch context {
@@ -28,7 +28,9 @@ struct LineScanner: Sendable {
       case .quoted:
         if byte == 0x5C { context = .escaped } else if byte == 0x22 { context = .command }
       case .command, .afterHash, .comment:
-        if byte < 0x20 || byte >= 0x80, let ending = rareEnding(line) { return ending }
+        if byte < 0x20 || byte >= 0x80, let endingLength = rareLineEndingLength(line) {
+          return endingLength
+        }
         updateContext(line)
       }
     }
@@ -37,11 +39,13 @@ struct LineScanner: Sendable {
 
   /// Returns the length in bytes of the uncommon line ending (VT, FF, NEL, U+2028 or U+2029) that
   /// was just scanned; nil if there is none.
-  private func rareEnding(_ line: UnsafePointer<UInt8>) -> Int? {
-    switch line[length - 1] {
+  private func rareLineEndingLength(_ line: UnsafePointer<UInt8>) -> Int? {
+    switch line[scannedByteCount - 1] {
     case 0x0B, 0x0C: 1
-    case 0x85 where length >= 2 && line[length - 2] == 0xC2: 2
-    case 0xA8, 0xA9: length >= 3 && line[length - 3] == 0xE2 && line[length - 2] == 0x80 ? 3 : nil
+    case 0x85 where scannedByteCount >= 2 && line[scannedByteCount - 2] == 0xC2: 2
+    case 0xA8, 0xA9:
+      scannedByteCount >= 3 && line[scannedByteCount - 3] == 0xE2
+        && line[scannedByteCount - 2] == 0x80 ? 3 : nil
     default: nil
     }
   }
@@ -51,13 +55,13 @@ struct LineScanner: Sendable {
   /// A `"` starts a quoted string, and a `#` starts a comment unless it begins a message number
   /// such as `#31`.
   private mutating func updateContext(_ line: UnsafePointer<UInt8>) {
-    let byte: UInt8 = line[length - 1]
+    let byte: UInt8 = line[scannedByteCount - 1]
     switch context {
-    case .afterHash where byte >= 0x30 && byte <= 0x39 && length > 2: context = .command
-    case .afterHash: (context, commentStart) = (.comment, length - 2)
+    case .afterHash where byte >= 0x30 && byte <= 0x39 && scannedByteCount > 2: context = .command
+    case .afterHash: (context, commentStart) = (.comment, scannedByteCount - 2)
     case .command where byte == 0x22: context = .quoted
     case .command where byte == 0x23:
-      let previous: UInt8 = length > 1 ? line[length - 2] : 0x20
+      let previous: UInt8 = scannedByteCount > 1 ? line[scannedByteCount - 2] : 0x20
       if previous == 0x20 || previous == 0x09 || previous == 0xA0 { context = .afterHash }
     default: break
     }

@@ -13,7 +13,7 @@ enum TextEncoding: Hashable, Sendable {
   /// The lexer reports this scalar as an error, except in a comment.
   static let substitute: Unicode.Scalar = "\u{1A}"
 
-  private static let otherFormats: [(signature: [UInt8], name: String)] = [
+  private static let unsupportedFormats: [(signature: [UInt8], name: String)] = [
     ([0xFF, 0xFE, 0, 0], "UTF-32 text"),
     ([0, 0, 0xFE, 0xFF], "UTF-32 text"),
     ([0x50, 0x4B, 3, 4], "a zip archive or a word-processor document"),
@@ -27,8 +27,8 @@ enum TextEncoding: Hashable, Sendable {
 
   /// Recognises the encoding from the first bytes of a text.
   init(of bytes: [UInt8]) throws(TextProblem) {
-    if let format = Self.otherFormats.first(where: { bytes.starts(with: $0.signature) }) {
-      throw .otherFormat(format.name)
+    if let format = Self.unsupportedFormats.first(where: { bytes.starts(with: $0.signature) }) {
+      throw .unsupportedFormat(format.name)
     }
     if bytes.starts(with: [0xFF, 0xFE]) || Self.isUTF16(bytes, highByte: 1) {
       self = .utf16(isBigEndian: false)
@@ -41,9 +41,11 @@ enum TextEncoding: Hashable, Sendable {
 
   /// Returns whether bytes without a byte order mark look like UTF-16, because they begin with `#`
   /// or two ASCII characters in that encoding.
-  private static func isUTF16(_ bytes: [UInt8], highByte high: Int) -> Bool {
-    let low: Int = 1 - high
-    guard bytes.count >= 4, bytes[high] == 0, (1..<0x80).contains(bytes[low]) else { return false }
-    return bytes[low] == UInt8(ascii: "#") || (bytes[2 + high] == 0 && bytes[2 + low] != 0)
+  private static func isUTF16(_ bytes: [UInt8], highByte highByteOffset: Int) -> Bool {
+    let lowByteOffset: Int = 1 - highByteOffset
+    guard bytes.count >= 4, bytes[highByteOffset] == 0, (1..<0x80).contains(bytes[lowByteOffset])
+    else { return false }
+    return bytes[lowByteOffset] == UInt8(ascii: "#")
+      || (bytes[2 + highByteOffset] == 0 && bytes[2 + lowByteOffset] != 0)
   }
 }

@@ -33,7 +33,7 @@ extension String {
 
 extension Int {
   /// The number with commas as thousands separators.
-  package var grouped: String {
+  package var withThousandsSeparators: String {
     let digits = String(magnitude)
     var text = self < 0 ? "-" : ""
     for (index, digit) in digits.enumerated() {

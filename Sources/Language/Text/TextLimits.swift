@@ -5,26 +5,26 @@ package enum TextLimits {
   /// The maximum size in bytes of a scenario, session or journal file.
   ///
   /// A session of a million steps is smaller.
-  package static let fileSize: Int = 64_000_000
+  package static let maxFileSize: Int = 64_000_000
 
   /// The maximum number of lines in a file.
   ///
   /// An autosave journal never reaches this limit, because it exceeds `maxFileSize` at under four
   /// million lines.
-  package static let lineCount: Int = 5_000_000
+  package static let maxLineCount: Int = 5_000_000
 
   /// The maximum number of commands in a scenario or session, which equals the default limit on the
   /// steps that `History` records.
-  static let commandCount: Int = 1_000_000
+  static let maxCommandCount: Int = 1_000_000
 
   /// The maximum length in bytes of a command line.
-  package static let lineLength: Int = 1_000_000
+  package static let maxLineLength: Int = 1_000_000
 
   /// The maximum length in bytes of one line of a trace file.
   ///
   /// The limit is high because the line for a NEW-VIEW may list a replica's whole log.
-  package static let traceLineLength: Int = 64_000_000
+  package static let maxTraceLineLength: Int = 64_000_000
 
   /// How many `in PROTOCOL` prefixes one command may have.
-  static let nesting: Int = 16
+  static let maxProtocolPrefixes: Int = 16
 }

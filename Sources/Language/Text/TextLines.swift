@@ -5,7 +5,7 @@ package struct TextLines: Sequence, IteratorProtocol, Sendable {
   package init(_ text: String) { reader = TextReader(text) }
 
   /// The number of the line that was returned last, counted from one.
-  package var number: Int { reader.lineNumber }
+  package var lineNumber: Int { reader.lineNumber }
 
   /// Whether the line that was returned last had a line ending.
   ///

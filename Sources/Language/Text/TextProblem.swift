@@ -1,14 +1,14 @@
 /// Why bytes cannot be read as lines of text.
 package enum TextProblem: Error, Hashable, Sendable, CustomStringConvertible {
   /// The file is in an unsupported format, described by a phrase such as `a PDF document`.
-  case otherFormat(String)
+  case unsupportedFormat(String)
   case binary
   case lineTooLong(line: Int, limit: Int)
   case tooManyLines(limit: Int)
 
   package var description: String {
     switch self {
-    case .otherFormat(let name): "this is \(name); save it as plain text in UTF-8"
+    case .unsupportedFormat(let name): "this is \(name); save it as plain text in UTF-8"
     case .binary:
       "this is not a text file (its first line contains U+0000); expected plain text in UTF-8"
     case .lineTooLong(let line, let limit):

@@ -11,34 +11,34 @@ package struct TextReader: Sendable {
   /// Whether all input so far was valid UTF-8.
   private(set) var isUTF8: Bool = true
 
-  private let longestLine: Int
+  private let maxLineLength: Int
   private var encoding: TextEncoding?
   private var transcoder: UTF16Transcoder?
   /// The buffered input; the bytes from `lineStart` onwards have not been returned as lines yet.
   private var buffer: [UInt8] = []
-  private var start: Int = 0
+  private var lineStart: Int = 0
   private var scanner: LineScanner = LineScanner()
   /// Whether the previous line ended with CR, in which case a following LF is part of the same line
   /// ending.
-  private var followsReturn: Bool = false
+  private var followsCarriageReturn: Bool = false
 
   private static let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
 
-  package init(longestLine: Int = TextLimits.lineLength) { self.longestLine = longestLine }
+  package init(maxLineLength: Int = TextLimits.maxLineLength) { self.maxLineLength = maxLineLength }
 
   /// A reader for a text that has been decoded already.
   init(_ text: String) {
-    (longestLine, encoding, buffer, isFinished) = (.max, .utf8, Array(text.utf8), true)
+    (maxLineLength, encoding, buffer, isFinished) = (.max, .utf8, Array(text.utf8), true)
   }
 
   package mutating func append(_ bytes: [UInt8]) throws(TextProblem) {
-    buffer.removeFirst(start)
-    start = 0
+    buffer.removeFirst(lineStart)
+    lineStart = 0
     if transcoder == nil { buffer += bytes } else { transcoder?.append(bytes, to: &buffer) }
     // Choose the encoding as soon as a whole line has arrived, however short it is, because an
     // interactive user is waiting for a response.
-    let hasLine: Bool = buffer.last == 0x0A && buffer.first ?? 0 < 0xFE
-    if encoding == nil, buffer.count >= TextEncoding.signatureLength || hasLine {
+    let hasCompleteLine: Bool = buffer.last == 0x0A && buffer.first ?? 0 < 0xFE
+    if encoding == nil, buffer.count >= TextEncoding.signatureLength || hasCompleteLine {
       try chooseEncoding()
     }
   }
@@ -52,28 +52,29 @@ package struct TextReader: Sendable {
   /// The next line, or nil if it needs more bytes or the input has ended.
   package mutating func nextLine() throws(TextProblem) -> ArraySlice<UInt8>? {
     guard encoding != nil else { return nil }
-    if followsReturn, start < buffer.count {
-      if buffer[start] == 0x0A { start += 1 }
-      followsReturn = false
+    if followsCarriageReturn, lineStart < buffer.count {
+      if buffer[lineStart] == 0x0A { lineStart += 1 }
+      followsCarriageReturn = false
     }
-    if lineNumber == 0, buffer[start...].starts(with: Self.byteOrderMark) {
-      start += Self.byteOrderMark.count
+    if lineNumber == 0, buffer[lineStart...].starts(with: Self.byteOrderMark) {
+      lineStart += Self.byteOrderMark.count
       scanner = LineScanner()
     }
-    let ending: Int? = scanToEnding()
-    var line: ArraySlice<UInt8> = buffer[start..<start + scanner.length - (ending ?? 0)]
+    let endingLength: Int? = scanToEnding()
+    var line: ArraySlice<UInt8> = buffer[
+      lineStart..<lineStart + scanner.scannedByteCount - (endingLength ?? 0)]
     // Zero bytes indicate a binary file. Check only the first line, because a power cut can leave
     // zeros at the end of an autosaved session.
-    if lineNumber == 0, longestLine != .max, line.prefix(1_000).contains(0) { throw .binary }
-    if line.count > longestLine { throw .lineTooLong(line: lineNumber + 1, limit: longestLine) }
-    guard ending != nil || (isFinished && !line.isEmpty) else { return nil }
+    if lineNumber == 0, maxLineLength != .max, line.prefix(1_000).contains(0) { throw .binary }
+    if line.count > maxLineLength { throw .lineTooLong(line: lineNumber + 1, limit: maxLineLength) }
+    guard endingLength != nil || (isFinished && !line.isEmpty) else { return nil }
     if !scanner.isASCII, !Windows1252.isUTF8(line) {
       line = Windows1252.repair(line, commandLength: scanner.commentStart ?? line.count)[...]
       isUTF8 = false
     }
-    start += scanner.length
-    followsReturn = ending != nil && buffer[start - 1] == 0x0D
-    hadLineEnding = ending != nil
+    lineStart += scanner.scannedByteCount
+    followsCarriageReturn = endingLength != nil && buffer[lineStart - 1] == 0x0D
+    hadLineEnding = endingLength != nil
     lineNumber += 1
     scanner = LineScanner()
     return line
@@ -81,11 +82,11 @@ package struct TextReader: Sendable {
 
   private mutating func scanToEnding() -> Int? {
     var scanner: LineScanner = scanner
-    let ending: Int? = buffer.withUnsafeBufferPointer { bytes in
-      bytes.baseAddress.flatMap { scanner.scan($0 + start, count: bytes.count - start) }
+    let endingLength: Int? = buffer.withUnsafeBufferPointer { bytes in
+      bytes.baseAddress.flatMap { scanner.scan($0 + lineStart, count: bytes.count - lineStart) }
     }
     self.scanner = scanner
-    return ending
+    return endingLength
   }
 
   private mutating func chooseEncoding() throws(TextProblem) {

@@ -34,13 +34,13 @@ package enum Typography {
     case "│", "¦": "|"
     // U+FE0F only selects the emoji form of the preceding arrow.
     case "\u{FE0F}": ""
-    default: fullWidth(scalar).flatMap { $0.isLetter || $0.isNumber ? nil : String($0) }
+    default: asciiFromFullWidth(scalar).flatMap { $0.isLetter || $0.isNumber ? nil : String($0) }
     }
   }
 
   /// Returns the ASCII equivalent of a full-width character, such as `A` for `Ａ`; nil for any other
   /// scalar.
-  static func fullWidth(_ scalar: Unicode.Scalar) -> Character? {
+  static func asciiFromFullWidth(_ scalar: Unicode.Scalar) -> Character? {
     guard (0xFF01...0xFF5E).contains(scalar.value) else { return nil }
     return Character(Unicode.Scalar(UInt8(scalar.value - 0xFEE0)))
   }
@@ -50,13 +50,18 @@ package enum Typography {
   static func command(in line: String) -> Substring.UnicodeScalarView {
     func isPadding(_ scalar: Unicode.Scalar) -> Bool { isSpace(scalar) || isInvisible(scalar) }
     var rest: Substring.UnicodeScalarView = line[...].unicodeScalars.drop(while: isPadding)
-    if let mark = rest.first, mark == "`" || mark == "~" {
-      let fence: Int = rest.prefix { $0 == mark }.count
-      var inner: Substring.UnicodeScalarView = rest.dropFirst(fence).drop(while: isPadding)
-      while let last = inner.last, isPadding(last) { inner = inner.dropLast() }
-      if inner.count > fence, inner.suffix(fence).allSatisfy({ $0 == mark }) {
-        rest = inner.dropLast(fence)
-      } else if fence >= 3, !inner.contains(where: isSpace) {
+    if let fenceCharacter = rest.first, fenceCharacter == "`" || fenceCharacter == "~" {
+      let fenceLength: Int = rest.prefix { $0 == fenceCharacter }.count
+      var textAfterFence: Substring.UnicodeScalarView = rest.dropFirst(fenceLength).drop(
+        while: isPadding)
+      while let last = textAfterFence.last, isPadding(last) {
+        textAfterFence = textAfterFence.dropLast()
+      }
+      if textAfterFence.count > fenceLength,
+        textAfterFence.suffix(fenceLength).allSatisfy({ $0 == fenceCharacter })
+      {
+        rest = textAfterFence.dropLast(fenceLength)
+      } else if fenceLength >= 3, !textAfterFence.contains(where: isSpace) {
         // The word after an opening Markdown fence names a language and is not a command.
         rest = rest[rest.endIndex...]
       }

@@ -1,18 +1,18 @@
 /// Converts UTF-16 to UTF-8 incrementally; a chunk of input may end in the middle of a character.
 struct UTF16Transcoder: Sendable {
   private let isBigEndian: Bool
-  private var firstByte: UInt8?
+  private var pendingByte: UInt8?
   private var leadSurrogate: UInt16?
 
   init(isBigEndian: Bool) { self.isBigEndian = isBigEndian }
 
   mutating func append(_ bytes: [UInt8], to output: inout [UInt8]) {
     for byte in bytes {
-      guard let first = firstByte else {
-        firstByte = byte
+      guard let first = pendingByte else {
+        pendingByte = byte
         continue
       }
-      firstByte = nil
+      pendingByte = nil
       let (high, low): (UInt8, UInt8) = isBigEndian ? (first, byte) : (byte, first)
       append(UInt16(high) << 8 | UInt16(low), to: &output)
     }
@@ -21,8 +21,8 @@ struct UTF16Transcoder: Sendable {
   /// Finishes the conversion, appending a substitute character if the input ended in the middle of
   /// a character.
   mutating func finish(_ output: inout [UInt8]) {
-    if firstByte != nil || leadSurrogate != nil { output += TextEncoding.substitute.utf8 }
-    (firstByte, leadSurrogate) = (nil, nil)
+    if pendingByte != nil || leadSurrogate != nil { output += TextEncoding.substitute.utf8 }
+    (pendingByte, leadSurrogate) = (nil, nil)
   }
 
   private mutating func append(_ unit: UInt16, to output: inout [UInt8]) {

@@ -5,7 +5,7 @@
 /// one scalar where possible.
 ///
 /// Equivalent strings then have the same bytes, and so the same digests and traces.
-func composed(_ text: String) -> String {
+func normalisedToNFC(_ text: String) -> String {
   // Text with only scalars below U+0300 is already composed.
   if text.utf8.allSatisfy({ $0 < 0xCC }) { return text }
   var composed = String.UnicodeScalarView()

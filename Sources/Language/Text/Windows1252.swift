@@ -1,13 +1,13 @@
 /// A fallback decoder that tries Windows-1252 for a line that is not valid UTF-8.
 enum Windows1252 {
   /// The characters from 0x80 to 0x9F, with a substitute for each of the five unassigned bytes.
-  private static let extras: [Unicode.Scalar] = Array(
+  private static let scalarsFrom0x80: [Unicode.Scalar] = Array(
     "€\u{1A}‚ƒ„…†‡ˆ‰Š‹Œ\u{1A}Ž\u{1A}\u{1A}‘’“”•–—˜™š›œ\u{1A}žŸ".unicodeScalars)
 
   /// The maximum number of consecutive non-ASCII letters expected in a Western language.
   ///
   /// A longer run suggests Cyrillic, Greek or Chinese text.
-  private static let longestRun: Int = 3
+  private static let maxNonASCIIRunLength: Int = 3
 
   /// Converts a line to valid UTF-8, replacing bytes that cannot be decoded reliably with a
   /// substitute character.
@@ -17,12 +17,14 @@ enum Windows1252 {
   static func repair(_ line: ArraySlice<UInt8>, commandLength: Int) -> [UInt8] {
     let command: ArraySlice<UInt8> = line.prefix(commandLength)
     let hasUTF8Letters: Bool = command.contains { $0 >= 0x80 } && isUTF8(command)
-    if hasUTF8Letters || !isPlausible(command) { return substitutingErrors(in: line) }
+    if hasUTF8Letters || !looksLikeWindows1252(command) { return substitutingErrors(in: line) }
     var output: [UInt8] = []
     output.reserveCapacity(3 * line.count)
     for byte in line {
-      let isExtra: Bool = byte >= 0x80 && byte < 0xA0
-      UTF8.encode(isExtra ? extras[Int(byte) - 0x80] : Unicode.Scalar(byte)) { output.append($0) }
+      let differsFromLatin1: Bool = byte >= 0x80 && byte < 0xA0
+      UTF8.encode(differsFromLatin1 ? scalarsFrom0x80[Int(byte) - 0x80] : Unicode.Scalar(byte)) {
+        output.append($0)
+      }
     }
     return output
   }
@@ -41,15 +43,19 @@ enum Windows1252 {
   }
 
   /// Whether the bytes look like Windows-1252, rather than damaged UTF-8 or another code page.
-  private static func isPlausible(_ bytes: ArraySlice<UInt8>) -> Bool {
-    var run: Int = 0
+  private static func looksLikeWindows1252(_ bytes: ArraySlice<UInt8>) -> Bool {
+    var nonASCIIRunLength: Int = 0
     var previous: UInt8 = 0
     for byte in bytes {
       // UTF-8 begins accented letters with C3, and its punctuation with E2 80.
       let continuesUTF8: Bool =
         (previous == 0xC3 && (0x80..<0xC0).contains(byte)) || (previous == 0xE2 && byte == 0x80)
-      if byte < 0x80 { run = 0 } else if !isPunctuation(byte) { run += 1 }
-      if continuesUTF8 || run > longestRun { return false }
+      if byte < 0x80 {
+        nonASCIIRunLength = 0
+      } else if !isPunctuation(byte) {
+        nonASCIIRunLength += 1
+      }
+      if continuesUTF8 || nonASCIIRunLength > maxNonASCIIRunLength { return false }
       previous = byte
     }
     return true

@@ -6,16 +6,16 @@ extension Client {
     // In Multi-Paxos, a view's epoch field holds the ballot's round, so the check does not apply.
     if settings.protocol.toleratesOnlyCrashes || isOff(.repliesOfEpoch) { return nil }
     if reply.view.epoch == view.epoch, settings.members.contains(reply.replica) { return nil }
-    askForEpoch(of: reply, &effects)
+    requestEpochProofs(of: reply, &effects)
     return .refused(.repliesOfEpoch, Values(.view, reply.view.number, .ownView, view.number))
   }
 
   /// Asks the sender of a reply for proof of the new membership if the reply comes from a later
   /// membership epoch.
-  private mutating func askForEpoch(of reply: Reply, _ effects: inout [Effect]) {
+  private mutating func requestEpochProofs(of reply: Reply, _ effects: inout [Effect]) {
     // The first replica to reply may be Byzantine and withhold the proof, so after repeated retries
     // the client asks every replier.
-    let asksEveryReplier: Bool = retries > 1 && !settings.usesLegacy(.noRecoveryAcrossEpochs)
+    let asksEveryReplier: Bool = retryCount > 1 && !settings.usesLegacy(.noRecoveryAcrossEpochs)
     guard reply.view.epoch > max(view.epoch, asksEveryReplier ? 0 : requestedEpoch) else { return }
     requestedEpoch = reply.view.epoch
     let proofRequest = Epoch(view.epoch, proofs: [], sender: .client(id), by: signer)
@@ -27,13 +27,13 @@ extension Client {
   mutating func receive(_ message: Epoch, _ effects: inout [Effect]) -> RuleResult {
     let previousEpoch = view.epoch
     for proof in message.proofs where proof.members.epoch == view.epoch + 1 {
-      let signerCount = proof.signerCount(among: settings.members, after: epochs)
-      guard signerCount >= settings.needs.stable else {
+      let signerCount = proof.signerCount(among: settings.members, after: memberships)
+      guard signerCount >= settings.voteThresholds.stableCheckpoint else {
         return .refused(
           .epochProof,
           Values(
             .n, proof.members.since.number, .view, View(0, in: proof.members.epoch).number, .have,
-            signerCount, .need, settings.needs.stable))
+            signerCount, .need, settings.voteThresholds.stableCheckpoint))
       }
       adopt(proof.members)
     }
@@ -43,7 +43,7 @@ extension Client {
     effects.observe(.epoch(settings.members))
     // Resend the outstanding requests and count replies afresh. This is safe because the new
     // members inherit the last-reply table with the state.
-    for request in [outstanding].compactMap(\.self) + pipelined.map(\.request) {
+    for request in [outstandingRequest].compactMap(\.self) + pipelinedRequests.map(\.request) {
       effects.append(.broadcast(retransmission(of: request)))
     }
     return .accepted(.epochProof, values)
@@ -51,11 +51,11 @@ extension Client {
 
   /// Switches to a new membership and discards the replies from the previous members.
   private mutating func adopt(_ members: Membership) {
-    epochs.append(members)
+    memberships.append(members)
     settings.members = members
     view = View(0, in: members.epoch)
     guard !isOff(.repliesOfEpoch) else { return }
     replies.removeAll(keepingCapacity: true)
-    for index in pipelined.indices { pipelined[index].replies = [] }
+    for index in pipelinedRequests.indices { pipelinedRequests[index].replies = [] }
   }
 }

@@ -1,7 +1,7 @@
 /// Support for several outstanding requests per client (not in the paper).
 extension Client {
   /// An outstanding request other than the oldest, with its replies.
-  public struct Outstanding: Hashable, Sendable {
+  public struct PipelinedRequest: Hashable, Sendable {
     public let request: Request
     public internal(set) var replies: [Reply] = []
   }
@@ -11,10 +11,12 @@ extension Client {
   /// Replicas store only a limited number of replies per client, so a new timestamp must exceed the
   /// oldest outstanding timestamp by less than that number.
   mutating func sendPipelinedRequests(_ effects: inout [Effect]) {
-    guard let oldest = outstanding?.timestamp else { return }
-    while lastTimestamp.next.number < oldest.number + settings.outstanding, !queue.isEmpty {
+    guard let oldestTimestamp = outstandingRequest?.timestamp else { return }
+    while lastTimestamp.next.number < oldestTimestamp.number + settings.maxOutstanding,
+      !queue.isEmpty
+    {
       let request = nextRequest()
-      pipelined.append(Outstanding(request: request))
+      pipelinedRequests.append(PipelinedRequest(request: request))
       effects.observe(.requested(request))
       effects.append(.send(.request(request), to: .replica(settings.primary(of: view))))
     }
@@ -22,17 +24,17 @@ extension Client {
 
   @inline(__always)
   func indexOfPipelined(_ t: Timestamp) -> Int? {
-    pipelined.firstIndex { $0.request.timestamp == t }
+    pipelinedRequests.firstIndex { $0.request.timestamp == t }
   }
 
   /// The replies received so far for `request`, which must be outstanding.
   subscript(repliesTo request: Request) -> [Reply] {
     @inline(__always) get {
-      indexOfPipelined(request.timestamp).map { pipelined[$0].replies } ?? replies
+      indexOfPipelined(request.timestamp).map { pipelinedRequests[$0].replies } ?? replies
     }
     @inline(__always) _modify {
       if let index = indexOfPipelined(request.timestamp) {
-        yield &pipelined[index].replies
+        yield &pipelinedRequests[index].replies
       } else {
         yield &replies
       }
@@ -40,9 +42,9 @@ extension Client {
   }
 
   /// Promotes the next pipelined request once the oldest is answered, and restarts the retry timer.
-  mutating func waitForOldest(_ effects: inout [Effect]) {
-    let oldest = pipelined.removeFirst()
-    resume(oldest)
-    setTimer(&effects)
+  mutating func promoteNextPipelinedRequest(_ effects: inout [Effect]) {
+    let oldest = pipelinedRequests.removeFirst()
+    makeOutstanding(oldest)
+    startRetryTimer(&effects)
   }
 }

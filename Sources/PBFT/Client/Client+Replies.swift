@@ -20,17 +20,18 @@ extension Client {
     if settings.hasOptimisations { return receiveWithOptimisations(reply, to: request, &effects) }
     // The client waits for f + 1 replies from different replicas, with the same t and r.
     if let result = store(reply, to: request) { return result }
-    let matching: ReplyGroup = group(of: reply, among: self[repliesTo: request])
-    if matching.isEnough { accept(matching.replies, to: request, &effects) }
+    let matchingGroup: ReplyGroup = replyGroup(of: reply, among: self[repliesTo: request])
+    if matchingGroup.isEnough { accept(matchingGroup.replies, to: request, &effects) }
     return settings.protocol == .pbft
-      ? .repliesCounted(matching) : .leaderReply(reply.timestamp, isFirst: true)
+      ? .repliesCounted(matchingGroup) : .leaderReply(reply.timestamp, isFirst: true)
   }
 
   @inline(__always)
   private func request(answeredBy reply: Reply) -> Request? {
     guard reply.client == id else { return nil }
-    if let index = indexOfPipelined(reply.timestamp) { return pipelined[index].request }
-    return reply.timestamp == outstanding?.timestamp || isOff(.replyCurrent) ? outstanding : nil
+    if let index = indexOfPipelined(reply.timestamp) { return pipelinedRequests[index].request }
+    return reply.timestamp == outstandingRequest?.timestamp || isOff(.replyCurrent)
+      ? outstandingRequest : nil
   }
 
   @inline(__always)
@@ -38,7 +39,8 @@ extension Client {
     let t: Timestamp = reply.timestamp
     let isLate: Bool = reply.client == id && t <= lastTimestamp
     if isLate, settings.protocol.toleratesOnlyCrashes { return .leaderReply(t, isFirst: false) }
-    return .unexpectedReply(t, awaited: outstanding?.timestamp ?? Timestamp(0), isRedundant: isLate)
+    return .unexpectedReply(
+      t, awaited: outstandingRequest?.timestamp ?? Timestamp(0), isRedundant: isLate)
   }
 
   /// Stores a replica's first reply to a request, and rejects any further one.
@@ -54,32 +56,39 @@ extension Client {
 
   /// Returns the largest group of received replies that supports the result of `reply`.
   @inline(__always)
-  public func group(of reply: Reply, among received: [Reply]) -> ReplyGroup {
-    if settings.hasOptimisations { return groupWithOptimisations(of: reply, among: received) }
-    let isEqual: (Reply) -> Bool = { $0.result == reply.result }
+  public func replyGroup(of reply: Reply, among receivedReplies: [Reply]) -> ReplyGroup {
+    if settings.hasOptimisations {
+      return groupWithOptimisations(of: reply, among: receivedReplies)
+    }
+    let hasSameResult: (Reply) -> Bool = { $0.result == reply.result }
     // Nearly always all replies agree, and the array need not be copied.
-    let matching: [Reply] = received.allSatisfy(isEqual) ? received : received.filter(isEqual)
+    let matchingReplies: [Reply] =
+      receivedReplies.allSatisfy(hasSameResult)
+      ? receivedReplies : receivedReplies.filter(hasSameResult)
     return ReplyGroup(
-      rule: .replyQuorum, replies: matching, requirement: settings.voteRequirement(for: .replies))
+      rule: .replyQuorum, replies: matchingReplies,
+      requirement: settings.voteRequirement(for: .replies))
   }
 
   /// Accepts the result of `request`, taken from the first matching reply, and sends the next
   /// queued request.
-  mutating func accept(_ matching: [Reply], to request: Request, _ effects: inout [Effect]) {
-    let (t, r) = (request.timestamp, matching[0].result)
+  mutating func accept(_ matchingReplies: [Reply], to request: Request, _ effects: inout [Effect]) {
+    let (t, r) = (request.timestamp, matchingReplies[0].result)
     if let index = indexOfPipelined(t) {
-      pipelined.remove(at: index)
+      pipelinedRequests.remove(at: index)
     } else {
-      assert(request == outstanding)
-      (outstanding, isReading) = (nil, false)
-      accepted = ReplyTable.Entry(timestamp: t, result: r)
+      assert(request == outstandingRequest)
+      (outstandingRequest, isReading) = (nil, false)
+      lastAcceptedReply = ReplyTable.Entry(timestamp: t, result: r)
       // At least one of the f + 1 repliers is correct, so the cluster has reached the lowest view
       // that they report.
-      view = max(view, matching.indices.lazy.map { matching[$0].view }.min() ?? view)
+      view = max(view, matchingReplies.indices.lazy.map { matchingReplies[$0].view }.min() ?? view)
       effects.append(.stopTimer(.retry))
     }
-    effects.observe(.accepted(t, result: r, from: matching.map(\.replica)))
-    if outstanding.isNil, !pipelined.isEmpty { waitForOldest(&effects) }
-    sendNext(&effects)
+    effects.observe(.accepted(t, result: r, from: matchingReplies.map(\.replica)))
+    if outstandingRequest.isNil, !pipelinedRequests.isEmpty {
+      promoteNextPipelinedRequest(&effects)
+    }
+    sendNextRequest(&effects)
   }
 }

@@ -5,37 +5,41 @@ extension Client {
   ///
   /// The quorum size depends on whether the replies are committed, tentative or for a read-only
   /// request.
-  func groupWithOptimisations(of reply: Reply, among received: [Reply]) -> ReplyGroup {
-    let matching: [Reply] = received.filter { $0.hasSameResult(as: reply) }
-    func group(_ rule: Rule, _ replies: [Reply]) -> ReplyGroup {
-      let need: Int = isOff(rule) ? settings.needs.replies : settings.needs.quorum
+  func groupWithOptimisations(of reply: Reply, among receivedReplies: [Reply]) -> ReplyGroup {
+    let matchingReplies: [Reply] = receivedReplies.filter { $0.hasSameResult(as: reply) }
+    func makeGroup(_ rule: Rule, _ replies: [Reply]) -> ReplyGroup {
+      let requiredCount: Int =
+        isOff(rule) ? settings.voteThresholds.replies : settings.voteThresholds.quorum
       return ReplyGroup(
         rule: rule, replies: replies,
         requirement: rule == .replyQuorum
           ? settings.voteRequirement(for: .replies)
-          : VoteRequirement(.quorum, in: settings.members.cluster, now: need))
+          : VoteRequirement(.quorum, in: settings.members.cluster, now: requiredCount))
     }
     // A read-only request needs 2f + 1 matching replies (§5.1), so that at least one comes from a
     // correct replica that executed the last accepted write.
     if reply.kind == .read {
-      return group(.readQuorum, matching.filter { $0.kind == .read && $0.version == reply.version })
+      return makeGroup(
+        .readQuorum, matchingReplies.filter { $0.kind == .read && $0.version == reply.version })
     }
-    let committed: ReplyGroup = group(
+    let committedGroup: ReplyGroup = makeGroup(
       settings.needsReplyQuorum ? .writeQuorum : .replyQuorum,
-      matching.filter { $0.kind == .committed })
-    let tentative: [Reply] = matching.filter { $0.kind == .tentative }
-    guard !committed.isEnough, !tentative.isEmpty else { return committed }
+      matchingReplies.filter { $0.kind == .committed })
+    let tentativeReplies: [Reply] = matchingReplies.filter { $0.kind == .tentative }
+    guard !committedGroup.isEnough, !tentativeReplies.isEmpty else { return committedGroup }
     // 2f + 1 tentative replies show that the request has prepared at f + 1 correct replicas, so it
     // survives a view change (§5.1). The replies must share a view, because different views may
     // have given the request different sequence numbers.
     let largestSameViewGroup: [Reply] =
-      tentative.map { candidate in tentative.filter { $0.view == candidate.view } }.max {
+      tentativeReplies.map { candidate in tentativeReplies.filter { $0.view == candidate.view } }
+      .max {
         $0.count < $1.count
       }
       ?? []
-    return group(
+    return makeGroup(
       .tentativeQuorum,
-      committed.replies + (isOff(.tentativeSameView) ? tentative : largestSameViewGroup))
+      committedGroup.replies + (isOff(.tentativeSameView) ? tentativeReplies : largestSameViewGroup)
+    )
   }
 
   mutating func receiveWithOptimisations(
@@ -46,13 +50,13 @@ extension Client {
     guard (reply.kind == .read) == isReading else {
       return .nothingNew(.readQuorum, Values(.timestamp, reply.timestamp.number))
     }
-    let alreadyAskedAll: Bool = needsFullReplies(for: request, self[repliesTo: request])
+    let hasRequestedFullReplies: Bool = needsFullReplies(for: request, self[repliesTo: request])
     self[repliesTo: request].removeAll { $0.replica == reply.replica && reply.supersedes($0) }
     if let rejection = store(reply, to: request) { return rejection }
-    let received: [Reply] = self[repliesTo: request]
-    let replyGroup: ReplyGroup = group(of: reply, among: received)
+    let receivedReplies: [Reply] = self[repliesTo: request]
+    let replyGroup: ReplyGroup = replyGroup(of: reply, among: receivedReplies)
     if reply.kind == .tentative, !isOff(.tentativeSameView) {
-      let hasMixedViews: Bool = received.contains {
+      let hasMixedViews: Bool = receivedReplies.contains {
         $0.kind == .tentative && $0.view != reply.view && $0.hasSameResult(as: reply)
       }
       if hasMixedViews || replyGroup.isEnough {
@@ -60,12 +64,13 @@ extension Client {
         effects.report(RuleResult(.tentativeSameView, verdict, Values(.view, reply.view.number)))
       }
     }
-    guard let quorumGroup = replyGroup.isEnough ? replyGroup : digestQuorum(among: received) else {
+    guard let quorumGroup = replyGroup.isEnough ? replyGroup : digestQuorum(among: receivedReplies)
+    else {
       return .repliesCounted(replyGroup)
     }
-    if let proof = withFullResult(quorumGroup, to: request, &effects) {
-      accept(proof, to: request, &effects)
-    } else if !alreadyAskedAll, needsFullReplies(for: request, received) {
+    if let acceptedReplies = repliesWithFullResult(quorumGroup, to: request, &effects) {
+      accept(acceptedReplies, to: request, &effects)
+    } else if !hasRequestedFullReplies, needsFullReplies(for: request, receivedReplies) {
       effects.append(.broadcast(retransmission(of: request)))
     }
     return .repliesCounted(replyGroup)
@@ -73,37 +78,40 @@ extension Client {
 
   /// Returns the group's replies, starting with a reply that carries the full result, or nil if no
   /// such reply has arrived.
-  private func withFullResult(
+  private func repliesWithFullResult(
     _ quorumGroup: ReplyGroup, to request: Request, _ effects: inout [Effect]
   )
     -> [Reply]?
   {
-    let received: [Reply] = self[repliesTo: request]
+    let receivedReplies: [Reply] = self[repliesTo: request]
     let replier: ReplicaID = settings.replier(for: request.timestamp, of: id)
     let values: Values = Values(.timestamp, request.timestamp.number, .replica, replier.index)
     // The client checks the single full result against the other replicas' digests (§5.1).
-    if let full = received.first(where: {
+    if let fullReply = receivedReplies.first(where: {
       !$0.isDigest && ($0.hasSameResult(as: quorumGroup.replies[0]) || isOff(.digestReply))
     }) {
       guard quorumGroup.replies.contains(where: \.isDigest) else { return quorumGroup.replies }
       if !isOff(.digestReply) { effects.report(.accepted(.digestReply, values)) }
-      return [full] + quorumGroup.replies.filter { $0 != full }
+      return [fullReply] + quorumGroup.replies.filter { $0 != fullReply }
     }
-    let replierSentWrongResult: Bool = received.contains { $0.replica == replier }
+    let replierSentWrongResult: Bool = receivedReplies.contains { $0.replica == replier }
     effects.report(RuleResult(.digestReply, replierSentWrongResult ? .refused : .notYet, values))
     return nil
   }
 
   /// Returns a group of matching digest replies that reaches its quorum, if there is one.
-  private func digestQuorum(among received: [Reply]) -> ReplyGroup? {
-    received.filter(\.isDigest).map { group(of: $0, among: received) }.first(where: \.isEnough)
+  private func digestQuorum(among receivedReplies: [Reply]) -> ReplyGroup? {
+    receivedReplies.filter(\.isDigest).map { replyGroup(of: $0, among: receivedReplies) }.first(
+      where: \.isEnough)
   }
 
   /// Returns whether enough digests agree but the full result is wrong or overdue.
-  private func needsFullReplies(for request: Request, _ received: [Reply]) -> Bool {
-    guard settings.usesDigestReplies, digestQuorum(among: received) != nil else { return false }
+  private func needsFullReplies(for request: Request, _ receivedReplies: [Reply]) -> Bool {
+    guard settings.usesDigestReplies, digestQuorum(among: receivedReplies) != nil else {
+      return false
+    }
     let replier: ReplicaID = settings.replier(for: request.timestamp, of: id)
-    return retries > 0 || received.contains { $0.replica == replier }
+    return retryCount > 0 || receivedReplies.contains { $0.replica == replier }
   }
 
   /// Returns the message that retransmits a request and asks all replicas for full replies (§5.1).
@@ -117,14 +125,15 @@ extension Client {
   /// If enough digests agree and only the full result is missing, the client first asks all
   /// replicas for that result.
   mutating func abandonRead(_ request: Request, _ effects: inout [Effect]) -> Bool {
-    if retries == 1, digestQuorum(among: replies) != nil {
+    if retryCount == 1, digestQuorum(among: replies) != nil {
       effects.append(.broadcast(retransmission(of: request)))
       return false
     }
     let largestGroupSize: Int =
-      replies.map { group(of: $0, among: replies).replies.count }.max() ?? 0
+      replies.map { replyGroup(of: $0, among: replies).replies.count }.max() ?? 0
     let values: Values = Values(
-      .timestamp, request.timestamp.number, .have, largestGroupSize, .need, settings.needs.quorum)
+      .timestamp, request.timestamp.number, .have, largestGroupSize, .need,
+      settings.voteThresholds.quorum)
     effects.report(.refused(.readQuorum, values))
     isReading = false
     replies.removeAll()

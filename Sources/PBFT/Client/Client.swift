@@ -5,24 +5,24 @@ public struct Client: Hashable, Sendable {
   public internal(set) var settings: Settings
   public internal(set) var signer: Signer
   /// The oldest request whose result the client is waiting for.
-  public internal(set) var outstanding: Request?
+  public internal(set) var outstandingRequest: Request?
   /// The replies to the outstanding request, one per replica, in order of arrival.
   public internal(set) var replies: [Reply] = []
   /// The client's later outstanding requests, oldest first, if the settings allow several at once.
-  public internal(set) var pipelined: [Outstanding] = []
+  public internal(set) var pipelinedRequests: [PipelinedRequest] = []
   /// The operations that have been submitted but not yet sent.
   public private(set) var queue: [Operation] = []
   /// The timestamp of the client's last request.
   public private(set) var lastTimestamp = Timestamp(0)
   /// The timestamp and result of the last request whose result the client accepted.
-  public internal(set) var accepted: ReplyTable.Entry?
+  public internal(set) var lastAcceptedReply: ReplyTable.Entry?
   /// The view that the client believes to be current.
   public internal(set) var view = View(0)
   /// The number of times that the client has retransmitted the outstanding request.
-  public private(set) var retries = 0
+  public private(set) var retryCount = 0
   private(set) var retryTimerToken = 0
   /// The membership after each reconfiguration whose proof the client has verified, oldest first.
-  public internal(set) var epochs: [Membership] = []
+  public internal(set) var memberships: [Membership] = []
   /// The latest membership epoch whose proof the client has requested since its last
   /// retransmission.
   var requestedEpoch = 0
@@ -43,7 +43,7 @@ public struct Client: Hashable, Sendable {
   /// Replaces the settings during a run, for example after the user disables or enables a rule.
   public mutating func use(_ settings: Settings) {
     self.settings = settings
-    self.settings.members = epochs.last ?? settings.initialMembers
+    self.settings.members = memberships.last ?? settings.initialMembers
   }
 
   @inline(__always)
@@ -52,16 +52,16 @@ public struct Client: Hashable, Sendable {
   /// Queues an operation, and sends it as soon as earlier requests allow.
   public mutating func submit(_ operation: Operation, into effects: inout [Effect]) {
     queue.append(operation)
-    sendNext(&effects)
+    sendNextRequest(&effects)
   }
 
-  mutating func sendNext(_ effects: inout [Effect]) {
+  mutating func sendNextRequest(_ effects: inout [Effect]) {
     guard !queue.isEmpty else { return }
-    guard outstanding.isNil else { return sendPipelinedRequests(&effects) }
+    guard outstandingRequest.isNil else { return sendPipelinedRequests(&effects) }
     let request = nextRequest()
-    outstanding = request
+    outstandingRequest = request
     replies.removeAll(keepingCapacity: true)
-    retries = 0
+    retryCount = 0
     effects.observe(.requested(request))
     isReading = settings.hasFastReads && request.operation.isReadOnly
     if isReading {
@@ -71,8 +71,8 @@ public struct Client: Hashable, Sendable {
       // The client sends the request to the replica that it believes to be the primary (§4.1).
       effects.append(.send(.request(request), to: .replica(settings.primary(of: view))))
     }
-    setTimer(&effects)
-    if settings.outstanding > 1 { sendNext(&effects) }
+    startRetryTimer(&effects)
+    if settings.maxOutstanding > 1 { sendNextRequest(&effects) }
   }
 
   mutating func nextRequest() -> Request {
@@ -80,19 +80,19 @@ public struct Client: Hashable, Sendable {
     return Request(queue.removeFirst(), timestamp: lastTimestamp, client: id, by: signer)
   }
 
-  mutating func setTimer(_ effects: inout [Effect]) {
+  mutating func startRetryTimer(_ effects: inout [Effect]) {
     retryTimerToken += 1
     effects.append(
-      .setTimer(.retry, token: retryTimerToken, after: settings.clientTimeout.doubled(retries)))
+      .setTimer(.retry, token: retryTimerToken, after: settings.clientTimeout.doubled(retryCount)))
   }
 
   /// Handles one event and appends the resulting effects.
   public mutating func step(_ event: Event, into effects: inout [Effect]) {
     switch event {
     case .receive(let message, _):
-      let start: Int = effects.count
+      let firstEffectIndex: Int = effects.count
       let result: RuleResult = receive(message, into: &effects)
-      effects.insert(.observed(.judged(result)), at: start)
+      effects.insert(.observed(.judged(result)), at: firstEffectIndex)
     case .timer(.retry, let token): retry(token, &effects)
     case .timer, .restart, .reconnected: break
     }
@@ -111,28 +111,33 @@ public struct Client: Hashable, Sendable {
     }
   }
 
-  mutating func resume(_ oldest: Outstanding) {
-    (outstanding, replies, retries) = (oldest.request, oldest.replies, 0)
+  mutating func makeOutstanding(_ pipelinedRequest: PipelinedRequest) {
+    (outstandingRequest, replies, retryCount) = (
+      pipelinedRequest.request, pipelinedRequest.replies, 0
+    )
   }
 
   /// If the replies do not arrive in time, the client sends the request to all replicas (§4.1).
   private mutating func retry(_ token: Int, _ effects: inout [Effect]) {
-    guard let request = outstanding, token == self.retryTimerToken || token == Replica.forcedToken
+    guard let request = outstandingRequest,
+      token == self.retryTimerToken || token == Replica.forcedToken
     else {
       return effects.report(.staleTimer)
     }
-    retries += 1
+    retryCount += 1
     requestedEpoch = 0
-    if isReading, !abandonRead(request, &effects) { return setTimer(&effects) }
+    if isReading, !abandonRead(request, &effects) { return startRetryTimer(&effects) }
     guard !isOff(.rebroadcast) else {
       // With the rule `rebroadcast` disabled, the client keeps retrying only the presumed primary.
       effects.append(.send(.request(request), to: .replica(settings.primary(of: view))))
-      setTimer(&effects)
+      startRetryTimer(&effects)
       return
     }
-    effects.report(.rebroadcast(request.timestamp, retries: retries))
+    effects.report(.rebroadcast(request.timestamp, retries: retryCount))
     effects.append(.broadcast(.request(request)))
-    for other in pipelined { effects.append(.broadcast(.request(other.request))) }
-    setTimer(&effects)
+    for pipelinedRequest in pipelinedRequests {
+      effects.append(.broadcast(.request(pipelinedRequest.request)))
+    }
+    startRetryTimer(&effects)
   }
 }

@@ -16,12 +16,12 @@ extension Log {
 }
 
 extension Replica {
-  @available(*, deprecated, message: "the back-off counts timeoutsInVain")
+  @available(*, deprecated, message: "the back-off counts consecutiveTimeouts")
   public var progressView: View { lastExecutionView }
 }
 
 extension StableStorage {
-  @available(*, deprecated, message: "the back-off counts Replica.timeoutsInVain")
+  @available(*, deprecated, message: "the back-off counts Replica.consecutiveTimeouts")
   public var progressView: View { lastExecutionView }
 }
 
@@ -65,11 +65,11 @@ extension Rule {
     public let title: String
     public let section: String
     public let sentence: String
-    public let protects: Protects
+    public let protects: ProtectedProperty
   }
 
-  @available(*, deprecated, message: "use title, section, sentence and protects")
+  @available(*, deprecated, message: "use title, section, sentence and protectedProperty")
   public var entry: Entry {
-    Entry(title: title, section: section, sentence: sentence, protects: protects)
+    Entry(title: title, section: section, sentence: sentence, protects: protectedProperty)
   }
 }

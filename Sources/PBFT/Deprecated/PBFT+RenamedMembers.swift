@@ -1,11 +1,20 @@
 // Members under their names from earlier releases, forwarded to their replacements.
 
 extension ClaimDecision {
+  @available(*, deprecated, renamed: "checkpointCandidates")
+  public var checkpoints: [CheckpointCandidate] { checkpointCandidates }
+
+  @available(*, deprecated, renamed: "chosenCheckpoint")
+  public var checkpoint: CheckpointCandidate? { chosenCheckpoint }
+
   @available(*, deprecated, renamed: "weakQuorum")
   public var weak: Int { weakQuorum }
 }
 
 extension ClaimDecision.Candidate {
+  @available(*, deprecated, renamed: "vouchingReplicas")
+  public var vouchers: [ReplicaID] { vouchingReplicas }
+
   @available(*, deprecated, renamed: "nonConflictingReplicas")
   public var unopposed: [ReplicaID] { nonConflictingReplicas }
 }
@@ -16,8 +25,28 @@ extension ClaimDecision.CheckpointCandidate {
 }
 
 extension Client {
+  @available(*, deprecated, renamed: "PipelinedRequest")
+  public typealias Outstanding = PipelinedRequest
+
+  @available(*, deprecated, renamed: "outstandingRequest")
+  public var outstanding: Request? { outstandingRequest }
+
+  @available(*, deprecated, renamed: "lastAcceptedReply")
+  public var accepted: ReplyTable.Entry? { lastAcceptedReply }
+
+  @available(*, deprecated, renamed: "retryCount")
+  public var retries: Int { retryCount }
+
+  @available(*, deprecated, renamed: "memberships")
+  public var epochs: [Membership] { memberships }
+
+  @available(*, deprecated, renamed: "replyGroup(of:among:)")
+  public func group(of reply: Reply, among receivedReplies: [Reply]) -> ReplyGroup {
+    replyGroup(of: reply, among: receivedReplies)
+  }
+
   @available(*, deprecated, renamed: "pipelined")
-  public var others: [Outstanding] { pipelined }
+  public var others: [PipelinedRequest] { pipelinedRequests }
 }
 
 extension Cluster {
@@ -39,6 +68,9 @@ extension Message {
 }
 
 extension Message.Kind {
+  @available(*, deprecated, renamed: "alterableFields")
+  public var fields: [Message.Field] { alterableFields }
+
   @available(*, deprecated, renamed: "abbreviation")
   public var short: String { abbreviation }
 
@@ -49,11 +81,34 @@ extension Message.Kind {
 }
 
 extension Replica {
+  @available(*, deprecated, renamed: "tentativeExecution")
+  public var tentative: TentativeExecution? { tentativeExecution }
+
+  @available(*, deprecated, renamed: "forwardedDecisions")
+  public var decisions: [Decided] { forwardedDecisions }
+
+  @available(*, deprecated, renamed: "waitingRequests")
+  public var waiting: [WaitingRequest] { waitingRequests }
+
+  @available(*, deprecated, renamed: "stableProof")
+  public var stable: StableProof { stableProof }
+
+  @available(*, deprecated, renamed: "lowWatermark")
+  public var low: SequenceNumber { lowWatermark }
+
+  @available(*, deprecated, renamed: "highWatermark")
+  public var high: SequenceNumber { highWatermark }
+
+  @available(*, deprecated, renamed: "unconfirmedViewChanges(in:)")
+  public func unconfirmed(in newView: NewView) -> [ViewChange] {
+    unconfirmedViewChanges(in: newView)
+  }
+
   @available(*, deprecated, renamed: "consecutiveTimeouts")
   public var timeoutsInVain: Int { consecutiveTimeouts }
 
   @available(*, deprecated, renamed: "successorsWithState")
-  public var successors: ReplicaSet? { successorsWithState }
+  public var successors: ReplicaSet? { newMembersWithState }
 
   @available(*, deprecated, renamed: "missingBatches(of:)")
   public func missingBodies(of selection: Selection) -> [Selection.Row] {
@@ -77,6 +132,12 @@ extension Replica {
 }
 
 extension Rule {
+  @available(*, deprecated, renamed: "protectedProperty")
+  public var protects: ProtectedProperty { protectedProperty }
+
+  @available(*, deprecated, renamed: "ProtectedProperty")
+  public typealias Protects = ProtectedProperty
+
   @available(*, deprecated, renamed: "applies(to:)")
   public func isOf(_ protocol: ReplicationProtocol) -> Bool { applies(to: `protocol`) }
 
@@ -93,6 +154,9 @@ extension Rule {
 }
 
 extension Selection {
+  @available(*, deprecated, renamed: "stableProof")
+  public var stable: StableProof { stableProof }
+
   @available(*, deprecated, renamed: "omittedRowCount")
   public var omitted: Int { omittedRowCount }
 
@@ -107,6 +171,15 @@ extension Selection {
 }
 
 extension Settings {
+  @available(*, deprecated, renamed: "maxOutstanding")
+  public var outstanding: Int {
+    get { maxOutstanding }
+    set { maxOutstanding = newValue }
+  }
+
+  @available(*, deprecated, renamed: "voteThresholds")
+  public var needs: Thresholds { voteThresholds }
+
   @available(*, deprecated, renamed: "rulesDisabledByUser")
   public var takenAway: [Rule] { rulesDisabledByUser }
 
@@ -137,6 +210,15 @@ extension StableRecord {
 }
 
 extension StableStorage {
+  @available(*, deprecated, renamed: "CommittedBatch")
+  public typealias Committed = CommittedBatch
+
+  @available(*, deprecated, renamed: "stableProof")
+  public var stable: StableProof { stableProof }
+
+  @available(*, deprecated, renamed: "epochProofs")
+  public var epochs: [EpochProof] { epochProofs }
+
   @available(*, deprecated, renamed: "crashTolerant")
   public var benign: CrashTolerantDisk? { crashTolerant }
 
@@ -145,6 +227,21 @@ extension StableStorage {
 }
 
 extension StableStorage.Entry {
+  @available(*, deprecated, renamed: "acceptedPrePrepare")
+  public var accepted: PrePrepare? { acceptedPrePrepare }
+
+  @available(*, deprecated, renamed: "preparedProof")
+  public var prepared: PreparedProof? { preparedProof }
+
+  @available(*, deprecated, renamed: "committedBatch")
+  public var committed: StableStorage.CommittedBatch? { committedBatch }
+
+  @available(*, deprecated, renamed: "forwardedBatch")
+  public var decided: Batch? { forwardedBatch }
+
+  @available(*, deprecated, renamed: "executedBatch")
+  public var executed: Batch? { executedBatch }
+
   @available(*, deprecated, renamed: "replacedDigests")
   public var replaced: [Claims.Entry] { replacedDigests }
 }
@@ -158,6 +255,12 @@ extension Status {
 }
 
 extension Thresholds {
+  @available(*, deprecated, renamed: "stableCheckpoint")
+  public var stable: Int { stableCheckpoint }
+
+  @available(*, deprecated, renamed: "joinViewChange")
+  public var join: Int { joinViewChange }
+
   @available(*, deprecated, renamed: "weakQuorum")
   public var weak: Int { weakQuorum }
 
@@ -166,6 +269,9 @@ extension Thresholds {
 }
 
 extension VoteRequirement {
+  @available(*, deprecated, renamed: "thresholdText")
+  public var threshold: String { thresholdText }
+
   @available(*, deprecated, renamed: "standardCount")
   public var paper: Int { standardCount }
 
@@ -177,4 +283,62 @@ extension VoteRequirement {
 
   @available(*, deprecated, renamed: "compactFormula")
   public var short: String? { compactFormula }
+}
+
+extension ClaimDecision.Row {
+  @available(*, deprecated, renamed: "unpreparedReplicas")
+  public var unprepared: [ReplicaID] { unpreparedReplicas }
+}
+
+extension Log {
+  @available(*, deprecated, renamed: "lowWatermark")
+  public var low: SequenceNumber { lowWatermark }
+
+  @available(*, deprecated, renamed: "highWatermark")
+  public var high: SequenceNumber { highWatermark }
+}
+
+extension Phase {
+  @available(*, deprecated, renamed: "name")
+  public var word: String { name }
+}
+
+extension RuleResult {
+  @available(*, deprecated, renamed: "forEachConclusion(of:_:)")
+  public func conclusions(of kind: Message.Kind? = nil, _ report: (RuleResult) -> Void) {
+    forEachConclusion(of: kind, report)
+  }
+}
+
+extension Selection.Shortage {
+  @available(*, deprecated, renamed: "actualCount")
+  public var have: Int { actualCount }
+
+  @available(*, deprecated, renamed: "requiredCount")
+  public var need: Int { requiredCount }
+}
+
+extension StableProof {
+  @available(*, deprecated, renamed: "initial")
+  public static var start: StableProof { initial }
+}
+
+extension TimerName {
+  @available(*, deprecated, renamed: "keyword")
+  public var word: String { keyword }
+}
+
+extension Values {
+  @available(*, deprecated, renamed: "namedNumbers")
+  public var all: [(name: Quantity, number: Int)] { namedNumbers }
+}
+
+extension Verdict {
+  @available(*, deprecated, renamed: "keyword")
+  public var word: String { keyword }
+}
+
+extension ViewChange {
+  @available(*, deprecated, renamed: "lowWatermark")
+  public var low: SequenceNumber { lowWatermark }
 }

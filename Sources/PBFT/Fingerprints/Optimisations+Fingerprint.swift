@@ -8,9 +8,13 @@ extension MACState: Fingerprintable {
 
 extension OptimisationState: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(tentative, tentativeState, rolledBack, readFloor, pendingReads, decisions)
-    fingerprint.combine(executed.count)
-    for entry in executed { fingerprint.combine(entry.sequence, entry.batch, entry.wasForwarded) }
+    fingerprint.combine(
+      tentativeExecution, tentativeState, rolledBackExecution, minExecutedForReads, pendingReads,
+      forwardedDecisions)
+    fingerprint.combine(executedBatches.count)
+    for entry in executedBatches {
+      fingerprint.combine(entry.sequence, entry.batch, entry.wasForwarded)
+    }
   }
 }
 

@@ -5,23 +5,24 @@ extension Replica: Fingerprintable {
     fingerprint.combine(view, isActive, enteredView)
     fingerprint.combine(
       fingerprint.usesLegacyLayout ? lastExecutionView.number : consecutiveTimeouts)
-    fingerprint.combine(log, lastExecuted, lastAssigned, state, waiting)
-    fingerprint.combine(stable, deferredStableProof, ownCheckpoints, checkpoints)
+    fingerprint.combine(log, lastExecuted, lastAssigned, state, waitingRequests)
+    fingerprint.combine(stableProof, deferredStableProof, ownCheckpoints, checkpoints)
     fingerprint.combine(viewChanges, newView, bufferedMessages, transfer)
     fingerprint.combine(viewChangeTimer, resendToken, idleToken, lastTimerToken)
     fingerprint.combine(progressAtResendTimerStart, isBehind, periodsWithoutProgress)
     if epochState.sendersAboveWindow != 0, !fingerprint.usesLegacyLayout {
       fingerprint.combine(Int(epochState.sendersAboveWindow))
     }
-    if hasRequestedCatchUp { fingerprint.combine("asked", epochState.askedForProofs) }
+    if hasRequestedCatchUp { fingerprint.combine("asked", epochState.replicasAskedForProofs) }
     if !epochState.deferredProofs.isEmpty { fingerprint.combine(epochState.deferredProofs) }
     if clock != 0 { fingerprint.combine(clock) }
-    if !epochProofs.isEmpty { fingerprint.combine(epochProofs, successorsWithState) }
+    if !epochProofs.isEmpty { fingerprint.combine(epochProofs, newMembersWithState) }
     if settings.usesMACs {
-      fingerprint.combine(macs, signer.authenticator, keyCounter)
+      fingerprint.combine(macState, signer.authenticator, keyCounter)
       fingerprint.combine(
-        keys.value.token, keys.value.counters, keys.value.stalledAt,
-        keys.value.pendingStatusReceivers)
+        keyRefreshState.value.timerToken, keyRefreshState.value.newKeyCounters,
+        keyRefreshState.value.stalledAtSequence,
+        keyRefreshState.value.pendingStatusReceivers)
     }
     if settings.hasOptimisations { fingerprint.combine(optimisationState.value) }
   }
@@ -59,13 +60,13 @@ extension Replica.RunningTimer: Fingerprintable {
 
 extension Replica.ProgressMarker: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(view, isActive, lastExecuted, low)
+    fingerprint.combine(view, isActive, lastExecuted, lowWatermark)
   }
 }
 
 extension Log: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(low, window, slots.count)
+    fingerprint.combine(lowWatermark, windowSize, slots.count)
     for slot in slots { slot.combine(into: &fingerprint) }
   }
 }

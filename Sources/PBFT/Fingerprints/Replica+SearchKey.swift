@@ -10,37 +10,38 @@ extension Replica {
   /// The hash is computed after every step, so independent parts are summed, which lets the
   /// processor hash them in parallel.
   public var situation: UInt64 {
-    var bits = Fingerprint()
-    bits.combine(id, settings, view, enteredView)
-    bits.combine(lastExecuted, lastAssigned, log.low, log.window)
-    bits.combine(state, waiting, Int(epochState.sendersAboveWindow))
-    bits.combine(isActive, isBehind, !resendToken.isNil, !idleToken.isNil)
+    var fingerprint = Fingerprint()
+    fingerprint.combine(id, settings, view, enteredView)
+    fingerprint.combine(lastExecuted, lastAssigned, log.lowWatermark, log.windowSize)
+    fingerprint.combine(state, waitingRequests, Int(epochState.sendersAboveWindow))
+    fingerprint.combine(isActive, isBehind, !resendToken.isNil, !idleToken.isNil)
     // The count of resend periods without progress is hashed as 0 if the replica has progressed
     // since it set the resend timer, because progress resets that count.
-    bits.combine(hasProgressed ? 0 : periodsWithoutProgress)
+    fingerprint.combine(hasProgressed ? 0 : periodsWithoutProgress)
     switch viewChangeTimer?.purpose {
-    case nil: bits.combine(0)
-    case .newView: bits.combine(1)
-    case .change: bits.combine(3)
-    case .request(let request): bits.combine(2, request)
+    case nil: fingerprint.combine(0)
+    case .newView: fingerprint.combine(1)
+    case .change: fingerprint.combine(3)
+    case .request(let request): fingerprint.combine(2, request)
     }
-    bits.combine(stable.sequence, stable.digest)
+    fingerprint.combine(stableProof.sequence, stableProof.digest)
     if let deferredStableProof {
-      bits.combine(deferredStableProof.sequence, deferredStableProof.digest)
+      fingerprint.combine(deferredStableProof.sequence, deferredStableProof.digest)
     }
-    if let transfer { bits.combine(transfer) }
-    if let newView { bits.combine(newView.searchKeyBits) }
-    if !epochProofs.isEmpty { bits.combine(epochProofs.count, successorsWithState) }
-    if hasRequestedCatchUp { bits.combine(true, epochState.askedForProofs) }
-    if !epochState.deferredProofs.isEmpty { bits.combine(epochState.deferredProofs) }
+    if let transfer { fingerprint.combine(transfer) }
+    if let newView { fingerprint.combine(newView.searchKeyBits) }
+    if !epochProofs.isEmpty { fingerprint.combine(epochProofs.count, newMembersWithState) }
+    if hasRequestedCatchUp { fingerprint.combine(true, epochState.replicasAskedForProofs) }
+    if !epochState.deferredProofs.isEmpty { fingerprint.combine(epochState.deferredProofs) }
     if settings.usesMACs {
-      bits.combine(macs, signer.authenticator, keyCounter)
-      bits.combine(
-        keys.value.token != nil, keys.value.counters, keys.value.stalledAt,
-        keys.value.pendingStatusReceivers)
+      fingerprint.combine(macState, signer.authenticator, keyCounter)
+      fingerprint.combine(
+        keyRefreshState.value.timerToken != nil, keyRefreshState.value.newKeyCounters,
+        keyRefreshState.value.stalledAtSequence,
+        keyRefreshState.value.pendingStatusReceivers)
     }
-    if settings.hasOptimisations { bits.combine(optimisationState.value) }
-    var sum = bits.bits
+    if settings.hasOptimisations { fingerprint.combine(optimisationState.value) }
+    var sum = fingerprint.bits
     for index in log.slots.indices {
       sum &+= Slot.searchKeyBits(at: index, in: log.slots)
     }
@@ -65,17 +66,17 @@ extension Slot {
   /// The fields are read in place, because copying the slot would retain its arrays.
   @inline(__always)
   fileprivate static func searchKeyBits(at index: Int, in slots: [Slot]) -> UInt64 {
-    var bits = Fingerprint()
-    bits.combine(slots[index].sequence, slots[index].prePrepare)
-    bits.combine(
+    var fingerprint = Fingerprint()
+    fingerprint.combine(slots[index].sequence, slots[index].prePrepare)
+    fingerprint.combine(
       Int(slots[index].handledPhase.rawValue), slots[index].hasBatch, slots[index].isExecutedEarly)
-    bits.combine(
+    fingerprint.combine(
       slots[index].prepareVotes.searchKeyBits, slots[index].commitVotes.searchKeyBits,
       slots[index].batches.searchKeyBits)
     if !slots[index].certificate.isNil, let certificate = slots[index].certificate {
-      bits.combine(certificate.searchKeyBits)
+      fingerprint.combine(certificate.searchKeyBits)
     }
-    return bits.bits
+    return fingerprint.bits
   }
 }
 
@@ -87,17 +88,19 @@ extension VoteSet {
       return reduce(0) { sum, vote in sum &+ Fingerprint.bits { $0.combine(vote) } }
     }
     // All votes agree, so hash their shared content and the set of senders.
-    return Fingerprint.bits { $0.combine(unanimousVote.view, unanimousVote.digest, Int(senders)) }
+    return Fingerprint.bits {
+      $0.combine(unanimousVote.view, unanimousVote.digest, Int(senderMask))
+    }
   }
 }
 
 extension PreparedProof {
   /// A hash of the PRE-PREPARE and of the numbers of valid and total PREPAREs.
   fileprivate var searchKeyBits: UInt64 {
-    let matching = prepares.count {
+    let validPrepareCount = prepares.count {
       $0.isFromClaimedSender && $0.view == view && $0.sequence == sequence && $0.digest == digest
     }
-    return Fingerprint.bits { $0.combine(prePrepare, matching, prepares.count) }
+    return Fingerprint.bits { $0.combine(prePrepare, validPrepareCount, prepares.count) }
   }
 }
 
@@ -105,15 +108,15 @@ extension ViewChange {
   /// A hash of the requested view, the sender, and the checkpoint and certificates that the message
   /// proves.
   fileprivate var searchKeyBits: UInt64 {
-    let matching = stable.checkpoints.count {
+    let validCheckpointCount = stable.checkpoints.count {
       $0.isFromClaimedSender && $0.sequence == stable.sequence && $0.digest == stable.digest
     }
-    var bits = Fingerprint()
-    bits.combine(view, replica, signature, stable.sequence, stable.digest)
-    bits.combine(matching, stable.checkpoints.count, prepared.count)
-    for proof in prepared { bits.combine(proof.searchKeyBits) }
-    if case .claims = evidence { bits.combine(digest) }
-    return bits.bits
+    var fingerprint = Fingerprint()
+    fingerprint.combine(view, replica, signature, stable.sequence, stable.digest)
+    fingerprint.combine(validCheckpointCount, stable.checkpoints.count, prepared.count)
+    for proof in prepared { fingerprint.combine(proof.searchKeyBits) }
+    if case .claims = evidence { fingerprint.combine(digest) }
+    return fingerprint.bits
   }
 }
 
@@ -145,13 +148,17 @@ extension Client {
       sum &+ Fingerprint.bits { $0.combine(reply) }
     }
     return Fingerprint.bits {
-      $0.combine(id, outstanding, repliesHash, queue, lastTimestamp, view)
+      $0.combine(id, outstandingRequest, repliesHash, queue, lastTimestamp, view)
       if isReading { $0.combine(true) }
       // With digest replies, the client's response to a timeout or a digest depends on whether it
       // has retried.
-      if settings.usesDigestReplies { $0.combine(retries > 0) }
-      for other in pipelined { $0.combine(other.request, other.replies) }
-      if !epochs.isEmpty || requestedEpoch > 0 { $0.combine(epochs.count, requestedEpoch) }
+      if settings.usesDigestReplies { $0.combine(retryCount > 0) }
+      for pipelinedRequest in pipelinedRequests {
+        $0.combine(pipelinedRequest.request, pipelinedRequest.replies)
+      }
+      if !memberships.isEmpty || requestedEpoch > 0 {
+        $0.combine(memberships.count, requestedEpoch)
+      }
     }
   }
 }

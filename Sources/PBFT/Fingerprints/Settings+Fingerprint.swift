@@ -6,11 +6,11 @@ extension RuleSet: Fingerprintable {
   /// Hashes the rules by name, because adding a rule shifts later raw values and must not change
   /// any fingerprint.
   public func combine(into fingerprint: inout Fingerprint) {
-    var hashed: RuleSet = self
-    if fingerprint.usesLegacyLayout { hashed.remove(.reconnect) }
-    fingerprint.combine(!hashed.isEmpty)
-    if hashed.isEmpty { return }
-    for rule in Rule.allCases where hashed.contains(rule) {
+    var rulesToHash: RuleSet = self
+    if fingerprint.usesLegacyLayout { rulesToHash.remove(.reconnect) }
+    fingerprint.combine(!rulesToHash.isEmpty)
+    if rulesToHash.isEmpty { return }
+    for rule in Rule.allCases where rulesToHash.contains(rule) {
       fingerprint.combine(Self.nameHashes[Int(rule.rawValue)])
     }
   }
@@ -31,16 +31,18 @@ extension Settings: Fingerprintable {
     // Hash the compatibility setting only if it selects release 0.1. Sessions saved by release 0.2
     // did not hash that setting, and their fingerprints must still match.
     if compatibility == .first, !fingerprint.usesLegacyLayout {
-      fingerprint.combine(Release.first.commit)
+      fingerprint.combine(Release.first.commitHash)
     }
     if spare > 0 { fingerprint.combine(spare) }
-    if outstanding > 1 { fingerprint.combine(outstanding, keepsOrder) }
+    if maxOutstanding > 1 { fingerprint.combine(maxOutstanding, keepsOrder) }
     if let clockBound { fingerprint.combine(clockBound) }
     if hasOptimisations {
       // The read-only optimisation implies `.replyQuorum`, so hash that option as set in either
       // case.
-      let effective: Optimisations = optimisations.union(hasFastReads ? .replyQuorum : [])
-      fingerprint.combine("optimisations", Int(effective.rawValue), usesMACs ? keyRefresh : nil)
+      let effectiveOptimisations: Optimisations = optimisations.union(
+        hasFastReads ? .replyQuorum : [])
+      fingerprint.combine(
+        "optimisations", Int(effectiveOptimisations.rawValue), usesMACs ? keyRefresh : nil)
     }
     if `protocol` != .pbft { fingerprint.combine(`protocol`.rawValue) }
   }

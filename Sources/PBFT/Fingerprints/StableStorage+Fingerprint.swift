@@ -4,20 +4,22 @@ extension StableStorage: Fingerprintable {
     // Release 0.2 hashed the constant `View(0)` at this position, and the fingerprints in its saved
     // sessions must still match.
     fingerprint.combine(fingerprint.usesLegacyLayout ? lastExecutionView : View(0))
-    fingerprint.combine(stable, checkpoints, entries)
-    if !epochs.isEmpty { fingerprint.combine(epochs) }
+    fingerprint.combine(stableProof, checkpoints, entries)
+    if !epochProofs.isEmpty { fingerprint.combine(epochProofs) }
     if let crashTolerant { fingerprint.combine(crashTolerant) }
   }
 }
 
 extension StableStorage.Entry: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(sequence, accepted, prepared, committed, batches)
-    if !replacedDigests.isEmpty || decided != nil { fingerprint.combine(replacedDigests, decided) }
+    fingerprint.combine(sequence, acceptedPrePrepare, preparedProof, committedBatch, batches)
+    if !replacedDigests.isEmpty || forwardedBatch != nil {
+      fingerprint.combine(replacedDigests, forwardedBatch)
+    }
   }
 }
 
-extension StableStorage.Committed: Fingerprintable {
+extension StableStorage.CommittedBatch: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(prePrepare, commits, batch)
   }

@@ -5,20 +5,20 @@
 /// the watermark check, sequence numbers outside the watermarks get slots too.
 public struct Log: Hashable, Sendable {
   /// *h*, the last stable checkpoint.
-  public private(set) var low = SequenceNumber.zero
+  public private(set) var lowWatermark = SequenceNumber.zero
   /// The distance from the low watermark h to the high watermark H: `Settings.logWindow`.
-  var window: Int
+  var windowSize: Int
   /// The slots, sorted by sequence number.
   public internal(set) var slots: [Slot] = []
 
-  init(window: Int) { self.window = window }
+  init(windowSize: Int) { self.windowSize = windowSize }
 
   /// *H = h + L*; the 1999 paper calls the log size *k* instead of *L* (§4.3).
-  public var high: SequenceNumber { low + window }
+  public var highWatermark: SequenceNumber { lowWatermark + windowSize }
 
   /// Whether h < n <= H (§4.2).
   @inline(__always)
-  public func contains(_ n: SequenceNumber) -> Bool { n > low && n <= high }
+  public func contains(_ n: SequenceNumber) -> Bool { n > lowWatermark && n <= highWatermark }
 
   /// The slot for a sequence number, or nil if there is none.
   public subscript(n: SequenceNumber) -> Slot? { hasSlot(n) ? self[at: n] : nil }
@@ -32,18 +32,18 @@ public struct Log: Hashable, Sendable {
   @inline(__always)
   private func index(of n: SequenceNumber) -> Int {
     assert(hasSlot(n))
-    return indexWithoutGaps(n) ?? insertionIndex(of: n)
+    return indexAssumingNoGaps(n) ?? insertionIndex(of: n)
   }
 
   @inline(__always)
-  private func indexWithoutGaps(_ n: SequenceNumber) -> Int? {
+  private func indexAssumingNoGaps(_ n: SequenceNumber) -> Int? {
     // A Byzantine sender may use any sequence number, so the subtraction may wrap.
-    let distance: Int = n.number &- low.number &- 1
-    return slots.indices.contains(distance) && slots[distance].sequence == n ? distance : nil
+    let offset: Int = n.number &- lowWatermark.number &- 1
+    return slots.indices.contains(offset) && slots[offset].sequence == n ? offset : nil
   }
 
   @inline(__always)
-  func hasSlot(_ n: SequenceNumber) -> Bool { indexWithoutGaps(n) != nil || hasSlotAfterGap(n) }
+  func hasSlot(_ n: SequenceNumber) -> Bool { indexAssumingNoGaps(n) != nil || hasSlotAfterGap(n) }
 
   private func hasSlotAfterGap(_ n: SequenceNumber) -> Bool {
     slots.last { $0.sequence <= n }?.sequence == n
@@ -72,10 +72,10 @@ public struct Log: Hashable, Sendable {
   var sequenceNumbers: [SequenceNumber] { slots.map(\.sequence) }
 
   /// Discards everything up to a stable checkpoint and moves the watermarks (§4.3).
-  mutating func advance(to stable: SequenceNumber) {
-    guard stable > low else { return }
-    slots.removeSubrange(..<(slots.firstIndex { $0.sequence > stable } ?? slots.count))
-    low = stable
+  mutating func advance(to stableSequence: SequenceNumber) {
+    guard stableSequence > lowWatermark else { return }
+    slots.removeSubrange(..<(slots.firstIndex { $0.sequence > stableSequence } ?? slots.count))
+    lowWatermark = stableSequence
   }
 
   /// Keeps the certificate of each slot that has prepared, for later VIEW-CHANGEs (§4.4).

@@ -86,13 +86,13 @@ public struct Slot: Hashable, Sendable {
     // pre-prepared: the PRE-PREPARE and its requests are in the log (§4.2).
     guard hasBatch else { return .empty }
     // prepared: pre-prepared, and 2f PREPAREs from different backups match the PRE-PREPARE (§4.2).
-    let needed = settings.needs.prepares
-    guard matchingPrepares(in: settings) >= needed else { return .prePrepared }
+    let requiredPrepareCount = settings.voteThresholds.prepares
+    guard matchingPrepares(in: settings) >= requiredPrepareCount else { return .prePrepared }
     // committed-local: prepared, and 2f + 1 COMMITs from different replicas match the PRE-PREPARE
     // (§4.2).
     if settings.rulesOff.contains(.committed) { return .committed }
     assert(commitTally == commitVotes.count { hasAcceptedDigest($0, in: settings) })
-    return matchingCommits() >= settings.needs.quorum ? .committed : .prepared
+    return matchingCommits() >= settings.voteThresholds.quorum ? .committed : .prepared
   }
 
   /// The first phase that the slot has reached and the replica has not acted on.
@@ -103,24 +103,25 @@ public struct Slot: Hashable, Sendable {
 
   /// Returns the prepared certificate for the accepted PRE-PREPARE, or nil if the slot has not
   /// prepared.
-  func proof(in settings: Settings) -> PreparedProof? {
+  func preparedProof(in settings: Settings) -> PreparedProof? {
     guard let prePrepare, phase(in: settings) >= .prepared else { return nil }
-    let matching = prepareVotes.filter { matches(prepare: $0, in: settings) }
+    let matchingVotes = prepareVotes.filter { matches(prepare: $0, in: settings) }
     return PreparedProof(
-      prePrepare: prePrepare, prepares: matching.prefix(settings.needs.prepares).map { Prepare($0) }
+      prePrepare: prePrepare,
+      prepares: matchingVotes.prefix(settings.voteThresholds.prepares).map { Prepare($0) }
     )
   }
 
   /// Returns the disk record of the prepared certificate, or nil if the slot has not prepared.
   func preparedRecord(in settings: Settings) -> StableRecord? {
-    proof(in: settings).map { .prepared($0, batch) }
+    preparedProof(in: settings).map { .prepared($0, batch) }
   }
 
   /// Returns the disk record of the PRE-PREPARE, its matching COMMITs and its batch.
   func committedRecord(in settings: Settings) -> StableRecord? {
     guard let prePrepare, let batch else { return nil }
-    let matching = commitVotes.filter { hasAcceptedDigest($0, in: settings) }
-    return .committed(prePrepare, matching.map { Commit($0) }, batch)
+    let matchingVotes = commitVotes.filter { hasAcceptedDigest($0, in: settings) }
+    return .committed(prePrepare, matchingVotes.map { Commit($0) }, batch)
   }
 
   /// Accepts a PRE-PREPARE and counts the matching votes that arrived before it.
@@ -180,7 +181,7 @@ public struct Slot: Hashable, Sendable {
   }
 
   @inline(__always)
-  func matchingVotes(in round: Round) -> Int { round == .prepare ? prepareTally : commitTally }
+  func matchingVoteCount(in round: Round) -> Int { round == .prepare ? prepareTally : commitTally }
 
   /// Removes a replica's votes and resets the phase, so that the replica can accept another
   /// PRE-PREPARE.
@@ -204,7 +205,7 @@ public struct Slot: Hashable, Sendable {
   /// Saves the current prepared certificate, unless a certificate from the same or a higher view is
   /// already saved.
   mutating func keepCertificate(in settings: Settings) {
-    guard let proof = proof(in: settings) else { return }
+    guard let proof = preparedProof(in: settings) else { return }
     if let certificate, certificate.view >= proof.view { return }
     certificate = proof
   }

@@ -118,11 +118,11 @@ public struct StableStorage: Hashable, Sendable {
     public let sequence: SequenceNumber
     /// The PRE-PREPARE accepted in the highest view, which belongs to the set Q of the PBFT journal
     /// paper (TOCS 2002).
-    public internal(set) var accepted: PrePrepare?
+    public internal(set) var acceptedPrePrepare: PrePrepare?
     /// The prepared certificate from the highest view (part of the set P).
-    public internal(set) var prepared: PreparedProof?
+    public internal(set) var preparedProof: PreparedProof?
     /// The executed batch and the COMMITs that decided it.
-    public internal(set) var committed: Committed?
+    public internal(set) var committedBatch: CommittedBatch?
     /// The batches known for this sequence number.
     public internal(set) var batches: [Batch] = []
     /// The other digests that were pre-prepared at this sequence number, each with the last view in
@@ -132,16 +132,16 @@ public struct StableStorage: Hashable, Sendable {
     public internal(set) var replacedDigests: [Claims.Entry] = []
     /// The batch that was executed because f + 1 replicas forwarded it as committed, in DECIDED
     /// messages.
-    public internal(set) var decided: Batch?
+    public internal(set) var forwardedBatch: Batch?
 
     /// The executed batch, whether it committed locally or was forwarded by other replicas.
-    public var executed: Batch? { committed?.batch ?? decided }
+    public var executedBatch: Batch? { committedBatch?.batch ?? forwardedBatch }
 
     func batch(_ digest: Digest) -> Batch? { batches.first { $0.digest == digest } }
   }
 
   /// An executed batch, with its PRE-PREPARE and COMMITs.
-  public struct Committed: Hashable, Sendable {
+  public struct CommittedBatch: Hashable, Sendable {
     public let prePrepare: PrePrepare
     public let commits: [Commit]
     public let batch: Batch
@@ -154,9 +154,9 @@ public struct StableStorage: Hashable, Sendable {
   public private(set) var viewChange: ViewChange?
   /// The NEW-VIEW that the last view was entered with.
   public private(set) var newView: NewView?
-  public private(set) var stable = StableProof.start
+  public private(set) var stableProof = StableProof.initial
   /// The proof of each reconfiguration, oldest first; these are never discarded.
-  public private(set) var epochs: [EpochProof] = []
+  public private(set) var epochProofs: [EpochProof] = []
   /// The replica's own checkpoints with their states, oldest first; a restart replays execution
   /// from the latest.
   public private(set) var checkpoints: [Replica.OwnCheckpoint] = []
@@ -194,13 +194,13 @@ public struct StableStorage: Hashable, Sendable {
     case .committed(let prePrepare, let commits, let batch):
       let index = indexInsertingEntry(for: prePrepare.sequence)
       add(batch, at: index)
-      entries[index].committed = Committed(
+      entries[index].committedBatch = CommittedBatch(
         prePrepare: prePrepare, commits: commits, batch: batch)
       if !batch.isNull { lastExecutionView = max(lastExecutionView, prePrepare.view) }
     case .decided(let sequence, let batch):
       let index = indexInsertingEntry(for: sequence)
       add(batch, at: index)
-      entries[index].decided = batch
+      entries[index].forwardedBatch = batch
     case .viewChange(let viewChange):
       view = viewChange.view
       isActive = false
@@ -218,19 +218,20 @@ public struct StableStorage: Hashable, Sendable {
       checkpoints.append(Replica.OwnCheckpoint(message: checkpoint, snapshot: snapshot))
       truncate()
     case .stable(let proof):
-      stable = proof
+      stableProof = proof
       truncate()
     case .epoch(let proof):
       // Ignore a duplicate proof: both copies of a twin (a Byzantine replica that runs twice) write
       // to the same disk.
-      if epochs.last?.members.epoch ?? 0 < proof.members.epoch { epochs.append(proof) }
+      if epochProofs.last?.members.epoch ?? 0 < proof.members.epoch { epochProofs.append(proof) }
       // If the user has disabled reconfiguration rules, the replica may already have voted in the
       // new membership epoch before it writes the proof.
       guard view.epoch < proof.members.epoch else { return }
       (view, isActive) = (View(0, in: proof.members.epoch), true)
       (viewChange, newView) = (nil, nil)
       entries.removeAll {
-        $0.sequence > proof.members.since && $0.accepted?.view.epoch ?? 0 < proof.members.epoch
+        $0.sequence > proof.members.since
+          && $0.acceptedPrePrepare?.view.epoch ?? 0 < proof.members.epoch
       }
     }
   }
@@ -238,22 +239,28 @@ public struct StableStorage: Hashable, Sendable {
   private mutating func accept(_ prePrepare: PrePrepare, _ batch: Batch?) {
     let index = indexInsertingEntry(for: prePrepare.sequence)
     if let batch { add(batch, at: index) }
-    if let stored = entries[index].accepted, stored.view > prePrepare.view { return }
-    if let stored = entries[index].accepted, !stored.isSigned, stored.digest != prePrepare.digest {
+    if let storedPrePrepare = entries[index].acceptedPrePrepare,
+      storedPrePrepare.view > prePrepare.view
+    {
+      return
+    }
+    if let storedPrePrepare = entries[index].acceptedPrePrepare, !storedPrePrepare.isSigned,
+      storedPrePrepare.digest != prePrepare.digest
+    {
       entries[index].replacedDigests.removeAll {
-        $0.digest == stored.digest || $0.digest == prePrepare.digest
+        $0.digest == storedPrePrepare.digest || $0.digest == prePrepare.digest
       }
       entries[index].replacedDigests.append(
-        Claims.Entry(stored.sequence, stored.digest, in: stored.view))
+        Claims.Entry(storedPrePrepare.sequence, storedPrePrepare.digest, in: storedPrePrepare.view))
     }
-    entries[index].accepted = prePrepare
+    entries[index].acceptedPrePrepare = prePrepare
   }
 
   private mutating func storeCertificate(_ proof: PreparedProof, _ batch: Batch?) {
     let index = indexInsertingEntry(for: proof.sequence)
     if let batch { add(batch, at: index) }
-    if let stored = entries[index].prepared, stored.view >= proof.view { return }
-    entries[index].prepared = proof
+    if let storedProof = entries[index].preparedProof, storedProof.view >= proof.view { return }
+    entries[index].preparedProof = proof
   }
 
   private mutating func add(_ batch: Batch, at index: Int) {
@@ -273,10 +280,12 @@ public struct StableStorage: Hashable, Sendable {
   ///
   /// Executed batches are kept for replay until the disk holds that checkpoint's state.
   private mutating func truncate() {
-    let base = checkpoints.last { $0.sequence <= stable.sequence }?.sequence ?? .zero
-    checkpoints.removeAll { $0.sequence < base }
+    let replayStartSequence =
+      checkpoints.last { $0.sequence <= stableProof.sequence }?.sequence ?? .zero
+    checkpoints.removeAll { $0.sequence < replayStartSequence }
     entries.removeAll {
-      $0.sequence <= base || ($0.sequence <= stable.sequence && $0.executed == nil)
+      $0.sequence <= replayStartSequence
+        || ($0.sequence <= stableProof.sequence && $0.executedBatch == nil)
     }
   }
 }

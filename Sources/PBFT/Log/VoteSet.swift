@@ -14,10 +14,10 @@ struct VoteSet: Hashable, Sendable {
 
   private var content = Content.none
   /// A bit mask in which bit i is set if replica i has voted.
-  private(set) var senders = UInt16(0)
+  private(set) var senderMask = UInt16(0)
   /// While the votes are unanimous, the voters' IDs in order of arrival, four bits each from the
   /// lowest bits up.
-  private var order = UInt64(0)
+  private var packedArrivalOrder = UInt64(0)
   private(set) var count = 0
 
   /// Adds a vote at the end.
@@ -25,17 +25,17 @@ struct VoteSet: Hashable, Sendable {
   mutating func append(_ vote: Vote) {
     if keepsUnanimity(vote) {
       if count == 0 { content = .unanimous(vote) }
-      order |= UInt64(vote.replica.number) &<< UInt64(4 &* count)
+      packedArrivalOrder |= UInt64(vote.replica.number) &<< UInt64(4 &* count)
     } else {
       appendIndividually(vote)
     }
-    senders |= 1 &<< UInt16(vote.replica.number)
+    senderMask |= 1 &<< UInt16(vote.replica.number)
     count += 1
   }
 
   private mutating func appendIndividually(_ vote: Vote) {
     content = .mixed(self + [vote])
-    order = 0
+    packedArrivalOrder = 0
   }
 
   /// Returns whether a vote is validly signed, matches all earlier votes and comes from a new
@@ -54,7 +54,7 @@ struct VoteSet: Hashable, Sendable {
   /// Whether a replica has voted.
   @inline(__always)
   func contains(_ replica: ReplicaID) -> Bool {
-    senders & (1 &<< UInt16(replica.number)) != 0
+    senderMask & (1 &<< UInt16(replica.number)) != 0
   }
 
   /// The first vote if all votes agree, or nil if they differ or there are none.
@@ -80,7 +80,7 @@ extension VoteSet: RandomAccessCollection {
     case .none: preconditionFailure("nobody has voted")
     case .mixed(let votes): return votes[index]
     case .unanimous(let first):
-      let replica = ReplicaID(Int(order >> UInt64(4 * index) & 15))
+      let replica = ReplicaID(Int(packedArrivalOrder >> UInt64(4 * index) & 15))
       return Vote(
         view: first.view, sequence: first.sequence, digest: first.digest, replica: replica,
         signature: Signature(signedBy: .replica(replica)))
@@ -97,7 +97,7 @@ struct Vote: Hashable, Sendable {
   let digest: Digest
   /// The sender's number, stored in 32 bits so that it shares a machine word with `signatureBits`
   /// without padding.
-  private let sender: Int32
+  private let senderNumber: Int32
   /// The signature's packed bits without the authenticator, which keeps a vote at seven machine
   /// words.
   private let signatureBits: Int32
@@ -107,10 +107,10 @@ struct Vote: Hashable, Sendable {
     view: View, sequence: SequenceNumber, digest: Digest, replica: ReplicaID, signature: Signature
   ) {
     (self.view, self.sequence, self.digest) = (view, sequence, digest)
-    (sender, signatureBits) = (Int32(replica.number), signature.packedBits)
+    (senderNumber, signatureBits) = (Int32(replica.number), signature.packedBits)
   }
 
-  var replica: ReplicaID { ReplicaID(Int(sender)) }
+  var replica: ReplicaID { ReplicaID(Int(senderNumber)) }
 
   var signature: Signature { @inline(__always) get { Signature(packedBits: signatureBits) } }
 

@@ -83,7 +83,7 @@ public struct Fetch: Signed {
   public init(_ item: FetchItem, replica: ReplicaID, by signer: Signer) {
     self.item = item
     self.replica = replica
-    signature = signer.sign(as: .replica(replica), in: nil) { .item("FETCH", item, replica) }
+    signature = signer.sign(as: .replica(replica), in: nil) { .fetchOrData("FETCH", item, replica) }
   }
 }
 
@@ -114,6 +114,6 @@ public struct DataMessage: Signed {
     self.item = item
     self.content = content
     self.replica = replica
-    signature = signer.sign(as: .replica(replica), in: nil) { .item("DATA", item, replica) }
+    signature = signer.sign(as: .replica(replica), in: nil) { .fetchOrData("DATA", item, replica) }
   }
 }

@@ -14,10 +14,10 @@ extension Encoder {
   }
 
   static func viewChangeAck(
-    _ view: View, _ subject: ReplicaID, _ digest: Digest, _ replica: ReplicaID
+    _ view: View, _ viewChangeSender: ReplicaID, _ digest: Digest, _ replica: ReplicaID
   ) -> Encoder {
     var encoder: Encoder = Encoder(tag: "VIEW-CHANGE-ACK")
-    encoder.append(each: view.number, subject.index)
+    encoder.append(each: view.number, viewChangeSender.index)
     encoder.append(digest)
     encoder.append(replica.index)
     return encoder
@@ -64,9 +64,9 @@ extension Encoder {
     return encoder
   }
 
-  static func epoch(_ number: Int, _ proofs: [EpochProof], _ sender: Principal) -> Encoder {
+  static func epoch(_ epochNumber: Int, _ proofs: [EpochProof], _ sender: Principal) -> Encoder {
     var encoder: Encoder = Encoder(tag: "EPOCH")
-    encoder.append(number)
+    encoder.append(epochNumber)
     // The proofs carry their own signatures, so only a digest that identifies each proof is signed
     // here.
     for proof in proofs { encoder.append(proof.service) }
@@ -88,7 +88,7 @@ extension Encoder {
     return encoder
   }
 
-  static func item(_ tag: String, _ item: FetchItem, _ replica: ReplicaID) -> Encoder {
+  static func fetchOrData(_ tag: String, _ item: FetchItem, _ replica: ReplicaID) -> Encoder {
     var encoder: Encoder = Encoder(tag: tag)
     switch item {
     case .batch: encoder.append("batch")

@@ -18,23 +18,26 @@ public struct EpochProof: Hashable, Sendable {
   /// Returns the stable checkpoint at which the new membership takes over.
   ///
   /// `earlierMemberships` lists the membership after each earlier reconfiguration.
-  func startingCheckpoint(after earlier: some Sequence<Membership>) -> StableProof {
+  func startingCheckpoint(after earlierMemberships: some Sequence<Membership>) -> StableProof {
     StableProof(
-      sequence: members.since, digest: Snapshot.digest(of: service, Array(earlier) + [members]),
+      sequence: members.since,
+      digest: Snapshot.digest(of: service, Array(earlierMemberships) + [members]),
       checkpoints: checkpoints)
   }
 
   /// Returns how many of the previous members have signed a valid CHECKPOINT in the proof.
-  func signerCount(among previousMembers: Membership, after earlier: some Sequence<Membership>)
+  func signerCount(
+    among previousMembers: Membership, after earlierMemberships: some Sequence<Membership>
+  )
     -> Int
   {
-    let stable = startingCheckpoint(after: earlier)
-    let signers = checkpoints.filter {
+    let startProof = startingCheckpoint(after: earlierMemberships)
+    let validCheckpoints = checkpoints.filter {
       $0.isFromClaimedSender && $0.isSigned && $0.isVote(of: previousMembers)
-        && $0.sequence == stable.sequence
-        && $0.digest == stable.digest
+        && $0.sequence == startProof.sequence
+        && $0.digest == startProof.digest
     }
-    return previousMembers.count(of: ReplicaSet(signers.map(\.replica)))
+    return previousMembers.count(of: ReplicaSet(validCheckpoints.map(\.replica)))
   }
 }
 

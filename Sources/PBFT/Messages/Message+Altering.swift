@@ -24,68 +24,69 @@ extension Message {
   ///
   /// The claimed sender stays the same unless it is the changed field. A change to a field that the
   /// message lacks is ignored.
-  public func altered(_ change: Change?, by key: Signer) -> Message {
+  public func altered(_ change: Change?, by signer: Signer) -> Message {
     switch self {
     case .request(let m):
-      .request(Request(m.operation, timestamp: m.timestamp, client: m.client, by: key))
+      .request(Request(m.operation, timestamp: m.timestamp, client: m.client, by: signer))
     case .prePrepare(let m, let batch):
-      .prePrepare(m.altered(change, by: key), change?.requests ?? batch)
-    case .prepare(let m): .prepare(m.altered(change, by: key))
+      .prePrepare(m.altered(change, by: signer), change?.batch ?? batch)
+    case .prepare(let m): .prepare(m.altered(change, by: signer))
     case .commit(let m):
       .commit(
         Commit(
           view: change?.view ?? m.view, sequence: change?.sequence ?? m.sequence,
-          digest: change?.digest ?? m.digest, replica: change?.sender ?? m.replica, by: key))
+          digest: change?.digest ?? m.digest, replica: change?.sender ?? m.replica, by: signer))
     case .reply(let m):
       .reply(
         Reply(
           m.kind, view: change?.view ?? m.view, timestamp: m.timestamp, client: m.client,
           replica: change?.sender ?? m.replica,
           result: change?.result.map { m.isDigest ? Reply.digest(of: $0) : $0 } ?? m.result,
-          isDigest: m.isDigest, version: m.version, by: key))
-    case .checkpoint(let m): .checkpoint(m.altered(change, by: key))
-    case .viewChange(let m): .viewChange(m.altered(change, by: key))
+          isDigest: m.isDigest, version: m.version, by: signer))
+    case .checkpoint(let m): .checkpoint(m.altered(change, by: signer))
+    case .viewChange(let m): .viewChange(m.altered(change, by: signer))
     case .newView(let m):
       .newView(
         NewView(
           view: change?.view ?? m.view, viewChanges: m.viewChanges, prePrepares: m.prePrepares,
-          replica: change?.sender ?? m.replica, by: key))
+          replica: change?.sender ?? m.replica, by: signer))
     case .status(let m):
       .status(
         Status(
           view: change?.view ?? m.view, isActive: m.isActive, lowWatermark: m.lowWatermark,
           lastExecuted: m.lastExecuted, lacks: m.missing, periods: m.periodsWithoutProgress,
-          replica: change?.sender ?? m.replica, by: key))
+          replica: change?.sender ?? m.replica, by: signer))
     case .fetch(let m):
-      .fetch(Fetch(m.item.altered(change), replica: change?.sender ?? m.replica, by: key))
+      .fetch(Fetch(m.item.altered(change), replica: change?.sender ?? m.replica, by: signer))
     case .data(let m):
       .data(
         DataMessage(
-          m.item.altered(change), m.content, replica: change?.sender ?? m.replica, by: key))
+          m.item.altered(change), m.content, replica: change?.sender ?? m.replica, by: signer))
     case .epoch(let m):
       .epoch(
         Epoch(
           m.number, proofs: m.proofs,
-          sender: change?.sender.map { .replica($0) } ?? m.sender, by: key))
-    case .benign(let m): .benign(m.altered(change, by: key))
+          sender: change?.sender.map { .replica($0) } ?? m.sender, by: signer))
+    case .benign(let m): .benign(m.altered(change, by: signer))
     case .read(let m):
       .read(
         ReadRequest(
           Request(
-            m.request.operation, timestamp: m.request.timestamp, client: m.request.client, by: key),
+            m.request.operation, timestamp: m.request.timestamp, client: m.request.client,
+            by: signer),
           wantsFullReplies: m.wantsFullReplies))
     case .viewChangeAck(let m):
       .viewChangeAck(
         ViewChangeAck(
           view: change?.view ?? m.view, subject: m.subject, digest: change?.digest ?? m.digest,
-          replica: change?.sender ?? m.replica, by: key))
+          replica: change?.sender ?? m.replica, by: signer))
     case .newKey(let m):
-      .newKey(NewKey(counter: m.counter, replica: change?.sender ?? m.replica, by: key))
+      .newKey(NewKey(counter: m.counter, replica: change?.sender ?? m.replica, by: signer))
     case .decided(let m):
       .decided(
         Decided(
-          sequence: change?.sequence ?? m.sequence, batch: change?.requests ?? m.batch,
-          replica: change?.sender ?? m.replica, in: m.epoch, by: key))
+          sequence: change?.sequence ?? m.sequence, batch: change?.batch ?? m.batch,
+          replica: change?.sender ?? m.replica, in: m.epoch, by: signer))
     }
   }
 
@@ -97,66 +98,66 @@ extension Message {
 // messages.
 
 extension PrePrepare {
-  public func altered(_ change: Message.Change?, by key: Signer) -> PrePrepare {
+  public func altered(_ change: Message.Change?, by signer: Signer) -> PrePrepare {
     PrePrepare(
       view: change?.view ?? view, sequence: change?.sequence ?? sequence,
-      digest: change?.digest ?? digest, replica: change?.sender ?? replica, by: key)
+      digest: change?.digest ?? digest, replica: change?.sender ?? replica, by: signer)
   }
 }
 
 extension Prepare {
-  public func altered(_ change: Message.Change?, by key: Signer) -> Prepare {
+  public func altered(_ change: Message.Change?, by signer: Signer) -> Prepare {
     Prepare(
       view: change?.view ?? view, sequence: change?.sequence ?? sequence,
-      digest: change?.digest ?? digest, replica: change?.sender ?? replica, by: key)
+      digest: change?.digest ?? digest, replica: change?.sender ?? replica, by: signer)
   }
 }
 
 extension Checkpoint {
-  public func altered(_ change: Message.Change?, by key: Signer) -> Checkpoint {
+  public func altered(_ change: Message.Change?, by signer: Signer) -> Checkpoint {
     Checkpoint(
       sequence: change?.sequence ?? sequence, digest: change?.digest ?? digest,
-      replica: change?.sender ?? replica, in: epoch, by: key)
+      replica: change?.sender ?? replica, in: epoch, by: signer)
   }
 }
 
 extension ViewChange {
-  public func altered(_ change: Message.Change?, by key: Signer) -> ViewChange {
+  public func altered(_ change: Message.Change?, by signer: Signer) -> ViewChange {
     if case .claims(let claims) = evidence {
       return ViewChange(
         view: change?.view ?? view,
         claims: Claims(
           low: change?.sequence ?? claims.low, checkpoints: claims.checkpoints,
           prepared: claims.prepared, prePrepared: claims.prePrepared),
-        replica: change?.sender ?? replica, by: key)
+        replica: change?.sender ?? replica, by: signer)
     }
     return ViewChange(
       view: change?.view ?? view,
       stable: StableProof(
         sequence: change?.sequence ?? stable.sequence, digest: stable.digest,
         checkpoints: stable.checkpoints),
-      prepared: prepared, replica: change?.sender ?? replica, by: key)
+      prepared: prepared, replica: change?.sender ?? replica, by: signer)
   }
 }
 
 extension CrashTolerantMessage {
-  public func altered(_ change: Message.Change?, by key: Signer) -> CrashTolerantMessage {
+  public func altered(_ change: Message.Change?, by signer: Signer) -> CrashTolerantMessage {
     CrashTolerantMessage(
-      content.altered(change?.sequence, change?.requests), in: change?.view ?? view,
-      from: change?.sender ?? replica, by: key)
+      content.altered(change?.sequence, change?.batch), in: change?.view ?? view,
+      from: change?.sender ?? replica, by: signer)
   }
 }
 
 extension CrashTolerantMessage.Content {
-  fileprivate func altered(_ sequence: SequenceNumber?, _ requests: Batch?) -> Self {
+  fileprivate func altered(_ newSequence: SequenceNumber?, _ newBatch: Batch?) -> Self {
     switch self {
     case .prepare(let batch, let n, let committed):
-      .prepare(requests ?? batch, sequence ?? n, committed: committed)
+      .prepare(newBatch ?? batch, newSequence ?? n, committed: committed)
     case .accept(let batch, let n, let committed):
-      .accept(requests ?? batch, sequence ?? n, committed: committed)
-    case .prepareOk(let n): .prepareOk(sequence ?? n)
-    case .accepted(let n): .accepted(sequence ?? n)
-    case .commit(let n): .commit(sequence ?? n)
+      .accept(newBatch ?? batch, newSequence ?? n, committed: committed)
+    case .prepareOk(let n): .prepareOk(newSequence ?? n)
+    case .accepted(let n): .accepted(newSequence ?? n)
+    case .commit(let n): .commit(newSequence ?? n)
     default: self
     }
   }
@@ -174,7 +175,7 @@ extension FetchItem {
 
 extension Message.Kind {
   /// The fields that can be altered in a message of this kind.
-  public var fields: [Message.Field] {
+  public var alterableFields: [Message.Field] {
     switch self {
     case .request, .read: []
     case .viewChangeAck: [.view, .digest, .sender]
@@ -214,7 +215,7 @@ extension Message.Change {
     if case .sequence(let sequence) = self { sequence } else { nil }
   }
   fileprivate var digest: Digest? { if case .digest(let digest, _) = self { digest } else { nil } }
-  fileprivate var requests: Batch? { if case .digest(_, let batch) = self { batch } else { nil } }
+  fileprivate var batch: Batch? { if case .digest(_, let batch) = self { batch } else { nil } }
   fileprivate var sender: ReplicaID? { if case .sender(let sender) = self { sender } else { nil } }
   fileprivate var result: String? { if case .result(let result) = self { result } else { nil } }
 }

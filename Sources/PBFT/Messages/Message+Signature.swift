@@ -42,7 +42,7 @@ extension Message {
 
   private var signedContent: Encoder? {
     switch self {
-    case .request(let m): Request.content(m.operation, m.timestamp, m.client)
+    case .request(let m): Request.signedContent(m.operation, m.timestamp, m.client)
     case .prePrepare(let m, _): .vote("PRE-PREPARE", m.view, m.sequence, m.digest, m.replica)
     case .prepare(let m): .vote("PREPARE", m.view, m.sequence, m.digest, m.replica)
     case .commit(let m): .vote("COMMIT", m.view, m.sequence, m.digest, m.replica)
@@ -50,14 +50,14 @@ extension Message {
       .vote("CHECKPOINT", View(0, in: m.epoch), m.sequence, m.digest, m.replica)
     case .reply(let m):
       .reply(m.view, m.timestamp, m.client, m.replica, m.result, m.kind, m.isDigest, m.version)
-    case .viewChange(let m): ViewChange.content(m.view, m.evidence, m.replica)
+    case .viewChange(let m): ViewChange.signedContent(m.view, m.evidence, m.replica)
     case .newView(let m): .newView(m.view, m.viewChanges, m.prePrepares, m.replica)
     case .status(let m):
       .status(
         m.view, m.isActive, m.lowWatermark, m.lastExecuted, m.missing, m.periodsWithoutProgress,
         m.replica)
-    case .fetch(let m): .item("FETCH", m.item, m.replica)
-    case .data(let m): .item("DATA", m.item, m.replica)
+    case .fetch(let m): .fetchOrData("FETCH", m.item, m.replica)
+    case .data(let m): .fetchOrData("DATA", m.item, m.replica)
     case .epoch(let m): .epoch(m.number, m.proofs, m.sender)
     case .read(let m): Message.request(m.request).signedContent
     case .viewChangeAck(let m): .viewChangeAck(m.view, m.subject, m.digest, m.replica)

@@ -206,7 +206,7 @@ public indirect enum Message: Hashable, Sendable {
     case .checkpoint(let message): message.sequence
     case .fetch(let message): message.item.sequence
     case .data(let message): message.item.sequence
-    case .viewChange(let message): message.low
+    case .viewChange(let message): message.lowWatermark
     case .benign(let message): message.sequence
     case .decided(let message): message.sequence
     case .request, .reply, .newView, .status, .epoch, .read, .viewChangeAck, .newKey: nil

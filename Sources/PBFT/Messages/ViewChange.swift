@@ -22,7 +22,7 @@ public struct ViewChange: Signed {
   /// The proof of the sender's last stable checkpoint, or the initial checkpoint if the message
   /// uses MACs and so carries no proofs.
   public var stable: StableProof {
-    if case .proofs(let stable, _) = evidence { stable } else { .start }
+    if case .proofs(let stable, _) = evidence { stable } else { .initial }
   }
 
   /// *P*, the prepared certificates, or empty if the message uses MACs and so carries no proofs.
@@ -37,7 +37,7 @@ public struct ViewChange: Signed {
   }
 
   /// *h*, the sender's last stable checkpoint, whether proved or claimed.
-  public var low: SequenceNumber { claims?.low ?? stable.sequence }
+  public var lowWatermark: SequenceNumber { claims?.low ?? stable.sequence }
 
   /// Creates a VIEW-CHANGE for use with MACs, which describes the sender's log without proofs.
   public init(view: View, claims: Claims, replica: ReplicaID, by signer: Signer) {
@@ -55,13 +55,13 @@ public struct ViewChange: Signed {
     self.view = view
     self.evidence = evidence
     self.replica = replica
-    let content: Encoder = Self.content(view, evidence, replica)
+    let content: Encoder = Self.signedContent(view, evidence, replica)
     digest = Digest(of: content)
     signature = signer.sign(as: .replica(replica), in: view.epoch) { content }
   }
 
   /// The bytes that are digested and signed.
-  static func content(_ view: View, _ evidence: Evidence, _ replica: ReplicaID) -> Encoder {
+  static func signedContent(_ view: View, _ evidence: Evidence, _ replica: ReplicaID) -> Encoder {
     var encoder: Encoder
     switch evidence {
     case .claims(let claims):

@@ -24,7 +24,7 @@ public struct StableProof: Hashable, Sendable {
   public let digest: Digest?
   public let checkpoints: [Checkpoint]
 
-  public static let start = StableProof(sequence: .zero, digest: nil, checkpoints: [])
+  public static let initial = StableProof(sequence: .zero, digest: nil, checkpoints: [])
 
   public init(sequence: SequenceNumber, digest: Digest?, checkpoints: [Checkpoint]) {
     self.sequence = sequence

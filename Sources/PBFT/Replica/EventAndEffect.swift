@@ -18,7 +18,7 @@ public enum TimerName: UInt8, Hashable, Sendable, CaseIterable {
   public static var count: Int { allCases.count }
 
   /// The timer's name as written in scenarios.
-  public var word: String {
+  public var keyword: String {
     switch self {
     case .viewChange: "view-change"
     case .resend: "resend"
@@ -55,7 +55,7 @@ public enum Phase: UInt8, Hashable, Comparable, Sendable, CaseIterable {
   case chosen
 
   /// The phase's name as text.
-  public var word: String {
+  public var name: String {
     switch self {
     case .empty: "empty"
     case .prePrepared: "pre-prepared"

@@ -1,7 +1,7 @@
 /// An optional part of PBFT, which is enabled by a setting.
 package enum OptionalFeature: Sendable {
   case macs, keyRefresh, decisionForwarding, tentativeExecution, digestReplies, fastReads
-  case replyQuorum, reconfiguration, clocks, severalOutstanding, idleProposals
+  case replyQuorum, reconfiguration, clockAgreement, clientPipelining, idleProposals
 
   /// The settings that enable the feature, as written in a scenario's `world` command.
   package var settingsText: String {
@@ -14,8 +14,8 @@ package enum OptionalFeature: Sendable {
     case .fastReads: "reads=fast"
     case .replyQuorum: "reads=fast or replies=quorum"
     case .reconfiguration: "spare=1"
-    case .clocks: "clock=200ms"
-    case .severalOutstanding: "outstanding=2"
+    case .clockAgreement: "clock=200ms"
+    case .clientPipelining: "outstanding=2"
     case .idleProposals: "idle=1s"
     }
   }
@@ -30,8 +30,8 @@ package enum OptionalFeature: Sendable {
     case .fastReads: settings.hasFastReads
     case .replyQuorum: settings.needsReplyQuorum
     case .reconfiguration: settings.isReconfigurable
-    case .clocks: settings.clockBound != nil
-    case .severalOutstanding: settings.outstanding > 1
+    case .clockAgreement: settings.clockBound != nil
+    case .clientPipelining: settings.maxOutstanding > 1
     case .idleProposals: settings.idleInterval != nil
     }
   }

@@ -9,7 +9,7 @@ package enum Release: String, Hashable, Sendable, CaseIterable {
 
   /// The release's Git commit hash, which identifies the release in traces and fingerprints, and
   /// which the setting `compat=` also accepts.
-  package var commit: String {
+  package var commitHash: String {
     switch self {
     case .first: "4009fe6"
     case .second: "07f9d94"
@@ -98,6 +98,7 @@ extension Settings {
 
   /// Whether release 0.1 had all the features that these settings use.
   package var existedInFirstRelease: Bool {
-    `protocol` == .pbft && spare == 0 && outstanding == 1 && clockBound == nil && !hasOptimisations
+    `protocol` == .pbft && spare == 0 && maxOutstanding == 1 && clockBound == nil
+      && !hasOptimisations
   }
 }

@@ -20,7 +20,7 @@ extension Replica {
     precondition(settings.logSize == self.settings.logSize, "L cannot change in a running world")
     self.settings = settings
     updateMembership()
-    log.window = settings.logWindow
+    log.windowSize = settings.logWindow
     for index in log.slots.indices { log.slots[index].recountVotes(in: self.settings) }
   }
 }

@@ -27,14 +27,14 @@ extension Replica {
   {
     let proof: [Checkpoint] = checkpoints.filter { $0.sequence == n && $0.digest == digest }
     moveWatermarks(StableProof(sequence: n, digest: digest, checkpoints: proof), &effects)
-    if lastExecuted < n { startTransfer(n, digest, from: proof.map(\.replica), &effects) }
+    if lastExecuted < n { startStateTransfer(n, digest, from: proof.map(\.replica), &effects) }
   }
 
   /// Records a stable checkpoint but keeps the log and watermarks, while the rule
   /// `garbage-collection` is disabled.
   mutating func keepLog(despite proof: StableProof, _ effects: inout [Effect]) {
     deferredStableProof = proof
-    effects.observe(.stable(proof, low: low, high: high))
+    effects.observe(.stable(proof, low: lowWatermark, high: highWatermark))
   }
 
   /// The oldest waiting request that the primary has proposed.
@@ -43,7 +43,7 @@ extension Replica {
   /// silent primary is never suspected.
   @inline(__always)
   var firstProposedRequest: Request? {
-    waiting.first { [log] entry in
+    waitingRequests.first { [log] entry in
       log.slots.contains { $0.batch?.requests.contains(entry.request) ?? false }
     }?.request
   }

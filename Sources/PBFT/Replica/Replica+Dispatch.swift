@@ -4,9 +4,9 @@ extension Replica {
   public mutating func step(_ event: Event, into effects: inout [Effect]) {
     switch event {
     case .receive(let message, let link):
-      let start: Int = effects.count
+      let firstEffectIndex: Int = effects.count
       let result: RuleResult = receive(message, over: link, into: &effects)
-      return effects.insert(.observed(.judged(result)), at: start)
+      return effects.insert(.observed(.judged(result)), at: firstEffectIndex)
     case .timer(.viewChange, let token): viewChangeTimerFired(token, &effects)
     case .timer(.resend, let token): resendTimerFired(token, &effects)
     case .timer(.idle, let token): idleTimerFired(token, &effects)
@@ -43,7 +43,7 @@ extension Replica {
     updateResendTimer(&effects)
     if settings.idleInterval != nil { updateIdleTimer(&effects) }
     // Every handler relies on these invariants, whichever rules are disabled.
-    assert(low == stable.sequence, "h is the last stable checkpoint")
+    assert(lowWatermark == stableProof.sequence, "h is the last stable checkpoint")
     assert(enteredView <= view && view.epoch == settings.members.epoch)
   }
 
@@ -128,8 +128,8 @@ extension Replica {
     _ message: Message, _ effects: inout [Effect],
     by handle: (inout Replica, inout [Effect]) -> RuleResult
   ) {
-    let start: Int = effects.count
+    let firstEffectIndex: Int = effects.count
     let result: RuleResult = handle(&self, &effects)
-    effects.insert(.observed(.judgedLater(message, result)), at: start)
+    effects.insert(.observed(.judgedLater(message, result)), at: firstEffectIndex)
   }
 }

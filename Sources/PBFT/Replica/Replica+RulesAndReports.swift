@@ -35,9 +35,10 @@ extension Replica {
     let result: RuleResult =
       switch phase {
       case .prepared:
-        .prepared(n, have: log[at: n].matchingVotes(in: .prepare), need: needs.prepares)
+        .prepared(
+          n, have: log[at: n].matchingVoteCount(in: .prepare), need: voteThresholds.prepares)
       case .committed:
-        .committed(n, have: log[at: n].matchingVotes(in: .commit), need: needs.quorum)
+        .committed(n, have: log[at: n].matchingVoteCount(in: .commit), need: voteThresholds.quorum)
       default: .prePrepared(n, in: prePrepare.view)
       }
     effects.observe(.phase(phase, prePrepare.view, n, prePrepare.digest, result))
@@ -61,13 +62,13 @@ extension Replica {
   @inline(__always)
   func resultOfProposing(_ request: Request) -> RuleResult {
     guard isOn(.requestAtPrimary) else { return .notProposed(lastAssigned: lastAssigned) }
-    if waiting.contains(where: { $0.request == request && $0.isAssigned }) {
+    if waitingRequests.contains(where: { $0.request == request && $0.isAssigned }) {
       return .proposed(upTo: lastAssigned)
     }
     if nextSequence > epochEnd { return .waitsForNextEpoch(after: epochEnd) }
     if mayAssign(nextSequence) { return .notProposed(lastAssigned: lastAssigned) }
     return .noFreeSequenceNumber(
-      lastAssigned.next, executed: lastExecuted, window: settings.assignAhead, high: high)
+      lastAssigned.next, executed: lastExecuted, window: settings.assignAhead, high: highWatermark)
   }
 
   /// Reports that a committed batch waits, because a lower sequence number has not been executed.

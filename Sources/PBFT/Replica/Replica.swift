@@ -20,10 +20,10 @@ public struct Replica: Hashable, Sendable {
   /// The service's state and the last-reply table after `lastExecuted`.
   public internal(set) var state = Snapshot()
   /// The newest unexecuted request of each client, in order of receipt.
-  public internal(set) var waiting: [WaitingRequest] = []
+  public internal(set) var waitingRequests: [WaitingRequest] = []
 
   /// The proof of the last stable checkpoint.
-  public internal(set) var stable = StableProof.start
+  public internal(set) var stableProof = StableProof.initial
   /// The proof of the latest stable checkpoint, saved while the rule `garbage-collection` is
   /// disabled.
   var deferredStableProof: StableProof?
@@ -62,7 +62,7 @@ public struct Replica: Hashable, Sendable {
   /// The number of times that the resend timer has expired since the replica last made progress.
   var periodsWithoutProgress = 0
   var lastTimerToken = 0
-  var keys: Boxed<KeyRefreshState> = .empty
+  var keyRefreshState: Boxed<KeyRefreshState> = .empty
   var optimisationState: Boxed<OptimisationState> = .empty
 
   /// A request that waits for its execution.
@@ -131,7 +131,7 @@ public struct Replica: Hashable, Sendable {
     var view = View(0)
     var isActive = true
     var lastExecuted = SequenceNumber.zero
-    var low = SequenceNumber.zero
+    var lowWatermark = SequenceNumber.zero
   }
 
   /// The special token of a timer expiry that the user triggers manually, which is never treated as
@@ -157,14 +157,14 @@ public struct Replica: Hashable, Sendable {
 
   public var cluster: Cluster { @inline(__always) get { settings.cluster } }
   /// The number of votes that each protocol step needs.
-  var needs: Thresholds { @inline(__always) get { settings.needs } }
+  var voteThresholds: Thresholds { @inline(__always) get { settings.voteThresholds } }
   /// The primary of the replica's view.
   public var primary: ReplicaID { @inline(__always) get { settings.primary(of: view) } }
   public var isPrimary: Bool { @inline(__always) get { primary == id } }
   /// *h*, the low watermark.
-  public var low: SequenceNumber { log.low }
+  public var lowWatermark: SequenceNumber { log.lowWatermark }
   /// *H = h + L*, the high watermark.
-  public var high: SequenceNumber { log.high }
+  public var highWatermark: SequenceNumber { log.highWatermark }
 
   /// Returns the phase of a sequence number at this replica in the current view.
   public func phase(of n: SequenceNumber) -> Phase { log[n]?.phase(in: settings) ?? .empty }
@@ -173,7 +173,7 @@ public struct Replica: Hashable, Sendable {
   @inline(__always)
   func isWithinWatermarks(_ n: SequenceNumber) -> Bool {
     log.contains(n)
-      || (settings.ignoresHighWatermark && n > (isOff(.withinWatermarks) ? .zero : low))
+      || (settings.ignoresHighWatermark && n > (isOff(.withinWatermarks) ? .zero : lowWatermark))
   }
 
   /// Replaces the signer with another of the same owner, to continue a simulation under a different
@@ -182,7 +182,7 @@ public struct Replica: Hashable, Sendable {
     self.signer = signer.advanced(toEpoch: self.signer.epoch).withSessionKeys(of: self.signer)
   }
 
-  mutating func nextToken() -> Int {
+  mutating func nextTimerToken() -> Int {
     lastTimerToken += 1
     return lastTimerToken
   }

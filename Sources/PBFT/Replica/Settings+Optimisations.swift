@@ -81,18 +81,18 @@ extension Settings {
   /// that the replicas take turns.
   public func replier(for timestamp: Timestamp, of client: ClientID) -> ReplicaID {
     let replicas: [ReplicaID] = members.replicas
-    let turn: UInt = timestamp.number.magnitude + UInt(client.index)
-    return replicas[Int(turn % UInt(replicas.count))]
+    let rotationIndex: UInt = timestamp.number.magnitude + UInt(client.index)
+    return replicas[Int(rotationIndex % UInt(replicas.count))]
   }
 
   /// The first enabled optimisation, as written in a scenario's `world` command.
-  private var firstOptimisation: String? {
-    let all: [(isOn: Bool, text: String)] = [
+  private var firstOptimisationText: String? {
+    let optimisationSettings: [(isOn: Bool, text: String)] = [
       (usesMACs, "auth = macs"), (executesTentatively, "tentative = on"),
       (hasFastReads, "reads = fast"), (waitsForReplyQuorum, "replies = quorum"),
       (usesDigestReplies, "digest-replies = on"),
     ]
-    return all.first(where: \.isOn)?.text
+    return optimisationSettings.first(where: \.isOn)?.text
   }
 
   /// Why these settings cannot work together, or nil.
@@ -101,19 +101,19 @@ extension Settings {
       return
         "requests = signed: requests are always signed unless replicas use MACs (add auth=macs)"
     }
-    guard hasOptimisations, let setting = firstOptimisation else { return nil }
+    guard hasOptimisations, let setting = firstOptimisationText else { return nil }
     if `protocol` != .pbft {
       return "\(setting): this is a variant of PBFT, which \(`protocol`.name) does not have"
     }
     if let compatibility, compatibility != .third {
       return "\(setting): release \(compatibility.rawValue) did not have it (add compat=off)"
     }
-    if hasFastReads, outstanding > 1 {
+    if hasFastReads, maxOutstanding > 1 {
       return "reads = fast: replicas expect consecutive timestamps when outstanding is above 1, "
         + "and a fast read would leave a gap (use outstanding=1)"
     }
     if usesMACs, let keyRefresh, keyRefresh < .milliseconds(1) || keyRefresh > .seconds(3_600) {
-      return "key-refresh = \(keyRefresh.inLargestUnit): expected 1 ms to 3600 s, or off"
+      return "key-refresh = \(keyRefresh.textInLargestUnit): expected 1 ms to 3600 s, or off"
     }
     return nil
   }

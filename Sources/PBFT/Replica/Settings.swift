@@ -27,7 +27,7 @@ public struct Settings: Hashable, Sendable {
   /// The number of spare machines, which a reconfiguration can add to the cluster.
   public var spare: Int
   /// How many requests a client may have outstanding: 1 in the paper (§4.1).
-  public var outstanding = 1
+  public var maxOutstanding = 1
   /// Whether a client's outstanding requests execute in timestamp order rather than in any order.
   public var keepsOrder = true
   /// The largest allowed difference between a proposal's clock reading and a backup's clock, or nil
@@ -41,7 +41,7 @@ public struct Settings: Hashable, Sendable {
   /// The earlier release whose timer and catch-up behaviour is emulated, if any.
   package var compatibility: Release?
   /// The number of votes that each protocol step needs.
-  public private(set) var needs: Thresholds
+  public private(set) var voteThresholds: Thresholds
   /// The current membership, which is the initial membership until a reconfiguration takes effect.
   public internal(set) var members: Membership {
     didSet { updateThresholds() }
@@ -66,7 +66,7 @@ public struct Settings: Hashable, Sendable {
     self.idleInterval = idleInterval
     self.spare = spare
     members = Membership(cluster, rotation: primaries)
-    needs = Thresholds(cluster, without: rulesOff)
+    voteThresholds = Thresholds(cluster, without: rulesOff)
   }
 
   /// Creates the settings for a protocol, with the given cluster or the smallest that tolerates one
@@ -102,7 +102,7 @@ public struct Settings: Hashable, Sendable {
   private mutating func resetMembership() { members = initialMembers }
 
   private mutating func updateThresholds() {
-    needs = Thresholds(members.cluster, without: rulesOff)
+    voteThresholds = Thresholds(members.cluster, without: rulesOff)
   }
 
   /// Whether an administrator can change the cluster's membership.
@@ -193,14 +193,14 @@ public struct Settings: Hashable, Sendable {
       return "batch = \(batchSize): expected a batch size from 1 to 64"
     }
     if let timeoutProblem { return timeoutProblem }
-    if !(1...8).contains(outstanding) {
-      return "outstanding = \(outstanding): expected a number from 1 to 8"
+    if !(1...8).contains(maxOutstanding) {
+      return "outstanding = \(maxOutstanding): expected a number from 1 to 8"
     }
     if let clockBound, clockBound > .seconds(3_600) {
-      return "clock = \(clockBound.inLargestUnit): expected at most 3600 s"
+      return "clock = \(clockBound.textInLargestUnit): expected at most 3600 s"
     }
     if let idleInterval, idleInterval < .milliseconds(1) || idleInterval > .seconds(3_600) {
-      return "idle = \(idleInterval.inLargestUnit): expected 1 ms to 3600 s"
+      return "idle = \(idleInterval.textInLargestUnit): expected 1 ms to 3600 s"
     }
     return nil
   }
@@ -208,10 +208,10 @@ public struct Settings: Hashable, Sendable {
   /// An error message if the view-change or client timeout is out of range, otherwise nil.
   private var timeoutProblem: String? {
     if viewChangeTimeout < .milliseconds(2) || viewChangeTimeout > .seconds(3_600) {
-      return "T = \(viewChangeTimeout.inLargestUnit): expected a timeout from 2 ms to 3600 s"
+      return "T = \(viewChangeTimeout.textInLargestUnit): expected a timeout from 2 ms to 3600 s"
     }
     if clientTimeout < .milliseconds(1) || clientTimeout > .seconds(3_600) {
-      return "client timeout = \(clientTimeout.inLargestUnit): expected 1 ms to 3600 s"
+      return "client timeout = \(clientTimeout.textInLargestUnit): expected 1 ms to 3600 s"
     }
     return nil
   }
@@ -221,11 +221,11 @@ public struct Settings: Hashable, Sendable {
   private var crashTolerantProblem: String? {
     if let timeoutProblem { return timeoutProblem }
     if let heartbeat, heartbeat < .milliseconds(1) {
-      return "heartbeat = \(heartbeat.inLargestUnit): expected 1 ms or more"
+      return "heartbeat = \(heartbeat.textInLargestUnit): expected 1 ms or more"
     }
     if let heartbeat, heartbeat >= viewChangeTimeout {
-      return "T = \(viewChangeTimeout.inLargestUnit): expected a timeout longer than the "
-        + "heartbeat interval (\(heartbeat.inLargestUnit))"
+      return "T = \(viewChangeTimeout.textInLargestUnit): expected a timeout longer than the "
+        + "heartbeat interval (\(heartbeat.textInLargestUnit))"
     }
     // A ballot number encodes its owner, so the order of leaders cannot be permuted.
     return primaries == .inTurn

@@ -5,10 +5,10 @@ extension RuleResult {
   ///
   /// For example, counting the second of three required COMMITs implies the verdict "not yet" for
   /// the rules `committed` and `quorum`.
-  public func conclusions(of kind: Message.Kind? = nil, _ report: (RuleResult) -> Void) {
+  public func forEachConclusion(of kind: Message.Kind? = nil, _ report: (RuleResult) -> Void) {
     let isAccepted = verdict == .accepted
-    let have = values[.have] ?? 0
-    let isEnough = have >= values[.need] ?? 0
+    let actualCount = values[.have] ?? 0
+    let isEnough = actualCount >= values[.need] ?? 0
     // If an implied rule is not satisfied, its verdict is "not yet", unless this result was
     // rejected or ignored, in which case it gets the same verdict.
     let unsatisfiedVerdict = verdict == .refused || verdict == .nothingNew ? verdict : .notYet
@@ -20,7 +20,7 @@ extension RuleResult {
     // messages to be resent.
     case .replyQuorum, .tentativeQuorum, .readQuorum, .writeQuorum, .viewChangeAck:
       reportImplied(rule, isAccepted && isEnough)
-    case .statusHelps: reportImplied(rule, isAccepted && have > 0)
+    case .statusHelps: reportImplied(rule, isAccepted && actualCount > 0)
     default: report(self)
     }
     switch rule {

@@ -22,8 +22,8 @@ extension RuleResult {
     .refused(.higherViewKept, Values(.view, v.number, .ownView, ownView.number))
   }
 
-  static func bufferFull(for i: ReplicaID, have: Int, limit need: Int) -> Self {
-    .refused(.bufferBound, Values(.replica, i.index, .have, have, .need, need))
+  static func bufferFull(for i: ReplicaID, have: Int, limit: Int) -> Self {
+    .refused(.bufferBound, Values(.replica, i.index, .have, have, .need, limit))
   }
 
   static func alreadyBuffered(from i: ReplicaID) -> Self {
@@ -137,7 +137,7 @@ extension RuleResult {
     .accepted(.checkpointCounts, Values(.have, have, .need, need, .n, n.number))
   }
 
-  static func stability(of n: SequenceNumber, have: Int, need: Int) -> Self {
+  static func checkpointStability(of n: SequenceNumber, have: Int, need: Int) -> Self {
     RuleResult(
       .stableCheckpoint, have >= need ? .accepted : .notYet,
       Values(.have, have, .need, need, .n, n.number))

@@ -36,7 +36,7 @@ extension RuleResult {
     .accepted(.viewChangeCounts, Values(.have, have, .need, need, .view, v.number))
   }
 
-  static func joining(_ v: View, ownView: View, have: Int, need: Int) -> Self {
+  static func joiningViewChange(_ v: View, ownView: View, have: Int, need: Int) -> Self {
     RuleResult(
       .join, have >= need ? .accepted : .notYet,
       Values(.have, have, .need, need, .view, v.number, .ownView, ownView.number))
@@ -86,8 +86,8 @@ extension RuleResult {
     .accepted(.highestView, Values(.n, n.number, .view, v.number))
   }
 
-  static func certificateSuperseded(_ n: SequenceNumber, of v: View, by chosen: View) -> Self {
-    .refused(.highestView, Values(.n, n.number, .view, v.number, .need, chosen.number))
+  static func certificateSuperseded(_ n: SequenceNumber, of v: View, by chosenView: View) -> Self {
+    .refused(.highestView, Values(.n, n.number, .view, v.number, .need, chosenView.number))
   }
 
   // MARK: The timer

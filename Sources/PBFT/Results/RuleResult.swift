@@ -12,7 +12,7 @@ public enum Verdict: UInt8, Hashable, Sendable {
   case nothingNew
 
   /// The verdict as written in scenarios and traces.
-  public var word: String {
+  public var keyword: String {
     switch self {
     case .accepted: "accepted"
     case .kept: "kept"
@@ -105,7 +105,7 @@ public struct Values: Hashable, Sendable {
   }
 
   /// Every name with its number, in the order in which they were given.
-  public var all: [(name: Quantity, number: Int)] {
+  public var namedNumbers: [(name: Quantity, number: Int)] {
     [(names.0, numbers.0), (names.1, numbers.1), (names.2, numbers.2), (names.3, numbers.3)]
       .filter { $0.name != .none }
   }
@@ -115,7 +115,7 @@ public struct Values: Hashable, Sendable {
   }
 
   public func hash(into hasher: inout Hasher) {
-    for (name, number) in all {
+    for (name, number) in namedNumbers {
       hasher.combine(name)
       hasher.combine(number)
     }
@@ -124,7 +124,7 @@ public struct Values: Hashable, Sendable {
 
 extension Values: CustomStringConvertible {
   public var description: String {
-    all.map { "\($0.name) \($0.number)" }.joined(separator: ", ")
+    namedNumbers.map { "\($0.name) \($0.number)" }.joined(separator: ", ")
   }
 }
 
@@ -160,5 +160,5 @@ public struct RuleResult: Hashable, Sendable {
 
 extension Digest {
   /// The first eight bytes as an integer, for use in a rule result.
-  public var integerPrefix: Int { Int(Int64(bitPattern: first)) }
+  public var integerPrefix: Int { Int(Int64(bitPattern: firstWord)) }
 }

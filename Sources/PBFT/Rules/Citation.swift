@@ -11,7 +11,7 @@ package enum Citation: Hashable, Sendable {
   case stableStorage, reconfiguration, addition
 
   /// The short form used in tables: `4.2`, `TOCS 4.5` or `extension`.
-  package var short: String {
+  package var shortText: String {
     switch self {
     case .osdi(let section): section
     case .tocs(let section): "TOCS \(section)"
@@ -24,22 +24,22 @@ package enum Citation: Hashable, Sendable {
   }
 
   /// The form used within a sentence: `section 4.2`.
-  package var phrase: String {
+  package var inlineText: String {
     switch self {
     case .osdi(let section): "section \(section)"
     case .tocs(let section): "2002 paper, section \(section)"
-    default: short
+    default: shortText
     }
   }
 
   /// The long form, which names the paper unless it is the original PBFT paper.
-  package var full: String {
+  package var fullText: String {
     switch self {
-    case .osdi: phrase
+    case .osdi: inlineText
     case .tocs(let section): "the journal version of the paper, TOCS 2002, section \(section)"
     case .vrr(let section): "Viewstamped Replication Revisited, section \(section)"
     case .pms(let section): "Paxos Made Simple, section \(section)"
-    case .stableStorage, .reconfiguration, .addition: "\(short), not in the paper"
+    case .stableStorage, .reconfiguration, .addition: "\(shortText), not in the paper"
     }
   }
 }

@@ -4,10 +4,10 @@ public struct Coverage: Hashable, Sendable {
   /// Two counters per rule, ordered by the rule's raw value: accepted, then not accepted.
   private var counts = Array(repeating: Int32(0), count: 2 * Rule.allCases.count)
   /// The rules that have ever reported that their condition is not met yet (the verdict `not yet`).
-  package private(set) var notYet: RuleSet = []
+  package private(set) var rulesWithNotYetVerdict: RuleSet = []
   /// The rules that have ever ignored a message as a duplicate or obsolete (the verdict `nothing
   /// new`).
-  package private(set) var nothingNew: RuleSet = []
+  package private(set) var rulesWithNothingNewVerdict: RuleSet = []
 
   /// Creates coverage with all counts at zero, except that the cluster-size rule is counted once if
   /// PBFT `settings` are given.
@@ -39,10 +39,10 @@ public struct Coverage: Hashable, Sendable {
       }
     }
     // A buffered message counts as not accepted by the rule that buffered it.
-    result.conclusions(of: kind) { conclusion in
+    result.forEachConclusion(of: kind) { conclusion in
       add(conclusion.rule, conclusion.verdict == .accepted, rulesOff)
-      if conclusion.verdict == .notYet { notYet.insert(conclusion.rule) }
-      if conclusion.verdict == .nothingNew { nothingNew.insert(conclusion.rule) }
+      if conclusion.verdict == .notYet { rulesWithNotYetVerdict.insert(conclusion.rule) }
+      if conclusion.verdict == .nothingNew { rulesWithNothingNewVerdict.insert(conclusion.rule) }
     }
   }
 
@@ -57,8 +57,8 @@ public struct Coverage: Hashable, Sendable {
   public static func merge(_ lhs: Coverage, _ rhs: Coverage) -> Coverage {
     var sum = lhs
     for index in sum.counts.indices { sum.counts[index] += rhs.counts[index] }
-    sum.notYet.formUnion(rhs.notYet)
-    sum.nothingNew.formUnion(rhs.nothingNew)
+    sum.rulesWithNotYetVerdict.formUnion(rhs.rulesWithNotYetVerdict)
+    sum.rulesWithNothingNewVerdict.formUnion(rhs.rulesWithNothingNewVerdict)
     return sum
   }
 }
@@ -68,36 +68,38 @@ extension RuleResult {
   ///
   /// `path` lists the rules applied to that kind of message, in order.
   func passedRules(in path: [Rule], for kind: Message.Kind) -> ArraySlice<Rule> {
-    let end: Int?
+    let passedEndIndex: Int?
     switch rule {
     // A client rejects a message that is not a reply before applying any other rule.
-    case .replyCurrent where kind != .reply: end = path.startIndex
-    case .recoveringSilent: end = path.startIndex
+    case .replyCurrent where kind != .reply: passedEndIndex = path.startIndex
+    case .recoveringSilent: passedEndIndex = path.startIndex
     // In a reconfigurable cluster, the epoch is checked first.
-    case .sameEpoch, .oldVotesVoid: end = path.startIndex
+    case .sameEpoch, .oldVotesVoid: passedEndIndex = path.startIndex
     // With MACs, the checks that the message was not forwarded and uses the current key come right
     // after the check of the MAC itself.
     case .ownWords where verdict == .refused, .keyCurrent where kind != .newKey:
-      end = path.firstIndex(of: .authentic).map { $0 + 1 }
-    case .requestVouched: end = path.firstIndex(of: .requestsAuthentic)
-    case .claimsInWindow: end = path.firstIndex(of: .stableProof)
-    case .tentativeQuorum, .writeQuorum: end = path.firstIndex(of: .replyQuorum)
-    case .readQuorum: end = path.firstIndex(of: verdict == .accepted ? .replyQuorum : .oneReply)
-    case .requestNewest where kind == .read: end = path.firstIndex(of: .noReadsAtChange)
-    case .stateTransfer where kind == .read: end = path.firstIndex(of: .readAfterRollBack)
+      passedEndIndex = path.firstIndex(of: .authentic).map { $0 + 1 }
+    case .requestVouched: passedEndIndex = path.firstIndex(of: .requestsAuthentic)
+    case .claimsInWindow: passedEndIndex = path.firstIndex(of: .stableProof)
+    case .tentativeQuorum, .writeQuorum: passedEndIndex = path.firstIndex(of: .replyQuorum)
+    case .readQuorum:
+      passedEndIndex = path.firstIndex(of: verdict == .accepted ? .replyQuorum : .oneReply)
+    case .requestNewest where kind == .read: passedEndIndex = path.firstIndex(of: .noReadsAtChange)
+    case .stateTransfer where kind == .read:
+      passedEndIndex = path.firstIndex(of: .readAfterRollBack)
     case .readCommitted where verdict == .accepted: return ArraySlice(path.filter { $0 != rule })
     case .withinWatermarks where kind == .decided, .requestsAuthentic where kind == .decided:
-      end = path.firstIndex(of: .decisionVouched)
-    case .repliesOfEpoch: end = path.firstIndex(of: .replyCurrent)
+      passedEndIndex = path.firstIndex(of: .decisionVouched)
+    case .repliesOfEpoch: passedEndIndex = path.firstIndex(of: .replyCurrent)
     // A message rejected because the buffer is full or already holds it has passed only the rules
     // before `higherViewKept`.
-    case .bufferBound: end = path.firstIndex(of: .higherViewKept)
-    case .oneVote where values[.n] == nil: end = path.firstIndex(of: .higherViewKept)
-    default: end = path.firstIndex(of: rule)
+    case .bufferBound: passedEndIndex = path.firstIndex(of: .higherViewKept)
+    case .oneVote where values[.n] == nil: passedEndIndex = path.firstIndex(of: .higherViewKept)
+    default: passedEndIndex = path.firstIndex(of: rule)
     }
     // If the result's rule is not in `path`, as with the rules for proposing a request, the message
     // has passed every rule in `path`.
-    return path[..<(end ?? path.endIndex)]
+    return path[..<(passedEndIndex ?? path.endIndex)]
   }
 }
 
@@ -108,28 +110,28 @@ extension Rule {
   /// the handlers.
   public static func path(for kind: Message.Kind) -> [Rule] {
     switch kind {
-    case .request: Paths.request
-    case .prePrepare: Paths.prePrepare
-    case .prepare: Paths.prepare
-    case .commit: Paths.commit
-    case .reply: Paths.reply
-    case .checkpoint: Paths.checkpoint
-    case .viewChange: Paths.viewChange
-    case .newView: Paths.newView
-    case .status: Paths.status
-    case .fetch: Paths.fetch
-    case .data: Paths.data
-    case .epoch: Paths.epoch
-    case .read: Paths.read
-    case .viewChangeAck: Paths.senderChecks + [.viewChangeAck]
-    case .newKey: Paths.senderChecks + [.keyCurrent]
-    case .decided: Paths.senderChecks + [.decisionVouched]
+    case .request: CheckOrder.request
+    case .prePrepare: CheckOrder.prePrepare
+    case .prepare: CheckOrder.prepare
+    case .commit: CheckOrder.commit
+    case .reply: CheckOrder.reply
+    case .checkpoint: CheckOrder.checkpoint
+    case .viewChange: CheckOrder.viewChange
+    case .newView: CheckOrder.newView
+    case .status: CheckOrder.status
+    case .fetch: CheckOrder.fetch
+    case .data: CheckOrder.data
+    case .epoch: CheckOrder.epoch
+    case .read: CheckOrder.read
+    case .viewChangeAck: CheckOrder.senderChecks + [.viewChangeAck]
+    case .newKey: CheckOrder.senderChecks + [.keyCurrent]
+    case .decided: CheckOrder.senderChecks + [.decisionVouched]
     // Each VR or Multi-Paxos message is decided by a single rule.
     default: []
     }
   }
 
-  private enum Paths {
+  private enum CheckOrder {
     static let senderChecks: [Rule] = [.knownSender, .authentic]
     static let threePhaseChecks =
       senderChecks + [.higherViewKept, .active, .sameView, .withinWatermarks]

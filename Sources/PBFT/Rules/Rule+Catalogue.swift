@@ -19,32 +19,34 @@ extension Rule {
   public var title: String { definition.title }
 
   package func title(under settings: Settings) -> String {
-    definition.variant(\.title, in: settings.protocol, under: settings) ?? title
+    definition.variantField(\.title, in: settings.protocol, under: settings) ?? title
   }
 
   /// The full statement of the rule in English.
   public var sentence: String { definition.statement }
 
   public func sentence(in protocol: ReplicationProtocol) -> String {
-    definition.variant(\.statement, in: `protocol`) ?? sentence
+    definition.variantField(\.statement, in: `protocol`) ?? sentence
   }
 
   package func sentence(under settings: Settings) -> String {
-    definition.variant(\.statement, in: settings.protocol, under: settings) ?? sentence
+    definition.variantField(\.statement, in: settings.protocol, under: settings) ?? sentence
   }
 
   /// The rule's source: a section of the OSDI '99 paper (`4.2`) or of another paper (`TOCS 4.5`),
   /// or the kind of extension.
-  public var section: String { definition.source.short }
+  public var section: String { definition.source.shortText }
 
-  public func section(in protocol: ReplicationProtocol) -> String { source(in: `protocol`).short }
+  public func section(in protocol: ReplicationProtocol) -> String {
+    source(in: `protocol`).shortText
+  }
 
   /// Returns the citation for the rule in the given protocol.
   ///
   /// A PBFT rule reused in another protocol is cited as this project's addition, unless its
   /// definition cites that protocol's paper.
   package func source(in protocol: ReplicationProtocol) -> Citation {
-    definition.variant(\.source, in: `protocol`)
+    definition.variantField(\.source, in: `protocol`)
       ?? (`protocol` != .pbft && applies(to: .pbft) ? .addition : definition.source)
   }
 
@@ -65,7 +67,7 @@ extension Rule {
   public var quantities: [Quantity] { definition.quantities }
 
   /// The guarantee that is lost if the rule is disabled.
-  public var protects: Protects {
+  public var protectedProperty: ProtectedProperty {
     switch definition.purpose {
     case .safety: .safety
     case .liveness: .liveness
@@ -95,7 +97,7 @@ extension Rule {
   }
 
   /// The guarantee that is lost if a rule is disabled, even with at most f faulty replicas.
-  public enum Protects: String, Hashable, Sendable {
+  public enum ProtectedProperty: String, Hashable, Sendable {
     /// The rule prevents incorrect behaviour, such as executing two different requests at one
     /// sequence number.
     case safety

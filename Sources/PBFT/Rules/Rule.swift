@@ -754,13 +754,13 @@ extension RuleDefinition {
         name: "client-order", title: "Client requests in order", source: .addition,
         "If a client has several requests outstanding, replicas execute them in timestamp order.",
         protocols: [.pbft], topic: .normalCase, purpose: .liveness,
-        quantities: [.client, .timestamp, .lastTimestamp], feature: .severalOutstanding)
+        quantities: [.client, .timestamp, .lastTimestamp], feature: .clientPipelining)
     case .clientWindow:
       RuleDefinition(
         name: "client-window", title: "Outstanding request limit", source: .addition,
         "A replica rejects a request whose timestamp is further ahead of the client's last executed request than the limit on outstanding requests allows.",
         protocols: [.pbft], topic: .normalCase, purpose: .resources,
-        quantities: [.timestamp, .lastTimestamp, .need], feature: .severalOutstanding,
+        quantities: [.timestamp, .lastTimestamp, .need], feature: .clientPipelining,
         disabling: .impossible(
           because: "the table of last replies has a fixed size for each client"))
     case .clockNear:
@@ -768,13 +768,13 @@ extension RuleDefinition {
         name: "clock-near", title: "Check the primary's clock", source: .addition,
         "A backup accepts a PRE-PREPARE only if the primary's clock reading in the message is close to its own clock.",
         protocols: [.pbft], topic: .normalCase, purpose: .liveness,
-        quantities: [.clock, .ownClock], feature: .clocks)
+        quantities: [.clock, .ownClock], feature: .clockAgreement)
     case .clockOnce:
       RuleDefinition(
         name: "clock-once", title: "Check the clock only once", source: .addition,
         "A replica does not recheck the clock reading of a batch that a new view re-proposes or that has 2f + 1 COMMITs.",
         protocols: [.pbft], topic: .normalCase, purpose: .liveness, quantities: [.n],
-        feature: .clocks)
+        feature: .clockAgreement)
     case .ownWords:
       RuleDefinition(
         name: "own-words", title: "MACs only from their author", source: .osdi("5.2"),

@@ -60,9 +60,9 @@ package struct RuleDefinition: Sendable {
 
   /// Returns a field of the first variant that defines that field and applies to the given protocol
   /// and settings.
-  func variant<Part>(
-    _ part: (Variant) -> Part?, in protocol: ReplicationProtocol, under settings: Settings? = nil
-  ) -> Part? {
+  func variantField<Field>(
+    _ field: (Variant) -> Field?, in protocol: ReplicationProtocol, under settings: Settings? = nil
+  ) -> Field? {
     variants.filter {
       switch $0.scope {
       case .vr: `protocol` == .vr
@@ -71,6 +71,6 @@ package struct RuleDefinition: Sendable {
       case .macs: settings?.usesMACs == true
       case .requestMACs: settings?.requestsUseMACs == true
       }
-    }.compactMap(part).first
+    }.compactMap(field).first
   }
 }

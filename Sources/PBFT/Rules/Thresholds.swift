@@ -4,29 +4,30 @@
 /// changes.
 public struct Thresholds: Hashable, Sendable {
   /// The number of PREPAREs needed, with the PRE-PREPARE, to become *prepared*: *2f* (§4.2).
-  public var prepares: Int { Int(votes.prepares) }
+  public var prepares: Int { Int(counts.prepares) }
   /// The number of votes in a certificate: *2f + 1* (§4).
-  public var quorum: Int { Int(votes.quorum) }
+  public var quorum: Int { Int(counts.quorum) }
   /// The fewest votes that must include a correct replica's: *f + 1*.
-  public var weakQuorum: Int { Int(votes.weakQuorum) }
+  public var weakQuorum: Int { Int(counts.weakQuorum) }
   /// The number of CHECKPOINTs that make a checkpoint stable (§4.3).
-  public var stable: Int { Int(votes.stable) }
+  public var stableCheckpoint: Int { Int(counts.stableCheckpoint) }
   /// The number of matching CHECKPOINTs needed before a replica fetches that state (TOCS 2002,
   /// §4.4).
-  public var stateTransfer: Int { Int(votes.stateTransfer) }
+  public var stateTransfer: Int { Int(counts.stateTransfer) }
   /// The number of VIEW-CHANGEs from other replicas that make a replica join a view change
   /// (§4.5.2).
-  public var join: Int { Int(votes.join) }
+  public var joinViewChange: Int { Int(counts.joinViewChange) }
   /// The number of VIEW-CHANGEs that a NEW-VIEW needs (§4.4).
-  public var newView: Int { Int(votes.newView) }
+  public var newView: Int { Int(counts.newView) }
   /// The number of matching replies that a client needs to accept a result (§4.1).
-  public var replies: Int { Int(votes.replies) }
+  public var replies: Int { Int(counts.replies) }
 
   /// The thresholds, stored in one byte each because they are passed around for every message.
-  private let votes: Votes
+  private let counts: VoteCounts
 
-  private struct Votes: Hashable, Sendable {
-    let prepares, quorum, weakQuorum, stable, stateTransfer, join, newView, replies: Int8
+  private struct VoteCounts: Hashable, Sendable {
+    let prepares, quorum, weakQuorum, stableCheckpoint, stateTransfer, joinViewChange, newView,
+      replies: Int8
   }
 
   init(_ cluster: Cluster, without rulesOff: RuleSet) {
@@ -35,24 +36,27 @@ public struct Thresholds: Hashable, Sendable {
     let isQuorumReduced = rulesOff.contains(.quorum) || rulesOff.contains(.majority)
     let quorum = isQuorumReduced ? cluster.quorum - 1 : cluster.quorum
     // 2f PREPAREs and the PRE-PREPARE are a quorum of 2f + 1 (§4.2).
-    let basePrepares =
-      rulesOff.contains(.prepared) || isQuorumReduced ? cluster.prepares - 1 : cluster.prepares
+    let basePrepareCount =
+      rulesOff.contains(.prepared) || isQuorumReduced
+      ? cluster.prepareQuorum - 1 : cluster.prepareQuorum
     // The PRE-PREPARE is the primary's vote (§4.2). With that rule disabled, one more PREPARE is
     // needed instead.
-    let prepares = basePrepares + (rulesOff.contains(.primaryVotes) ? 1 : 0)
+    let prepareCount = basePrepareCount + (rulesOff.contains(.primaryVotes) ? 1 : 0)
     // A stable checkpoint needs 2f + 1 CHECKPOINTs, so that f + 1 correct replicas hold its state
     // (§4.3).
-    let stable = rulesOff.contains(.stableCheckpoint) ? cluster.weakQuorum : quorum
+    let stableCheckpointThreshold =
+      rulesOff.contains(.stableCheckpoint) ? cluster.weakQuorum : quorum
     // Any f + 1 replicas include at least one correct replica (§4.1, §4.5.2; TOCS 2002, §4.4).
-    let stateTransfer = rulesOff.contains(.checkpointVouched) ? 1 : cluster.weakQuorum
-    let join = rulesOff.contains(.joinWeak) ? cluster.weakQuorum - 1 : cluster.weakQuorum
+    let stateTransferThreshold = rulesOff.contains(.checkpointVouched) ? 1 : cluster.weakQuorum
+    let joinThreshold = rulesOff.contains(.joinWeak) ? cluster.weakQuorum - 1 : cluster.weakQuorum
     let isNewViewQuorumReduced = [Rule.newViewQuorum, .doViewChangeQuorum, .majorityPromises]
       .contains(where: rulesOff.contains)
-    let newView = isNewViewQuorumReduced ? min(cluster.quorum - 1, quorum) : quorum
-    let replies = rulesOff.contains(.replyQuorum) ? 1 : cluster.weakQuorum
-    votes = Votes(
-      prepares: Int8(prepares), quorum: Int8(quorum), weakQuorum: Int8(cluster.weakQuorum),
-      stable: Int8(stable), stateTransfer: Int8(stateTransfer), join: Int8(join),
-      newView: Int8(newView), replies: Int8(replies))
+    let newViewThreshold = isNewViewQuorumReduced ? min(cluster.quorum - 1, quorum) : quorum
+    let replyThreshold = rulesOff.contains(.replyQuorum) ? 1 : cluster.weakQuorum
+    counts = VoteCounts(
+      prepares: Int8(prepareCount), quorum: Int8(quorum), weakQuorum: Int8(cluster.weakQuorum),
+      stableCheckpoint: Int8(stableCheckpointThreshold),
+      stateTransfer: Int8(stateTransferThreshold), joinViewChange: Int8(joinThreshold),
+      newView: Int8(newViewThreshold), replies: Int8(replyThreshold))
   }
 }

@@ -49,7 +49,7 @@ public struct VoteRequirement: Hashable, Sendable {
     self.step = step
     standardCount =
       switch step {
-      case .prepares: cluster.prepares
+      case .prepares: cluster.prepareQuorum
       case .quorum, .stable, .newView: cluster.quorum
       case .vouching, .join, .replies: cluster.weakQuorum
       }
@@ -81,7 +81,7 @@ public struct VoteRequirement: Hashable, Sendable {
   /// The threshold as text, for use after a count such as `2 of`.
   ///
   /// The text is `2f + 1 = 3`, for example, or only the number if n is not 3f + 1.
-  public var threshold: String {
+  public var thresholdText: String {
     let standardText =
       eligibleVoterCount == nil ? "\(formula) = \(standardCount)" : "\(standardCount)"
     return isStandard ? standardText : "\(effectiveCount) instead of \(standardText)"
@@ -98,7 +98,8 @@ extension VoteRequirement: CustomStringConvertible {
   /// The requirement as text: normally `2f + 1 = 3`, `4 of 5` if n is not 3f + 1, or `2 instead of
   /// 2f + 1 = 3` if a rule is disabled.
   public var description: String {
-    eligibleVoterCount.map { isStandard ? "\(standardCount) of \($0)" : threshold } ?? threshold
+    eligibleVoterCount.map { isStandard ? "\(standardCount) of \($0)" : thresholdText }
+      ?? thresholdText
   }
 }
 
@@ -107,9 +108,9 @@ extension Thresholds {
     switch step {
     case .prepares: prepares
     case .quorum: quorum
-    case .stable: stable
+    case .stable: stableCheckpoint
     case .vouching: stateTransfer
-    case .join: join
+    case .join: joinViewChange
     case .newView: newView
     case .replies: replies
     }
@@ -120,7 +121,7 @@ extension Settings {
   /// Returns the votes that a step needs under the current membership and disabled rules.
   @inline(__always)
   public func voteRequirement(for step: VoteRequirement.Step) -> VoteRequirement {
-    VoteRequirement(step, in: members.cluster, now: needs[step])
+    VoteRequirement(step, in: members.cluster, now: voteThresholds[step])
   }
 }
 
@@ -133,6 +134,6 @@ extension Cluster {
     }
     return sentence.replacing("2f + 1", with: "\(quorum) of \(replicaCount)")
       .replacing("2f - 1", with: "\(quorum - 2)")
-      .replacing("2f ", with: "\(prepares) of \(replicaCount - 1) ")
+      .replacing("2f ", with: "\(prepareQuorum) of \(replicaCount - 1) ")
   }
 }

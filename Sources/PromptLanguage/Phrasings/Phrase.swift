@@ -5,17 +5,17 @@ internal import Simulation
 /// The named sub-patterns, such as `REPLICA` and `TIME`, that the patterns of a ``Phrasing`` use as
 /// placeholders.
 enum Phrase {
-  static let all: [String: [Form]] = {
-    var all: [String: [Form]] = catalogue
-    for table in [names, amounts, links, requests, settings] {
-      for (name, forms) in table { all[name] = forms.map(Form.init) }
+  static let all: [String: [CommandPattern]] = {
+    var all: [String: [CommandPattern]] = generatedPhrases
+    for table in [namePhrases, amountPhrases, linkPhrases, requestPhrases, settingPhrases] {
+      for (name, forms) in table { all[name] = forms.map(CommandPattern.init) }
     }
     return all
   }()
 
   private typealias Table = KeyValuePairs<String, KeyValuePairs<String, Meaning>>
 
-  private static let names: Table = [
+  private static let namePhrases: Table = [
     // A replica that is named explicitly, as in `R2` or `primary`, rather than by a bare number
     // that could be a count.
     "NAMED": [
@@ -57,7 +57,7 @@ enum Phrase {
     "PHASE": ["pre-prepared": "pre-prepared"],
   ]
 
-  private static let amounts: Table = [
+  private static let amountPhrases: Table = [
     "TIME": [
       "DECIMAL ms|msec|msecs|millis|millisecond|milliseconds": "$1ms",
       "DECIMAL s|sec|secs|second|seconds": "$1s",
@@ -74,7 +74,7 @@ enum Phrase {
     ],
   ]
 
-  private static let links: Table = [
+  private static let linkPhrases: Table = [
     "ARROW": [
       "[from] NODE [to|>|->] NODE both-ways|both-directions|bidirectional": "$1<>$2",
       "[from] NODE|EVERYONE >|->|-->|=>|→|to NODE|OTHERS": "$1>$2",
@@ -106,7 +106,7 @@ enum Phrase {
     ],
   ]
 
-  private static let requests: Table = [
+  private static let requestPhrases: Table = [
     "OPERATION": [
       "put|write|store|insert|update TEXT [=|to] TEXT": "put $1 $2",
       "set KEY [=|to] TEXT": "put $1 $2",
@@ -128,7 +128,7 @@ enum Phrase {
     ],
   ]
 
-  private static let settings: Table = [
+  private static let settingPhrases: Table = [
     "ASSIGNMENTS": ["ASSIGNMENT": "$1", "ASSIGNMENT [and] ASSIGNMENTS": "$1 $2"],
     "ASSIGNMENT": [
       "SETTING [=|to] TIME|PERCENTAGE|TEXT": "$1=$2",
@@ -165,28 +165,30 @@ enum Phrase {
 
   /// The phrases generated from the simulator's own names, such as message kinds, rules and
   /// settings.
-  private static let catalogue: [String: [Form]] = {
-    func forms(_ names: [String], spelt: (String) -> String = { $0 }) -> [Form] {
-      names.map { Form(spelt($0.lowercased()), .lines($0)) }
+  private static let generatedPhrases: [String: [CommandPattern]] = {
+    func patterns(_ names: [String], spelt: (String) -> String = { $0 }) -> [CommandPattern] {
+      names.map { CommandPattern(spelt($0.lowercased()), .commands($0)) }
     }
     let kinds: [String] = Message.Kind.allCases.map(\.rawValue)
     return [
-      "KIND": forms(kinds),
-      "KINDS": forms(kinds) { $0 == "reply" ? "replies" : $0 + "s" },
-      "BEHAVIOUR": forms(FaultKind.allCases.map(\.keyword)),
+      "KIND": patterns(kinds),
+      "KINDS": patterns(kinds) { $0 == "reply" ? "replies" : $0 + "s" },
+      "BEHAVIOUR": patterns(FaultKind.allCases.map(\.keyword)),
       // All Byzantine behaviours except `slow`, which is ambiguous because it can also mean a link
       // delay.
-      "ATTACK": forms(FaultKind.allCases.filter { $0 != .slow }.map(\.keyword)),
-      "PROTOCOL": forms(ReplicationProtocol.allCases.map(\.rawValue)),
+      "ATTACK": patterns(FaultKind.allCases.filter { $0 != .slow }.map(\.keyword)),
+      "PROTOCOL": patterns(ReplicationProtocol.allCases.map(\.rawValue)),
       "FRACTION": (1...99).map {
-        Form("0." + TimeLiteral.fraction($0, places: 2, atLeast: 1), .lines("\($0)%"))
+        CommandPattern("0." + TimeLiteral.fraction($0, places: 2, atLeast: 1), .commands("\($0)%"))
       },
-      "TABNUMBER": TabSelection.words.enumerated().map { Form("\($0 + 1)", .lines($1)) },
-      "RULE": forms(Rule.allCases.map(\.name)),
-      "TIMER": forms(TimerName.allCases.map(\.word)),
-      "SETTINGNAME": forms(Setting.allCases.map(\.word)),
-      "EVENT": forms(NavigationTarget.withoutArguments.map(\.keyword)) + [
-        Form("view-change|new-view", "view")
+      "TABNUMBER": TabSelection.tabNames.enumerated().map {
+        CommandPattern("\($0 + 1)", .commands($1))
+      },
+      "RULE": patterns(Rule.allCases.map(\.name)),
+      "TIMER": patterns(TimerName.allCases.map(\.keyword)),
+      "SETTINGNAME": patterns(Setting.allCases.map(\.keyword)),
+      "EVENT": patterns(NavigationTarget.withoutArguments.map(\.keyword)) + [
+        CommandPattern("view-change|new-view", "view")
       ],
     ]
   }()

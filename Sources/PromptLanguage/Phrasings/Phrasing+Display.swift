@@ -2,9 +2,9 @@ internal import Language
 
 /// Informal wordings of the commands that change settings, switch tabs and inspect replicas.
 extension Phrasing {
-  static let settings: [Phrasing] = appearance + cluster
+  static let settingPhrasings: [Phrasing] = appearancePhrasings + clusterPhrasings
 
-  private static let appearance: [Phrasing] = [
+  private static let appearancePhrasings: [Phrasing] = [
     Phrasing(
       "theme",
       verbs: "theme colorscheme colourscheme colo colour color colours colors background bg",
@@ -31,7 +31,7 @@ extension Phrasing {
       ]),
   ]
 
-  private static let cluster: [Phrasing] = [
+  private static let clusterPhrasings: [Phrasing] = [
     Phrasing(
       "world", leading: "world new new-cluster new-world cluster init create-cluster",
       [
@@ -70,7 +70,7 @@ extension Phrasing {
 
   private static let inspectionVerbs: String = "show view display print info inspect list open see "
 
-  static let display: [Phrasing] = [
+  static let displayPhrasings: [Phrasing] = [
     Phrasing(
       "log", verbs: "log logs history zoom", ignoring: inspectionVerbs + "of for at in on",
       ["REPLICA": "log $1"]),

@@ -3,13 +3,14 @@ internal import Language
 /// Informal wordings of the commands that disrupt or restore network links, or act on single
 /// messages.
 extension Phrasing {
-  static let links: [Phrasing] = delays + losses + repairs + messages
+  static let networkPhrasings: [Phrasing] =
+    delayPhrasings + lossPhrasings + repairPhrasings + messagePhrasings
 
   private static let networkFillerWords: String =
     "link links connection connections channel network net traffic message messages msg msgs "
     + "packet packets on of "
 
-  private static let delays: [Phrasing] = [
+  private static let delayPhrasings: [Phrasing] = [
     Phrasing(
       "heal", verbs: "undelay remove-delay clear-delay no-delay stop-delaying",
       ignoring: networkFillerWords,
@@ -34,7 +35,7 @@ extension Phrasing {
       ]),
   ]
 
-  private static let losses: [Phrasing] = [
+  private static let lossPhrasings: [Phrasing] = [
     Phrasing(
       "lose", verbs: "lose loss lossy drop drops discard flaky",
       ignoring: networkFillerWords + "set add with rate at all =",
@@ -81,7 +82,7 @@ extension Phrasing {
       ]),
   ]
 
-  private static let repairs: [Phrasing] = [
+  private static let repairPhrasings: [Phrasing] = [
     Phrasing(
       "heal",
       verbs: """
@@ -104,7 +105,7 @@ extension Phrasing {
       ]),
   ]
 
-  private static let messages: [Phrasing] = [
+  private static let messagePhrasings: [Phrasing] = [
     Phrasing(
       "deliver", verbs: "deliver", ignoring: networkFillerWords,
       [

@@ -3,9 +3,9 @@ internal import Language
 /// Informal wordings of the commands that show help, save or open files, restart the scenario and
 /// quit.
 extension Phrasing {
-  static let program: [Phrasing] = help + files
+  static let programPhrasings: [Phrasing] = helpPhrasings + filePhrasings
 
-  private static let help: [Phrasing] = [
+  private static let helpPhrasings: [Phrasing] = [
     Phrasing(
       "help", leading: "h ? --help -h man usage info-help",
       ["": "help", "REST": "help $1"]),
@@ -22,7 +22,7 @@ extension Phrasing {
 
   private static let exportExamples: String = "export \"run.html\";export \"figure.svg\""
 
-  private static let files: [Phrasing] = [
+  private static let filePhrasings: [Phrasing] = [
     Phrasing(
       "export", leading: "export",
       [

@@ -3,9 +3,10 @@ internal import Language
 /// Informal wordings of the commands that crash or restart replicas, make them Byzantine, or start
 /// a view change.
 extension Phrasing {
-  static let replicas: [Phrasing] = crashes + byzantine + viewChanges
+  static let replicaPhrasings: [Phrasing] =
+    crashPhrasings + byzantinePhrasings + viewChangePhrasings
 
-  private static let crashes: [Phrasing] = [
+  private static let crashPhrasings: [Phrasing] = [
     Phrasing(
       "crash",
       verbs: """
@@ -64,7 +65,7 @@ extension Phrasing {
     Phrasing("twin", verbs: "twin clone", ["REPLICA": "twin $1"]),
   ]
 
-  private static let byzantine: [Phrasing] = [
+  private static let byzantinePhrasings: [Phrasing] = [
     Phrasing(
       "equivocate", verbs: "equivocate equivocates equivocating equivocation equiv double-propose",
       ignoring: "byzantine byz misbehave malicious faulty set start", ["REPLICAS": "equivocate $1"]),
@@ -102,7 +103,7 @@ extension Phrasing {
       ]),
   ]
 
-  private static let viewChanges: [Phrasing] = [
+  private static let viewChangePhrasings: [Phrasing] = [
     Phrasing(
       "fire", verbs: "view-change vc",
       ignoring: "force trigger start begin initiate cause do request fire at on by from timer",

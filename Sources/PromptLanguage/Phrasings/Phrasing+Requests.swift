@@ -4,7 +4,7 @@ internal import Language
 ///
 /// If the line names no client, the first client sends the request.
 extension Phrasing {
-  static let requests: [Phrasing] = [
+  static let requestPhrasings: [Phrasing] = [
     Phrasing(
       "request", leading: "",
       [

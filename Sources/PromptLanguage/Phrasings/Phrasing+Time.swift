@@ -3,9 +3,9 @@ internal import Language
 /// Informal wordings of the commands that step, run and rewind the simulation, including
 /// abbreviations from gdb and vim.
 extension Phrasing {
-  static let time: [Phrasing] = backwards + forwards + stopping
+  static let timelinePhrasings: [Phrasing] = rewindPhrasings + advancePhrasings + debuggingPhrasings
 
-  private static let backwards: [Phrasing] = [
+  private static let rewindPhrasings: [Phrasing] = [
     Phrasing("back", verbs: "undo u", ignoring: "last command that it", ["": "back $undo"]),
     Phrasing("step", verbs: "redo", ["": "step $redo"]),
     Phrasing(
@@ -49,7 +49,7 @@ extension Phrasing {
       ["": .unclear("say how far to go back", "back 1s;back view;goto 0")]),
   ]
 
-  private static let forwards: [Phrasing] = [
+  private static let advancePhrasings: [Phrasing] = [
     Phrasing(
       "step",
       verbs: "step steps s si stepi n ni next forward forwards fwd advance tick skip ff later",
@@ -99,7 +99,7 @@ extension Phrasing {
     Phrasing("replay", verbs: "replay rerun", ignoring: "from start all", ["": "replay"]),
   ]
 
-  private static let stopping: [Phrasing] = [
+  private static let debuggingPhrasings: [Phrasing] = [
     Phrasing(
       "break", verbs: "delete clear remove no", ignoring: "all",
       ["break|breaks|breakpoint|breakpoints": "break off", "watch|watches": "watch off"]),

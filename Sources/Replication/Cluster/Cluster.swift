@@ -11,7 +11,7 @@ public struct Cluster: Hashable, Sendable {
   public let byzantineFaultsTolerated: Int
 
   /// The replica counts that a PBFT cluster can have.
-  public static let sizes = Array(ReplicationProtocol.pbft.sizes)
+  public static let supportedSizes = Array(ReplicationProtocol.pbft.supportedSizes)
 
   /// A cluster of 4 to 16 replicas, or nil for any other number.
   public init?(replicaCount: Int) {
@@ -21,7 +21,7 @@ public struct Cluster: Hashable, Sendable {
   /// Creates a cluster for the given protocol, or returns nil if the protocol does not support that
   /// size.
   public init?(replicaCount: Int, of protocol: ReplicationProtocol) {
-    guard `protocol`.sizes.contains(replicaCount) else { return nil }
+    guard `protocol`.supportedSizes.contains(replicaCount) else { return nil }
     if `protocol`.toleratesOnlyCrashes {
       self.init(validatedCount: replicaCount, faults: (replicaCount - 1) / 2, byzantineFaults: 0)
     } else {
@@ -75,7 +75,7 @@ public struct Cluster: Hashable, Sendable {
   /// *prepared* (§4.2).
   ///
   /// This is one less than a quorum: *2f* when n = 3f + 1.
-  @inlinable public var prepares: Int { quorum - 1 }
+  @inlinable public var prepareQuorum: Int { quorum - 1 }
 
   /// The size of the smallest set of replicas that intersects every quorum.
   ///

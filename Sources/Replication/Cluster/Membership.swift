@@ -38,14 +38,14 @@ public struct Membership: Hashable, Sendable {
   public let cluster: Cluster
   public let members: ReplicaSet
   /// The members' IDs in the order in which they become primary, packed four bits each.
-  @usableFromInline let order: UInt64
+  @usableFromInline let packedPrimaryOrder: UInt64
 
   /// Creates the initial membership, which contains all replicas of the cluster.
-  package init(_ cluster: Cluster, rotation primaries: PrimaryRotation) {
+  package init(_ cluster: Cluster, rotation: PrimaryRotation) {
     (epoch, since) = (0, .zero)
     self.cluster = cluster
     members = ReplicaSet(cluster.replicas)
-    order = primaries.order(of: cluster.replicaCount)
+    packedPrimaryOrder = rotation.packedOrder(of: cluster.replicaCount)
   }
 
   /// Creates the membership of a later epoch from up to 16 distinct replicas, listed in the order
@@ -58,7 +58,7 @@ public struct Membership: Hashable, Sendable {
     (self.epoch, self.since) = (epoch, since)
     cluster = Cluster(memberCount: members.count)
     self.members = set
-    order = members.enumerated().reduce(0) {
+    packedPrimaryOrder = members.enumerated().reduce(0) {
       $0 | UInt64($1.element.number) << UInt64(4 * $1.offset)
     }
   }
@@ -73,14 +73,14 @@ public struct Membership: Hashable, Sendable {
     if position >= cluster.replicaCount {
       position %= UInt64(truncatingIfNeeded: cluster.replicaCount)
     }
-    return ReplicaID(Int((order &>> (4 &* position)) & 15))
+    return ReplicaID(Int((packedPrimaryOrder &>> (4 &* position)) & 15))
   }
 
   /// The members in ascending order of ID.
   public var replicas: [ReplicaID] { members.replicas }
 
   /// The members in the order in which they become primary.
-  public var leaders: [ReplicaID] { (0..<cluster.replicaCount).map { primary(of: View($0)) } }
+  public var primaryOrder: [ReplicaID] { (0..<cluster.replicaCount).map { primary(of: View($0)) } }
 
   /// Returns how many of `senders` are members.
   @inlinable public func count(of senders: ReplicaSet) -> Int {
@@ -110,6 +110,6 @@ extension ReplicaSet: Fingerprintable {
 
 extension Membership: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(epoch, since, Int(members.mask), order)
+    fingerprint.combine(epoch, since, Int(members.mask), packedPrimaryOrder)
   }
 }

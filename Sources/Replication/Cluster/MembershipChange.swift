@@ -28,6 +28,6 @@ extension Membership {
   package func applying(_ change: MembershipChange, since: SequenceNumber) -> Membership {
     Membership(
       epoch: epoch + 1, since: since,
-      leading: leaders.filter { !change.leaving.contains($0) } + change.joining)
+      leading: primaryOrder.filter { !change.leaving.contains($0) } + change.joining)
   }
 }

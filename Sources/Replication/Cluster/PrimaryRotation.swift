@@ -7,7 +7,7 @@ public enum PrimaryRotation: Hashable, Sendable {
   case permuted(seed: UInt64)
 
   /// Returns the replicas' IDs in the order in which they become primary, packed four bits each.
-  package func order(of replicaCount: Int) -> UInt64 {
+  package func packedOrder(of replicaCount: Int) -> UInt64 {
     var order = Array(0..<replicaCount)
     if case .permuted(let seed) = self {
       // Fisher and Yates' shuffle.
@@ -16,10 +16,10 @@ public enum PrimaryRotation: Hashable, Sendable {
         order.swapAt(index, Int(random.next() % UInt64(index + 1)))
       }
     }
-    var packed = UInt64(0)
+    var packedIDs = UInt64(0)
     for (position, replica) in order.enumerated() {
-      packed |= UInt64(replica) << UInt64(4 * position)
+      packedIDs |= UInt64(replica) << UInt64(4 * position)
     }
-    return packed
+    return packedIDs
   }
 }

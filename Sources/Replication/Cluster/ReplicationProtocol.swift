@@ -30,10 +30,10 @@ public enum ReplicationProtocol: String, Hashable, Sendable, CaseIterable {
   }
 
   /// How many replicas a cluster of this protocol can have.
-  public var sizes: ClosedRange<Int> { replicas(tolerating: 1)...16 }
+  public var supportedSizes: ClosedRange<Int> { replicas(tolerating: 1)...16 }
 
   /// The protocol's smallest cluster: 4 replicas for PBFT, otherwise 3.
   public var smallestCluster: Cluster {
-    Cluster(replicaCount: sizes.lowerBound, of: self) ?? .four
+    Cluster(replicaCount: supportedSizes.lowerBound, of: self) ?? .four
   }
 }

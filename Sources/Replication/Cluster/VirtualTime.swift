@@ -7,7 +7,7 @@ public struct Instant: Hashable, Comparable, Sendable {
   public static let start = Instant(microseconds: 0)
 
   /// The time in seconds with two decimals, such as `3.42`, or in whole seconds from 1,000 s on.
-  public var rounded: String {
+  public var roundedSecondsText: String {
     let hundredths = (microseconds + 5_000) / 10_000
     if hundredths >= 100_000 { return "\(hundredths / 100)" }
     let fraction = hundredths % 100
@@ -34,7 +34,7 @@ public struct Duration: Hashable, Comparable, Sendable {
   public static func seconds(_ count: Int) -> Duration { Duration(microseconds: count * 1_000_000) }
 
   /// The duration in the largest unit that gives a whole number, for error messages: `2 s`, `500 ms`.
-  package var inLargestUnit: String {
+  package var textInLargestUnit: String {
     if microseconds % 1_000_000 == 0 { return "\(microseconds / 1_000_000) s" }
     if microseconds % 1_000 == 0 { return "\(microseconds / 1_000) ms" }
     return "\(microseconds) us"

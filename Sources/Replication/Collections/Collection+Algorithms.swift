@@ -2,11 +2,11 @@ extension RandomAccessCollection {
   /// The first index at which a condition holds, or `endIndex`, by binary search.
   ///
   /// The condition must also hold for all later elements.
-  @inlinable package func partitionPoint(where holds: (Element) -> Bool) -> Index {
+  @inlinable package func partitionPoint(where predicate: (Element) -> Bool) -> Index {
     var (low, high): (Index, Index) = (startIndex, endIndex)
     while low < high {
       let middle: Index = index(low, offsetBy: distance(from: low, to: high) / 2)
-      if holds(self[middle]) { high = middle } else { low = index(after: middle) }
+      if predicate(self[middle]) { high = middle } else { low = index(after: middle) }
     }
     return low
   }

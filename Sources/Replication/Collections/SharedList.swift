@@ -21,13 +21,13 @@
 
   @inlinable package mutating func append(_ element: Element) {
     if length % Self.groupSize == 0 { groups.append([]) }
-    let group: Int = length / Self.groupSize
+    let groupIndex: Int = length / Self.groupSize
     if length % Self.chunkSize == 0 {
       var chunk: [Element] = []
       chunk.reserveCapacity(Self.chunkSize)
-      groups[group].append(chunk)
+      groups[groupIndex].append(chunk)
     }
-    groups[group][length % Self.groupSize / Self.chunkSize].append(element)
+    groups[groupIndex][length % Self.groupSize / Self.chunkSize].append(element)
     length += 1
   }
 
@@ -41,9 +41,9 @@
   @inlinable package mutating func truncate(to count: Int) {
     while length > count {
       length -= 1
-      let group: Int = length / Self.groupSize
-      groups[group][length % Self.groupSize / Self.chunkSize].removeLast()
-      if length % Self.chunkSize == 0 { groups[group].removeLast() }
+      let groupIndex: Int = length / Self.groupSize
+      groups[groupIndex][length % Self.groupSize / Self.chunkSize].removeLast()
+      if length % Self.chunkSize == 0 { groups[groupIndex].removeLast() }
       if length % Self.groupSize == 0 { groups.removeLast() }
     }
   }

@@ -51,9 +51,9 @@ public struct CrashTolerantDisk: Hashable, Sendable {
   /// Whether the replica is in normal operation in `view`, rather than changing view or recovering.
   public private(set) var isNormal = true
   /// The last view in which the replica's status was "normal".
-  public private(set) var lastNormal = View(0)
+  public private(set) var lastNormalView = View(0)
   /// The last sequence number executed.
-  public private(set) var executed = SequenceNumber.zero
+  public private(set) var lastExecuted = SequenceNumber.zero
   /// The log entries, sorted by sequence number.
   package private(set) var log: SharedList<AcceptedEntry> = SharedList()
   /// A copy of the whole log.
@@ -71,9 +71,9 @@ public struct CrashTolerantDisk: Hashable, Sendable {
       log.put(entry)
     case .end(let n): log.truncate(to: log.firstIndex(from: n.next))
     case .view(let view, let isNormal, let lastNormal):
-      (self.view, self.isNormal, self.lastNormal) = (view, isNormal, lastNormal)
+      (self.view, self.isNormal, self.lastNormalView) = (view, isNormal, lastNormal)
       if isNormal { isEmpty = false }
-    case .executed(let n): executed = n
+    case .executed(let n): lastExecuted = n
     case .recovery(let nonce): self.nonce = nonce
     }
   }

@@ -1,6 +1,12 @@
 // Members under their names from earlier releases, forwarded to their replacements.
 
 extension Cluster {
+  @available(*, deprecated, renamed: "supportedSizes")
+  public static var sizes: [Int] { supportedSizes }
+
+  @available(*, deprecated, renamed: "prepareQuorum")
+  public var prepares: Int { prepareQuorum }
+
   @available(*, deprecated, renamed: "byzantineFaultsTolerated")
   public var liarsTolerated: Int { byzantineFaultsTolerated }
 
@@ -24,6 +30,12 @@ extension Cluster {
 }
 
 extension CrashTolerantDisk {
+  @available(*, deprecated, renamed: "lastNormalView")
+  public var lastNormal: View { lastNormalView }
+
+  @available(*, deprecated, renamed: "lastExecuted")
+  public var executed: SequenceNumber { lastExecuted }
+
   @available(*, deprecated, renamed: "afterDataLoss(keepingView:)")
   public func lost(keepingView: Bool) -> CrashTolerantDisk {
     afterDataLoss(keepingView: keepingView)
@@ -36,11 +48,17 @@ extension CrashTolerantRecord {
 }
 
 extension KeyValueStore {
+  @available(*, deprecated, renamed: "missingKeyResult")
+  public static var missing: String { missingKeyResult }
+
   @available(*, deprecated, renamed: "maxValueLength")
   public static var longestValue: Int { maxValueLength }
 }
 
 extension Membership {
+  @available(*, deprecated, renamed: "primaryOrder")
+  public var leaders: [ReplicaID] { primaryOrder }
+
   @available(*, deprecated, renamed: "includesCorrectReplica(_:)")
   public func hasCorrect(_ senders: ReplicaSet) -> Bool { includesCorrectReplica(senders) }
 }
@@ -52,10 +70,15 @@ extension Operation {
 
 extension ReplyTable.Entry {
   @available(*, deprecated, renamed: "otherReplies")
-  public var others: [ReplyTable.Answer] { otherReplies }
+  public var others: [ReplyTable.StoredReply] { otherReplies }
 }
 
 extension Request {
+  @available(*, deprecated, renamed: "signedContent(_:_:_:)")
+  public static func content(_ operation: Operation, _ timestamp: Timestamp, _ client: ClientID)
+    -> Encoder
+  { signedContent(operation, timestamp, client) }
+
   @available(*, deprecated, renamed: "isFromClaimedSender")
   public var isOfAuthor: Bool { isFromClaimedSender }
 }
@@ -68,4 +91,35 @@ extension Signer {
 extension View {
   @available(*, deprecated, renamed: "numberInEpoch")
   public var place: Int { numberInEpoch }
+}
+
+extension Digest {
+  @available(*, deprecated, renamed: "firstWord")
+  public var first: UInt64 { firstWord }
+}
+
+extension Instant {
+  @available(*, deprecated, renamed: "roundedSecondsText")
+  public var rounded: String { roundedSecondsText }
+}
+
+extension ReplicationProtocol {
+  @available(*, deprecated, renamed: "supportedSizes")
+  public var sizes: ClosedRange<Int> { supportedSizes }
+}
+
+extension ReplyTable {
+  @available(*, deprecated, renamed: "entriesByClient")
+  public var all: [(client: ClientID, entry: Entry)] { entriesByClient }
+
+  @available(*, deprecated, renamed: "StoredReply")
+  public typealias Answer = StoredReply
+}
+
+extension Snapshot {
+  @available(*, deprecated, renamed: "memberships")
+  public var epochs: [Membership] {
+    get { memberships }
+    set { memberships = newValue }
+  }
 }

@@ -22,8 +22,8 @@ public struct Fingerprint: Hashable, Sendable {
   /// The fingerprint of all that has been combined so far.
   public var bits: UInt64 {
     // A final mixing step spreads the most recent words over all bits.
-    var source = SplitMix64(state)
-    return source.next()
+    var mixer = SplitMix64(state)
+    return mixer.next()
   }
 
   /// Returns the hash of the values that `combine` adds to a new fingerprint.
@@ -66,9 +66,9 @@ extension String: Fingerprintable {
     // Read the buffer directly: iterating over the string's bytes takes ten times as long.
     text.withUTF8 { bytes in
       fingerprint.combine(bytes.count)
-      let raw = UnsafeRawBufferPointer(bytes)
+      let rawBytes = UnsafeRawBufferPointer(bytes)
       func word(at start: Int) -> UInt64 {
-        UInt64(bigEndian: raw.loadUnaligned(fromByteOffset: start, as: UInt64.self))
+        UInt64(bigEndian: rawBytes.loadUnaligned(fromByteOffset: start, as: UInt64.self))
       }
       for start in stride(from: 0, to: bytes.count - 7, by: 8) {
         fingerprint.combine(word(at: start))

@@ -28,15 +28,15 @@ extension Duration: Fingerprintable {
 
 extension Digest: Fingerprintable {
   /// Combines only the digest's first eight bytes, since a fingerprint holds no more.
-  public func combine(into fingerprint: inout Fingerprint) { fingerprint.combine(first) }
+  public func combine(into fingerprint: inout Fingerprint) { fingerprint.combine(firstWord) }
 }
 
 extension Signature: Fingerprintable {
   /// Combines the verified signer, if any, and the MAC entries; the signature's bytes are not
   /// stored.
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(Int(verdict))
-    if !entries.isEmpty { fingerprint.combine(entries) }
+    fingerprint.combine(Int(normalisedBits))
+    if !storedAuthenticator.isEmpty { fingerprint.combine(storedAuthenticator) }
   }
 }
 

@@ -18,7 +18,7 @@ extension KeyValueStore.Entry: Fingerprintable {
 extension ReplyTable.Entry: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(timestamp, result)
-    for answer in otherReplies { fingerprint.combine(answer.timestamp, answer.result) }
+    for reply in otherReplies { fingerprint.combine(reply.timestamp, reply.result) }
   }
 }
 
@@ -26,7 +26,7 @@ extension Snapshot: Fingerprintable {
   /// Combines the snapshot's contents, which avoids computing its digest.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(store.entries, replies.entries)
-    if !epochs.isEmpty { fingerprint.combine(epochs) }
+    if !memberships.isEmpty { fingerprint.combine(memberships) }
   }
 }
 

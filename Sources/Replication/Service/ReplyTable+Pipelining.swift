@@ -1,7 +1,7 @@
 /// Stored replies for a client that may have several requests outstanding (not in the paper).
 extension ReplyTable {
   /// The reply to one request.
-  public struct Answer: Hashable, Sendable {
+  public struct StoredReply: Hashable, Sendable {
     public let timestamp: Timestamp
     public let result: String
   }
@@ -26,16 +26,19 @@ extension ReplyTable.Entry {
   package func adding(
     _ timestamp: Timestamp, _ result: String, keeping count: Int, inOrder: Bool
   ) -> Self {
-    var answers = otherReplies + [.init(timestamp: timestamp, result: result)]
+    var replies = otherReplies + [.init(timestamp: timestamp, result: result)]
     if self.timestamp.number > 0 {
-      answers.append(.init(timestamp: self.timestamp, result: self.result))
+      replies.append(.init(timestamp: self.timestamp, result: self.result))
     }
-    var last = inOrder ? timestamp : self.timestamp
-    while answers.contains(where: { $0.timestamp == last.next }) { last = last.next }
+    var lastConsecutive = inOrder ? timestamp : self.timestamp
+    while replies.contains(where: { $0.timestamp == lastConsecutive.next }) {
+      lastConsecutive = lastConsecutive.next
+    }
     var entry = Self(
-      timestamp: last, result: answers.first { $0.timestamp == last }?.result ?? "")
-    entry.otherReplies = answers.filter {
-      $0.timestamp != last && $0.timestamp.number > last.number - count
+      timestamp: lastConsecutive,
+      result: replies.first { $0.timestamp == lastConsecutive }?.result ?? "")
+    entry.otherReplies = replies.filter {
+      $0.timestamp != lastConsecutive && $0.timestamp.number > lastConsecutive.number - count
     }.sorted { $0.timestamp < $1.timestamp }
     return entry
   }

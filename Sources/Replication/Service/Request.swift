@@ -34,14 +34,14 @@ public struct Request: Hashable, Sendable, CustomStringConvertible {
   public init(
     _ operation: Operation, timestamp: Timestamp, client: ClientID, by signer: Signer
   ) {
-    let encoded = Self.content(operation, timestamp, client)
+    let encodedContent = Self.signedContent(operation, timestamp, client)
     content = Content(
-      operation, timestamp, client, signer.sign(as: .client(client), in: nil) { encoded },
-      Digest(of: encoded))
+      operation, timestamp, client, signer.sign(as: .client(client), in: nil) { encodedContent },
+      Digest(of: encodedContent))
   }
 
   /// The canonical bytes that are digested and signed.
-  public static func content(
+  public static func signedContent(
     _ operation: Operation, _ timestamp: Timestamp, _ client: ClientID
   ) -> Encoder {
     var encoder = Encoder(tag: "REQUEST")
@@ -67,7 +67,7 @@ public struct Request: Hashable, Sendable, CustomStringConvertible {
     lhs.content === rhs.content
       || lhs.digest == rhs.digest && lhs.signature == rhs.signature
   }
-  public func hash(into hasher: inout Hasher) { hasher.combine(digest.first) }
+  public func hash(into hasher: inout Hasher) { hasher.combine(digest.firstWord) }
 }
 
 /// The requests *m* that share one sequence number, in execution order.
@@ -109,5 +109,5 @@ public struct Batch: Hashable, Sendable {
   public static func == (lhs: Self, rhs: Self) -> Bool {
     lhs.digest == rhs.digest && lhs.requests == rhs.requests
   }
-  public func hash(into hasher: inout Hasher) { hasher.combine(digest.first) }
+  public func hash(into hasher: inout Hasher) { hasher.combine(digest.firstWord) }
 }

@@ -62,7 +62,7 @@ public struct KeyValueStore: Hashable, Sendable {
   public static let maxValueLength = 256
 
   /// The result of reading a key that does not exist.
-  public static let missing = "nil"
+  public static let missingKeyResult = "nil"
 
   public init() {}
 
@@ -73,30 +73,30 @@ public struct KeyValueStore: Hashable, Sendable {
 
   /// Executes an operation and returns its result.
   public mutating func execute(_ operation: Operation) -> String {
-    let (index, found) = position(of: operation.key)
-    let old = found ? entries[index].value : Self.missing
+    let (index, keyExists) = position(of: operation.key)
+    let oldValue = keyExists ? entries[index].value : Self.missingKeyResult
     switch operation {
-    case .get, .members: return old
+    case .get, .members: return oldValue
     case .delete:
-      if found { entries.remove(at: index) }
-      return old
+      if keyExists { entries.remove(at: index) }
+      return oldValue
     case .put(let key, let value):
-      set(key, value, at: index, found)
-      return old
+      set(key, value, at: index, keyExists)
+      return oldValue
     case .add(let key, let amount):
-      let sum = (Int(old) ?? 0).addingReportingOverflow(amount)
+      let sum = (Int(oldValue) ?? 0).addingReportingOverflow(amount)
       let text = String(sum.overflow ? 0 : sum.partialValue)
-      set(key, text, at: index, found)
+      set(key, text, at: index, keyExists)
       return text
     case .append(let key, let value):
-      let text = Self.clipped(found ? old + value : value)
-      set(key, text, at: index, found)
+      let text = Self.clipped(keyExists ? oldValue + value : value)
+      set(key, text, at: index, keyExists)
       return text
     }
   }
 
-  private mutating func set(_ key: String, _ value: String, at index: Int, _ found: Bool) {
-    if found {
+  private mutating func set(_ key: String, _ value: String, at index: Int, _ keyExists: Bool) {
+    if keyExists {
       entries[index].value = value
     } else {
       entries.insert(Entry(key: key, value: value), at: index)
@@ -129,7 +129,7 @@ public struct ReplyTable: Hashable, Sendable {
     public let result: String
     /// Replies to other executed requests, which a client with several requests outstanding may
     /// still retransmit.
-    public internal(set) var otherReplies: [Answer] = []
+    public internal(set) var otherReplies: [StoredReply] = []
 
     public init(timestamp: Timestamp, result: String) {
       (self.timestamp, self.result) = (timestamp, result)
@@ -139,14 +139,14 @@ public struct ReplyTable: Hashable, Sendable {
   private(set) var entries: [Entry?] = []
   /// The index of the client that may reconfigure the cluster, or nil until the table has an entry
   /// for that client.
-  private var administrator: Int?
+  private var administratorIndex: Int?
 
   public init() {}
 
   public subscript(client: ClientID) -> Entry? {
     get { client.index < entries.count ? entries[client.index] : nil }
     set {
-      if client.isAdministrator { administrator = client.index }
+      if client.isAdministrator { administratorIndex = client.index }
       while entries.count <= client.index { entries.append(nil) }
       entries[client.index] = newValue
     }
@@ -160,18 +160,18 @@ public struct ReplyTable: Hashable, Sendable {
   /// Returns whether a request has been executed or permanently skipped, without copying its
   /// client's entry.
   package func hasExecuted(_ request: Request) -> Bool {
-    guard let last = lastTimestamp(of: request.client) else { return false }
-    if request.timestamp <= last { return true }
+    guard let lastExecutedTimestamp = lastTimestamp(of: request.client) else { return false }
+    if request.timestamp <= lastExecutedTimestamp { return true }
     let index: Int = request.client.index
     return entries[index]?.otherReplies.isEmpty == false
       && entries[index]?.hasExecuted(request.timestamp) == true
   }
 
   /// Every entry with its client, in order of the clients.
-  public var all: [(client: ClientID, entry: Entry)] {
+  public var entriesByClient: [(client: ClientID, entry: Entry)] {
     entries.indices.compactMap { index in
       entries[index].map {
-        (index == administrator ? .administrator(after: index) : ClientID(index), $0)
+        (index == administratorIndex ? .administrator(after: index) : ClientID(index), $0)
       }
     }
   }
@@ -182,26 +182,26 @@ public struct Snapshot: Hashable, Sendable {
   public var store = KeyValueStore()
   public var replies = ReplyTable()
   /// The membership after each reconfiguration, oldest first.
-  public var epochs: [Membership] = []
+  public var memberships: [Membership] = []
 
   public init() {}
 
   /// The digest of the state, which also covers the memberships after any reconfiguration.
-  public var digest: Digest { Self.digest(of: serviceDigest, epochs) }
+  public var digest: Digest { Self.digest(of: serviceDigest, memberships) }
 
   /// Returns the state digest for a service digest and the memberships after each reconfiguration.
   ///
   /// This lets a receiver that knows only the service digest verify that the memberships belong to
   /// the state.
-  public static func digest(of service: Digest, _ epochs: [Membership]) -> Digest {
-    if epochs.isEmpty { return service }
+  public static func digest(of serviceDigest: Digest, _ memberships: [Membership]) -> Digest {
+    if memberships.isEmpty { return serviceDigest }
     var encoder = Encoder(tag: "state with members")
-    encoder.append(service)
-    for members in epochs {
+    encoder.append(serviceDigest)
+    for members in memberships {
       encoder.append(members.epoch)
       encoder.append(members.since.number)
       encoder.append(members.cluster.replicaCount)
-      encoder.append(Int(Int64(bitPattern: members.order)))
+      encoder.append(Int(Int64(bitPattern: members.packedPrimaryOrder)))
     }
     return Digest(of: encoder)
   }
@@ -214,7 +214,7 @@ public struct Snapshot: Hashable, Sendable {
       encoder.append(entry.key)
       encoder.append(entry.value)
     }
-    let replies = replies.all
+    let replies = replies.entriesByClient
     encoder.append(replies.count)
     for (client, entry) in replies {
       encoder.append(client.index)
@@ -222,9 +222,9 @@ public struct Snapshot: Hashable, Sendable {
       encoder.append(entry.result)
       // The count is negated so that it cannot be mistaken for the next client's index.
       if !entry.otherReplies.isEmpty { encoder.append(-entry.otherReplies.count) }
-      for answer in entry.otherReplies {
-        encoder.append(answer.timestamp.number)
-        encoder.append(answer.result)
+      for reply in entry.otherReplies {
+        encoder.append(reply.timestamp.number)
+        encoder.append(reply.result)
       }
     }
     return Digest(of: encoder)

@@ -24,8 +24,8 @@ public struct Encoder {
 
   public mutating func append(_ digest: Digest) {
     let words: (UInt64, UInt64, UInt64, UInt64) = (
-      digest.first.bigEndian, digest.second.bigEndian, digest.third.bigEndian,
-      digest.fourth.bigEndian
+      digest.firstWord.bigEndian, digest.secondWord.bigEndian, digest.thirdWord.bigEndian,
+      digest.fourthWord.bigEndian
     )
     withUnsafeBytes(of: words) { bytes.append(contentsOf: $0) }
   }
@@ -36,21 +36,21 @@ public struct Encoder {
 /// A SHA-256 digest *d* over canonical bytes.
 public struct Digest: Hashable, Comparable, Sendable, CustomStringConvertible {
   /// The first eight bytes as a number; enough to tell digests apart on a screen.
-  public let first: UInt64
-  let second: UInt64
-  let third: UInt64
-  let fourth: UInt64
+  public let firstWord: UInt64
+  let secondWord: UInt64
+  let thirdWord: UInt64
+  let fourthWord: UInt64
 
   /// The digest of these bytes.
   public init(of bytes: [UInt8]) {
-    (first, second, third, fourth) = Sodium.shared.sha256(bytes)
+    (firstWord, secondWord, thirdWord, fourthWord) = Sodium.shared.sha256(bytes)
   }
 
   public init(of encoder: Encoder) { self.init(of: encoder.bytes) }
 
   /// The 32 bytes, first byte first.
   public var bytes: [UInt8] {
-    [first, second, third, fourth].flatMap { word in
+    [firstWord, secondWord, thirdWord, fourthWord].flatMap { word in
       stride(from: 56, through: 0, by: -8).map { UInt8(truncatingIfNeeded: word >> UInt64($0)) }
     }
   }
@@ -68,7 +68,7 @@ public struct Digest: Hashable, Comparable, Sendable, CustomStringConvertible {
   }
 
   public static func < (lhs: Self, rhs: Self) -> Bool {
-    (lhs.first, lhs.second, lhs.third, lhs.fourth)
-      < (rhs.first, rhs.second, rhs.third, rhs.fourth)
+    (lhs.firstWord, lhs.secondWord, lhs.thirdWord, lhs.fourthWord)
+      < (rhs.firstWord, rhs.secondWord, rhs.thirdWord, rhs.fourthWord)
   }
 }

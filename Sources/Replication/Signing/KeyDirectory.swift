@@ -18,7 +18,7 @@ package struct KeyDirectory: Sendable {
 
   package init(seed: UInt64) { self.seed = seed }
 
-  func pair(_ name: KeyName) -> KeyPair {
+  func keyPair(_ name: KeyName) -> KeyPair {
     var encoder: Encoder = Encoder(tag: "pbftscope key")
     encoder.append(Int(Int64(bitPattern: seed)))
     encoder.append(name.owner)
@@ -39,10 +39,10 @@ package struct KeyDirectory: Sendable {
   ) -> [MACCheck] {
     let signingKey: KeyName? =
       signature.signedBy.map { KeyName($0, epoch: claimedKey.epoch) } ?? signature.keyOfWrongEpoch
-    let master: [UInt8] = masterKey
+    let masterKeyBytes: [UInt8] = masterKey
     return signature.authenticator.checks(
       over: content, by: signingKey ?? claimedKey, claiming: claimedKey, client: client,
-      masters: (master, master)
+      masters: (masterKeyBytes, masterKeyBytes)
     ) { receiver in
       guard case .replica(let replica) = receiver, signature.signedBy != nil else {
         return signingKey == nil
@@ -61,7 +61,7 @@ package struct KeyDirectory: Sendable {
     let signingKey: KeyName? =
       signature.signedBy.map { KeyName($0, epoch: claimedKey.epoch) } ?? signature.keyOfWrongEpoch
     return SignatureCheck(
-      signing: content, with: signingKey.map(pair), against: pair(claimedKey).publicKey)
+      signing: content, with: signingKey.map(keyPair), against: keyPair(claimedKey).publicKey)
   }
 }
 

@@ -3,11 +3,11 @@ struct SessionKeyName: Hashable, Sendable {
   /// The sender, together with the message's membership epoch if the message has one.
   let sender: KeyName
   let receiver: Principal
-  let number: Int
+  let keyNumber: Int
 
   /// The sender, receiver, key number and epoch packed into one unique integer.
   fileprivate var identifier: UInt64 {
-    UInt64(sender.owner.encodedID) | UInt64(receiver.encodedID) << 12 | UInt64(number) << 24
+    UInt64(sender.owner.encodedID) | UInt64(receiver.encodedID) << 12 | UInt64(keyNumber) << 24
       | UInt64(truncatingIfNeeded: sender.epoch.map { $0 + 1 } ?? 0) << 28
   }
 }
@@ -17,8 +17,8 @@ struct SessionKey: Sendable {
   private let bytes: [UInt8]
 
   /// Derives the key from a simulation's master key of 32 bytes.
-  init(_ name: SessionKeyName, from master: [UInt8]) {
-    bytes = Sodium.shared.macKey(name.identifier, from: master)
+  init(_ name: SessionKeyName, from masterKey: [UInt8]) {
+    bytes = Sodium.shared.macKey(name.identifier, from: masterKey)
   }
 
   func mac(over content: [UInt8]) -> [UInt8] {
@@ -43,13 +43,13 @@ package struct MACCheck: Hashable, Sendable {
   /// If `isCorrupted` is set, the MAC's bits are inverted before verification.
   init(
     over content: Encoder, with key: SessionKey, isCorrupted: Bool, expecting name: SessionKeyName,
-    _ expected: SessionKey
+    _ expectedKey: SessionKey
   ) {
     let validTag: [UInt8] = key.mac(over: content.bytes)
     receiver = name.receiver
-    keyNumber = name.number
+    keyNumber = name.keyNumber
     tag = isCorrupted ? validTag.map { ~$0 } : validTag
-    isValid = expected.verifies(tag, over: content.bytes)
+    isValid = expectedKey.verifies(tag, over: content.bytes)
   }
 }
 
@@ -69,16 +69,16 @@ extension Authenticator {
     client: ClientID?,
     masters: (sender: [UInt8], receiver: [UInt8]), isCorrupted: (Principal) -> Bool
   ) -> [MACCheck] {
-    func check(_ receiver: Principal, _ number: Int) -> MACCheck {
-      let name: SessionKeyName = SessionKeyName(
-        sender: actualSender, receiver: receiver, number: number)
-      let expected: SessionKeyName = SessionKeyName(
-        sender: claimedSender, receiver: receiver, number: number)
-      let key: SessionKey = SessionKey(name, from: masters.sender)
-      let isShared: Bool = name == expected && masters.sender == masters.receiver
+    func check(_ receiver: Principal, _ keyNumber: Int) -> MACCheck {
+      let actualKeyName: SessionKeyName = SessionKeyName(
+        sender: actualSender, receiver: receiver, keyNumber: keyNumber)
+      let expectedKeyName: SessionKeyName = SessionKeyName(
+        sender: claimedSender, receiver: receiver, keyNumber: keyNumber)
+      let key: SessionKey = SessionKey(actualKeyName, from: masters.sender)
+      let keysMatch: Bool = actualKeyName == expectedKeyName && masters.sender == masters.receiver
       return MACCheck(
-        over: content, with: key, isCorrupted: isCorrupted(receiver), expecting: expected,
-        isShared ? key : SessionKey(expected, from: masters.receiver))
+        over: content, with: key, isCorrupted: isCorrupted(receiver), expecting: expectedKeyName,
+        keysMatch ? key : SessionKey(expectedKeyName, from: masters.receiver))
     }
     if self == .forClient { return client.map { [check(.client($0), 0)] } ?? [] }
     return receivers.map { check(.replica($0), keyNumber(for: $0) ?? 0) }

@@ -25,13 +25,13 @@ public struct Signature: Hashable, Sendable {
   /// The MACs that replace a digital signature, or empty if the message is signed.
   ///
   /// Equality ignores the MACs, because a message resent under a new key is still the same message.
-  @inlinable public var authenticator: Authenticator { entries }
-  @usableFromInline var entries: Authenticator
+  @inlinable public var authenticator: Authenticator { storedAuthenticator }
+  @usableFromInline var storedAuthenticator: Authenticator
 
   /// Restores a signature from its packed bits, without an authenticator.
   @inlinable package init(packedBits: Int32) {
     self.packedBits = packedBits
-    entries = .none
+    storedAuthenticator = .none
   }
 
   /// Creates a verification result without using a key, for content that has already been signed.
@@ -44,33 +44,35 @@ public struct Signature: Hashable, Sendable {
     packedBits =
       owner.map { Int32($0.encodedID) | Int32(bitPattern: UInt32(rejectingReplicas.mask) << 16) }
       ?? -1
-    entries = .none
+    storedAuthenticator = .none
   }
 
   /// Creates the invalid signature that results when `owner` uses its key for membership epoch
   /// `epoch` on a message of an earlier epoch.
   init(signedBy owner: Principal, inWrongEpoch epoch: Int) {
     packedBits = Int32(owner.encodedID) | 0x8000 | Int32(truncatingIfNeeded: epoch) << 16
-    entries = .none
+    storedAuthenticator = .none
   }
 
   /// The signing key if it belongs to a later epoch than the message, otherwise nil.
   package var keyOfWrongEpoch: KeyName? {
-    packedBits == -1 || packedBits == verdict
+    packedBits == -1 || packedBits == normalisedBits
       ? nil : KeyName(Principal(encodedID: Int(packedBits & 0x7FFF)), epoch: Int(packedBits >> 16))
   }
 
   /// The packed bits with every invalid signature mapped to −1, since a receiver cannot distinguish
   /// invalid signatures.
-  @inlinable var verdict: Int32 { packedBits & 0x8000 == 0 ? packedBits : -1 }
+  @inlinable var normalisedBits: Int32 { packedBits & 0x8000 == 0 ? packedBits : -1 }
 
-  @inlinable public static func == (lhs: Self, rhs: Self) -> Bool { lhs.verdict == rhs.verdict }
+  @inlinable public static func == (lhs: Self, rhs: Self) -> Bool {
+    lhs.normalisedBits == rhs.normalisedBits
+  }
 
-  public func hash(into hasher: inout Hasher) { hasher.combine(verdict) }
+  public func hash(into hasher: inout Hasher) { hasher.combine(normalisedBits) }
 
   /// The owner of the key, or nil when no key verifies these bytes.
   public var signedBy: Principal? {
-    verdict == -1 ? nil : Principal(encodedID: Int(packedBits & 0xFFFF))
+    normalisedBits == -1 ? nil : Principal(encodedID: Int(packedBits & 0xFFFF))
   }
 
   /// Returns whether `replica` made the signature and it is valid for every receiver.
@@ -85,7 +87,7 @@ public struct Signature: Hashable, Sendable {
 
   /// Returns whether the signature or MAC is valid for `receiver`, regardless of the signer.
   @inlinable package func isVerifiable(by receiver: ReplicaID) -> Bool {
-    verdict != -1 && packedBits >> (16 + Int32(receiver.number & 15)) & 1 == 0
+    normalisedBits != -1 && packedBits >> (16 + Int32(receiver.number & 15)) & 1 == 0
       && authenticator.isAddressed(to: receiver)
   }
 
@@ -93,7 +95,7 @@ public struct Signature: Hashable, Sendable {
   @inline(__always)
   func with(_ authenticator: Authenticator) -> Signature {
     var signature: Signature = self
-    signature.entries = authenticator
+    signature.storedAuthenticator = authenticator
     return signature
   }
 

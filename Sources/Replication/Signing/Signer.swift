@@ -35,7 +35,8 @@ public struct Signer: Hashable, Sendable {
     self.init(
       owner: owner,
       keys: scheme == .ideal
-        ? nil : KeyRing(of: owner, in: 0, issued: directory, published: directory))
+        ? nil
+        : KeyRing(of: owner, in: 0, privateKeyDirectory: directory, publicKeyDirectory: directory))
   }
 
   /// Signs in the owner's name with the long-term key.
@@ -69,21 +70,21 @@ public struct Signer: Hashable, Sendable {
   private func authenticate(
     as sender: Principal, in messageEpoch: Int?, for client: ClientID?, _ content: () -> Encoder
   ) -> Signature {
-    let entries: Authenticator = authenticator.isEmpty || client == nil ? authenticator : .forClient
-    let verdict: Signature =
+    let macs: Authenticator = authenticator.isEmpty || client == nil ? authenticator : .forClient
+    let signature: Signature =
       isValidUnderIdealScheme(as: sender, in: messageEpoch)
       ? Signature(signedBy: sender, exceptFor: rejectingReplicas)
-      : signAndVerify(claiming: KeyName(sender, epoch: messageEpoch), entries, client, content)
-    return verdict.with(entries)
+      : signAndVerify(claiming: KeyName(sender, epoch: messageEpoch), macs, client, content)
+    return signature.with(macs)
   }
 
   private func signAndVerify(
-    claiming claimedKey: KeyName, _ entries: Authenticator, _ client: ClientID?,
+    claiming claimedKey: KeyName, _ macs: Authenticator, _ client: ClientID?,
     _ content: () -> Encoder
   ) -> Signature {
     let signingKey: KeyName = KeyName(owner, epoch: claimedKey.epoch.map { max($0, epoch) })
-    if let keys, !entries.isEmpty {
-      let checks: [MACCheck] = entries.checks(
+    if let keys, !macs.isEmpty {
+      let checks: [MACCheck] = macs.checks(
         over: content(), by: signingKey, claiming: claimedKey, client: client,
         masters: keys.masterKeys
       ) { receiver in
@@ -102,7 +103,7 @@ public struct Signer: Hashable, Sendable {
       }
     } else if let keys {
       let check: SignatureCheck = SignatureCheck(
-        signing: content(), with: isBroken ? nil : keys.pair(signingKey),
+        signing: content(), with: isBroken ? nil : keys.keyPair(signingKey),
         against: keys.publicKey(claimedKey)
       )
       if check.isValid {
@@ -127,7 +128,9 @@ public struct Signer: Hashable, Sendable {
     var signer: Signer = self
     signer.epoch = epoch
     signer.keys = keys.map {
-      KeyRing(of: owner, in: epoch, issued: $0.issued, published: $0.published)
+      KeyRing(
+        of: owner, in: epoch, privateKeyDirectory: $0.privateKeyDirectory,
+        publicKeyDirectory: $0.publicKeyDirectory)
     }
     return signer
   }
@@ -149,7 +152,7 @@ public struct Signer: Hashable, Sendable {
   /// Returns the 64-byte signature of `content` under the long-term key, or nil under
   /// ``Scheme/ideal``, which has no keys.
   public func signatureBytes(for content: Encoder) -> [UInt8]? {
-    keys?.pair(KeyName(owner, epoch: nil)).signature(over: content.bytes)
+    keys?.keyPair(KeyName(owner, epoch: nil)).signature(over: content.bytes)
   }
 
   /// Returns whether `bytes` is a valid signature of `content` under the owner's long-term public

@@ -50,10 +50,10 @@ struct Sodium: Sendable {
 
   // MARK: HMAC-SHA-512-256
 
-  func macKey(_ identifier: UInt64, from master: [UInt8]) -> [UInt8] {
-    precondition(master.count == Int(crypto_kdf_blake2b_KEYBYTES), "a master key has 32 bytes")
+  func macKey(_ identifier: UInt64, from masterKey: [UInt8]) -> [UInt8] {
+    precondition(masterKey.count == Int(crypto_kdf_blake2b_KEYBYTES), "a master key has 32 bytes")
     var key: [UInt8] = zeros(crypto_auth_hmacsha512256_KEYBYTES)
-    crypto_kdf_derive_from_key(&key, key.count, identifier, "pbft-mac", master)
+    crypto_kdf_derive_from_key(&key, key.count, identifier, "pbft-mac", masterKey)
     return key
   }
 

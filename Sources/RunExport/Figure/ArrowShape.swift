@@ -18,7 +18,8 @@ struct ArrowShape {
   func markup(_ writer: SVGWriter) -> String {
     guard isAltered else { return line(writer) }
     let centre: Point = start.moved(towards: end, by: min(0.35, progress))
-    return line(writer) + "<path d=\"M\(centre.text)m-6 0l6 -6l6 6l-6 6z\" \(writer.hollow)/>"
+    return line(writer)
+      + "<path d=\"M\(centre.text)m-6 0l6 -6l6 6l-6 6z\" \(writer.backgroundFillAttribute)/>"
   }
 
   private func line(_ writer: SVGWriter) -> String {
@@ -27,22 +28,22 @@ struct ArrowShape {
       ? nil : Self.conflictDashPatterns[(conflictIndex - 1) % Self.conflictDashPatterns.count]
     // Draw the symbol for a lost, held or rejected message short of the arrowhead, because several
     // arrows end at the same point.
-    let mark: Point = start.moved(
+    let symbolPosition: Point = start.moved(
       towards: end, by: max(min(1 - 24 / length, 0.74), 1 - 48 / max(abs(end.y - start.y), 1)))
     switch ending {
     case .delivered: return arrow(dashes, writer)
-    case .notCounted:
-      return arrow(dashes, writer) + writer.ring(at: mark, radius: 6)
-        + "<path d=\"M\(mark.text)m-3.5 -1.4h7m0 2.8h-7m1.8 2.4l3.4 -7.6\" fill=\"none\" stroke-width=\"1\"/>"
+    case .voteForOtherRequest:
+      return arrow(dashes, writer) + writer.ring(at: symbolPosition, radius: 6)
+        + "<path d=\"M\(symbolPosition.text)m-3.5 -1.4h7m0 2.8h-7m1.8 2.4l3.4 -7.6\" fill=\"none\" stroke-width=\"1\"/>"
     case .rejected:
-      return arrow(dashes, writer) + writer.ring(at: mark, radius: 6)
-        + "<path d=\"M\(mark.text)m-4 0h8\" stroke-width=\"3\"/>"
+      return arrow(dashes, writer) + writer.ring(at: symbolPosition, radius: 6)
+        + "<path d=\"M\(symbolPosition.text)m-4 0h8\" stroke-width=\"3\"/>"
     case .lost:
-      return writer.line(from: start, to: mark, dashes: dashes ?? "1.5 3")
-        + writer.cross(at: mark, radius: 4, width: 2)
+      return writer.line(from: start, to: symbolPosition, dashes: dashes ?? "1.5 3")
+        + writer.cross(at: symbolPosition, radius: 4, width: 2)
     case .held:
-      return writer.line(from: start, to: mark, dashes: dashes)
-        + "<path d=\"M\(mark.text)m-1 -5v10m5 0v-10\" fill=\"none\" stroke-width=\"2.4\"/>"
+      return writer.line(from: start, to: symbolPosition, dashes: dashes)
+        + "<path d=\"M\(symbolPosition.text)m-1 -5v10m5 0v-10\" fill=\"none\" stroke-width=\"2.4\"/>"
     case .inFlight:
       let tip: Point = start.moved(towards: end, by: progress)
       return writer.line(from: start, to: tip, dashes: dashes) + writer.ring(at: tip, radius: 3)
@@ -69,6 +70,6 @@ struct ArrowShape {
       Point(x: base.x - offsetX, y: base.y - offsetY),
     ]
     return writer.line(from: start, to: base, dashes: dashes)
-      + "<path d=\"M\(corners.map(\.text).joined(separator: " "))z\"\(conflictIndex > 0 ? " " + writer.hollow : "")/>"
+      + "<path d=\"M\(corners.map(\.text).joined(separator: " "))z\"\(conflictIndex > 0 ? " " + writer.backgroundFillAttribute : "")/>"
   }
 }

@@ -11,43 +11,46 @@ extension DiagramPanel {
     lanes.flatMap { node -> [String] in
       let name: String = writer.text(
         "\(node)", at: Point(x: 0, y: y(node) + 4), size: 14, isBold: true)
-      return [name] + states(of: node) { lane(of: node, at: $0).line }
+      return [name] + markupVersions(of: node) { lane(of: node, at: $0).line }
     }
   }
 
   /// The SVG for the crash and restart marks, which is drawn on top of the arrows.
   var crashMarkup: [String] {
-    lanes.flatMap { node in states(of: node) { lane(of: node, at: $0).marks } }
+    lanes.flatMap { node in markupVersions(of: node) { lane(of: node, at: $0).marks } }
   }
 
   /// Returns the markup that `draw` produces for the diagram's last step.
   ///
   /// For the web page, the result has one version of the markup for each step at which the markup
   /// changes.
-  private func states(of node: Principal, draw: (Int) -> String) -> [String] {
-    let changes: [Int] = cluster.source.health(of: node).map(\.step) + [0, recorded.proposalStep]
+  private func markupVersions(of node: Principal, draw: (Int) -> String) -> [String] {
+    let changeSteps: [Int] =
+      cluster.source.health(of: node).map(\.step) + [0, recordedDiagram.proposalStep]
     let steps: [Int] =
       writer.isForWebPage
-      ? changes.filter { $0 <= recorded.lastShownStep }.sorted() : [recorded.lastShownStep]
-    var states: [(step: Int, markup: String)] = []
+      ? changeSteps.filter { $0 <= recordedDiagram.lastShownStep }.sorted()
+      : [recordedDiagram.lastShownStep]
+    var versions: [(step: Int, markup: String)] = []
     for step in steps {
       let markup: String = draw(step)
-      if markup != states.last?.markup { states.append((step, markup)) }
+      if markup != versions.last?.markup { versions.append((step, markup)) }
     }
-    return states.indices.filter { !states[$0].markup.isEmpty }.map { index in
-      guard states.count > 1 else { return states[index].markup }
-      let end: Int? = index + 1 < states.count ? states[index + 1].step : nil
+    return versions.indices.filter { !versions[$0].markup.isEmpty }.map { index in
+      guard versions.count > 1 else { return versions[index].markup }
+      let endStep: Int? = index + 1 < versions.count ? versions[index + 1].step : nil
       return
-        "<g\(SVGWriter.visibilityAttribute(from: states[index].step, until: end))>\(states[index].markup)</g>"
+        "<g\(SVGWriter.visibilityAttribute(from: versions[index].step, until: endStep))>\(versions[index].markup)</g>"
     }
   }
 
   /// Whether any line is dashed because its replica is crashed.
   var showsCrash: Bool {
     lanes.contains { node in
-      cluster.source.health(of: node, at: recorded.steps.lowerBound - 1)?.isCrashed == true
+      cluster.source.health(of: node, at: recordedDiagram.steps.lowerBound - 1)?.isCrashed == true
         || cluster.source.health(of: node).contains {
-          $0.isCrashed && (recorded.steps.lowerBound...recorded.lastShownStep).contains($0.step)
+          $0.isCrashed
+            && (recordedDiagram.steps.lowerBound...recordedDiagram.lastShownStep).contains($0.step)
         }
     }
   }
@@ -55,27 +58,32 @@ extension DiagramPanel {
   /// Returns the SVG for a node's lifeline and for its crash and restart marks, as they appear at
   /// `step`.
   private func lane(of node: Principal, at step: Int) -> (line: String, marks: String) {
-    let start: Int = min(recorded.steps.lowerBound - 1, step)
-    var isCrashed: Bool = cluster.source.health(of: node, at: start)?.isCrashed == true
+    let startStep: Int = min(recordedDiagram.steps.lowerBound - 1, step)
+    var isCrashed: Bool = cluster.source.health(of: node, at: startStep)?.isCrashed == true
     let role: String = isCrashed ? "crashed" : role(of: node, at: step)
     let isFaulty: Bool = isCrashed || cluster.source.health(of: node, at: step)?.isFaulty == true
     var markup: String =
       role.isEmpty
       ? ""
-      : writer.text(role, at: Point(x: 0, y: y(node) + 17), isFaulty ? .fault : .quiet, size: 11)
-    var (position, marks): (Double, String) = (Self.left, "")
+      : writer.text(role, at: Point(x: 0, y: y(node) + 17), isFaulty ? .fault : .muted, size: 11)
+    var (segmentStartX, crashMarks): (Double, String) = (Self.lifelineStartX, "")
     for change in cluster.source.health(of: node)
-    where change.step > start && change.step <= step && change.isCrashed != isCrashed {
-      let next: Double = min(
-        max(x(of: change, at: node), position + (position == Self.left ? 0 : 16)), right)
-      markup += segment(of: node, from: position, to: next, isCrashed: isCrashed)
-      (position, isCrashed) = (next, change.isCrashed)
-      marks += mark(isCrash: isCrashed, at: Point(x: position, y: y(node)))
+    where change.step > startStep && change.step <= step && change.isCrashed != isCrashed {
+      let changeX: Double = min(
+        max(
+          x(of: change, at: node), segmentStartX + (segmentStartX == Self.lifelineStartX ? 0 : 16)),
+        lifelineEndX)
+      markup += segment(of: node, from: segmentStartX, to: changeX, isCrashed: isCrashed)
+      (segmentStartX, isCrashed) = (changeX, change.isCrashed)
+      crashMarks += crashOrRestartMark(isCrash: isCrashed, at: Point(x: segmentStartX, y: y(node)))
     }
-    return (markup + segment(of: node, from: position, to: right, isCrashed: isCrashed), marks)
+    return (
+      markup + segment(of: node, from: segmentStartX, to: lifelineEndX, isCrashed: isCrashed),
+      crashMarks
+    )
   }
 
-  private func mark(isCrash: Bool, at point: Point) -> String {
+  private func crashOrRestartMark(isCrash: Bool, at point: Point) -> String {
     let colour: FigureColour = isCrash ? .fault : .plain
     let symbol: String =
       isCrash
@@ -84,9 +92,9 @@ extension DiagramPanel {
     // A crash and a restart can be close together, so "crash" is written above the line and
     // "restart" below.
     let baseline: Point = Point(x: point.x, y: point.y + (isCrash ? -11 : 19))
-    let backing: String =
-      "<path d=\"M\(baseline.text)m-19 -10h38v12h-38z\" stroke=\"none\" \(writer.hollow)/>"
-    return writer.group(colour, backing + symbol)
+    let labelBackground: String =
+      "<path d=\"M\(baseline.text)m-19 -10h38v12h-38z\" stroke=\"none\" \(writer.backgroundFillAttribute)/>"
+    return writer.group(colour, labelBackground + symbol)
       + writer.text(
         isCrash ? "crash" : "restart", at: baseline, colour, size: 11, isBold: true, isCentred: true
       )
@@ -106,29 +114,34 @@ extension DiagramPanel {
   ///
   /// A crash is drawn after the replica's last arrow, and a restart before its next arrow.
   private func x(of change: DiagramSource.Health, at node: Principal) -> Double {
-    guard change.step <= recorded.steps.upperBound else { return right }
-    var ends: [(step: Int, x: Double)] = []
-    for track in recorded.tracks {
-      let column: Int = column(of: track[0].arrow)
-      if track[0].arrow.from == node { ends.append((track[0].step, x(column: column))) }
-      if track[0].arrow.to == node, let arrival = track.first(where: \.arrow.status.hasArrived) {
-        ends.append((arrival.step, x(column: column + 1)))
+    guard change.step <= recordedDiagram.steps.upperBound else { return lifelineEndX }
+    var arrowEnds: [(step: Int, x: Double)] = []
+    for arrowHistory in recordedDiagram.arrowHistories {
+      let column: Int = column(of: arrowHistory[0].arrow)
+      if arrowHistory[0].arrow.from == node {
+        arrowEnds.append((arrowHistory[0].step, x(column: column)))
+      }
+      if arrowHistory[0].arrow.to == node,
+        let arrival = arrowHistory.first(where: \.arrow.status.hasArrived)
+      {
+        arrowEnds.append((arrival.step, x(column: column + 1)))
       }
     }
     return change.isCrashed
-      ? ends.filter { $0.step <= change.step }.map { $0.x + 16 }.max() ?? Self.left
-      : ends.filter { $0.step >= change.step }.map { $0.x - 16 }.min() ?? right
+      ? arrowEnds.filter { $0.step <= change.step }.map { $0.x + 16 }.max() ?? Self.lifelineStartX
+      : arrowEnds.filter { $0.step >= change.step }.map { $0.x - 16 }.min() ?? lifelineEndX
   }
 
   private func role(of node: Principal, at step: Int) -> String {
     let health: DiagramSource.Health? = cluster.source.health(of: node, at: step)
     if health?.hasTwin == true { return "two copies" }
     var words: [String] = health?.isFaulty == true ? ["faulty"] : []
-    guard case .replica(let id) = node, step >= recorded.proposalStep, diagram.subject.view != nil
+    guard case .replica(let id) = node, step >= recordedDiagram.proposalStep,
+      diagram.subject.view != nil
     else { return words.joined() }
-    let settings: Settings = cluster.world.settings(of: recorded.view)
+    let settings: Settings = cluster.world.settings(of: recordedDiagram.view)
     if !settings.members.contains(id) { return "not a member" }
-    if settings.primary(of: recorded.view) == id {
+    if settings.primary(of: recordedDiagram.view) == id {
       if case .viewChange = diagram.subject, words.isEmpty { words.append("new") }
       words.append(cluster.formatter.terms.primary)
     }

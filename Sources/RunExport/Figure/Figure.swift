@@ -10,7 +10,7 @@ struct Figure {
   /// The maximum number of diagrams; more would not be readable on one page.
   static let diagramLimit: Int = 24
   /// The maximum width of a row of diagrams, which fits about two normal-case diagrams.
-  private static let rowWidth: Double = 1_260
+  private static let maxRowWidth: Double = 1_260
   private static let margin: Double = 16
 
   let title: String
@@ -20,18 +20,18 @@ struct Figure {
 
   /// The SVG elements laid out so far, with their total width and the y position for the next
   /// element.
-  private struct Page {
+  private struct Layout {
     var elements: [String] = []
     var width: Double = 0
     var y: Double = 0
 
     /// Places boxes from left to right, and starts a new row where one does not fit.
-    mutating func flow(
-      _ boxes: [(width: Double, markup: String)], height: Double, within limit: Double
+    mutating func placeInRows(
+      _ boxes: [(width: Double, markup: String)], height: Double, within maxWidth: Double
     ) {
       var x: Double = 0
       for box in boxes {
-        if x > 0, x + box.width > limit { (x, y) = (0, y + height) }
+        if x > 0, x + box.width > maxWidth { (x, y) = (0, y + height) }
         elements.append(
           "<g transform=\"translate(\(Point(x: x, y: y).text))\">\n\(box.markup)\n</g>")
         width = max(width, x + box.width)
@@ -42,14 +42,14 @@ struct Figure {
   }
 
   func output() throws(ExportError) -> RunExporter.Output {
-    let starts: [Int] = clusters.flatMap(\.diagrams).map(\.steps.lowerBound).sorted()
-    guard starts.count <= Self.diagramLimit else {
+    let startSteps: [Int] = clusters.flatMap(\.diagrams).map(\.steps.lowerBound).sorted()
+    guard startSteps.count <= Self.diagramLimit else {
       throw ExportError(
         tooLarge:
-          "the figure would have \(starts.count) diagrams, and at most \(Self.diagramLimit) are readable",
-        fitting: clusters[0].steps.before(starts[Self.diagramLimit * 3 / 4]))
+          "the figure would have \(startSteps.count) diagrams, and at most \(Self.diagramLimit) are readable",
+        fitting: clusters[0].steps.before(startSteps[Self.diagramLimit * 3 / 4]))
     }
-    return RunExporter.Output(text: document, contents: pluralised(starts.count, "diagram"))
+    return RunExporter.Output(text: document, summary: pluralised(startSteps.count, "diagram"))
   }
 
   private var document: String {
@@ -59,34 +59,35 @@ struct Figure {
         DiagramPanel($0, of: cluster, lanes: lanes, writer: writer)
       }
     }
-    let widest: Double = panels.map { $0.reduce(-16) { $0 + $1.width + 16 } }.max() ?? 0
-    let width: Double = min(max(widest, 420), Self.rowWidth)
-    var page: Page = Page()
-    write(title, on: &page, width: width, size: 18, isBold: true)
+    let unwrappedWidth: Double = panels.map { $0.reduce(-16) { $0 + $1.width + 16 } }.max() ?? 0
+    let width: Double = min(max(unwrappedWidth, 420), Self.maxRowWidth)
+    var layout: Layout = Layout()
+    write(title, on: &layout, width: width, size: 18, isBold: true)
     for (cluster, row) in zip(clusters, panels) where !row.isEmpty {
-      page.y += 10
+      layout.y += 10
       if clusters.count > 1 {
-        write(cluster.world.protocolName, on: &page, width: width, size: 17, isBold: true)
-        page.y += 4
+        write(cluster.world.protocolName, on: &layout, width: width, size: 17, isBold: true)
+        layout.y += 4
       }
-      page.flow(
+      layout.placeInRows(
         row.map { ($0.width, $0.markup.joined(separator: "\n")) }, height: row[0].height + 14,
-        within: Self.rowWidth)
+        within: Self.maxRowWidth)
     }
     let legend: [(width: Double, markup: String)] = FigureLegend(
       of: panels.flatMap { $0 }, writer: writer
     )
     .entries.map {
       (
-        FigureLegend.sampleWidth + SVGWriter.width(of: $0.meaning, size: 12),
+        FigureLegend.sampleWidth + SVGWriter.width(of: $0.caption, size: 12),
         $0.sample
-          + writer.text($0.meaning, at: Point(x: FigureLegend.sampleWidth + 2, y: 12), size: 12)
+          + writer.text($0.caption, at: Point(x: FigureLegend.sampleWidth + 2, y: 12), size: 12)
       )
     }
-    let textWidth: Double = max(page.width, 420)
-    page.flow(legend, height: 22, within: textWidth)
-    for paragraph in footnotes { write(paragraph, on: &page, width: textWidth, size: 12) }
-    return root(around: page, description: panels.joined().map(\.title).joined(separator: "; "))
+    let textWidth: Double = max(layout.width, 420)
+    layout.placeInRows(legend, height: 22, within: textWidth)
+    for paragraph in footnotes { write(paragraph, on: &layout, width: textWidth, size: 12) }
+    return svgDocument(
+      around: layout, description: panels.joined().map(\.title).joined(separator: "; "))
   }
 
   /// Sorts each view's diagrams by sequence number.
@@ -99,8 +100,8 @@ struct Figure {
       let slots: [(index: Int, n: SequenceNumber)] = diagrams.indices.compactMap {
         if case .sequence(let n, view) = diagrams[$0].diagram.subject { ($0, n) } else { nil }
       }
-      for (old, new) in zip(slots, slots.sorted { $0.n < $1.n }) {
-        sorted[old.index] = diagrams[new.index]
+      for (destination, source) in zip(slots, slots.sorted { $0.n < $1.n }) {
+        sorted[destination.index] = diagrams[source.index]
       }
     }
     return sorted
@@ -109,38 +110,38 @@ struct Figure {
   /// The paragraphs below the figure: the request that each letter stands for, violated invariants
   /// and the user's notes.
   private var footnotes: [String] {
-    let key: [String] = clusters.flatMap(\.requestKey).uniqued()
+    let requestLegend: [String] = clusters.flatMap(\.requestLegend).uniqued()
     let violations: [String] = clusters.compactMap { cluster in
       cluster.world.gravestViolation.map {
         (clusters.count > 1 ? "\(cluster.world.protocolName): " : "")
           + cluster.formatter.sentence($0)
       }
     }
-    return key + violations + notes.map { "Note at step \($0.step): \($0.text)" }
+    return requestLegend + violations + notes.map { "Note at step \($0.step): \($0.text)" }
   }
 
   private func write(
-    _ text: String, on page: inout Page, width: Double, size: Int, isBold: Bool = false
+    _ text: String, on layout: inout Layout, width: Double, size: Int, isBold: Bool = false
   ) {
     for line in text.lines(ofAtMost: Int(width / SVGWriter.width(of: "x", size: size))) {
-      page.y += Double(size + 5)
-      page.elements.append(
-        writer.text(line, at: Point(x: 0, y: page.y - 5), size: size, isBold: isBold))
-      page.width = max(page.width, SVGWriter.width(of: line, size: size))
+      layout.y += Double(size + 5)
+      layout.elements.append(
+        writer.text(line, at: Point(x: 0, y: layout.y - 5), size: size, isBold: isBold))
+      layout.width = max(layout.width, SVGWriter.width(of: line, size: size))
     }
   }
 
-  private func root(around page: Page, description: String) -> String {
-    let width: String = (page.width + 2 * Self.margin).rounded().svgText
-    let height: String = (page.y + 2 * Self.margin).rounded().svgText
+  private func svgDocument(around layout: Layout, description: String) -> String {
+    let width: String = (layout.width + 2 * Self.margin).rounded().svgText
+    let height: String = (layout.y + 2 * Self.margin).rounded().svgText
     let lines: [String] = [
       "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"\(width)\" height=\"\(height)\" "
-        + "viewBox=\"0 0 \(width) \(height)\" role=\"img\" \(SVGWriter.defaults)>",
+        + "viewBox=\"0 0 \(width) \(height)\" role=\"img\" \(SVGWriter.defaultAttributes)>",
       "<!-- \(exportSignature) -->", "<title>\(title.escapedForXML)</title>",
       "<desc>Space-time diagrams: \(description.escapedForXML)</desc>",
       "<rect width=\"\(width)\" height=\"\(height)\" fill=\"#fff\"/>",
       "<g transform=\"translate(\(Self.margin.svgText) \(Self.margin.svgText))\">",
     ]
-    return (lines + page.elements + ["</g>", "</svg>", ""]).joined(separator: "\n")
+    return (lines + layout.elements + ["</g>", "</svg>", ""]).joined(separator: "\n")
   }
 }

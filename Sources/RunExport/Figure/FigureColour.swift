@@ -9,15 +9,15 @@ struct FigureColour: Hashable {
   let hex: String
 
   static let plain: FigureColour = FigureColour("plain", "#1a1a1a")
-  static let quiet: FigureColour = FigureColour("quiet", "#5f5f5f")
+  static let muted: FigureColour = FigureColour("quiet", "#5f5f5f")
   static let fault: FigureColour = FigureColour("fault", "#b71c1c")
 
   private static let byRole: [Role: FigureColour] = [
-    .quiet: quiet, .label: quiet, .frame: quiet, .fault: fault,
+    .muted: muted, .label: muted, .frame: muted, .fault: fault,
     .alert: FigureColour("alarm", fault.hex),
     .prePrepare: FigureColour("pre-prepare", "#0b57b0"),
     .prepare: FigureColour("prepare", "#9a5b00"),
-    .commit: FigureColour("commit", "#006b54"), .done: FigureColour("commit", "#006b54"),
+    .commit: FigureColour("commit", "#006b54"), .success: FigureColour("commit", "#006b54"),
     .viewChange: FigureColour("view-change", "#7b2aa0"), .client: FigureColour("client", "#404040"),
     .maintenance: FigureColour("upkeep", "#55558c"), .leader: FigureColour("leader", "#7a5200"),
     .notice: FigureColour("leader", "#7a5200"), .digestA: FigureColour("request-a", "#0b57b0"),

@@ -7,7 +7,7 @@ struct FigureLegend {
   struct Entry {
     /// The SVG markup of the sample, drawn in a box of ``sampleWidth`` by 16.
     let sample: String
-    let meaning: String
+    let caption: String
   }
 
   static let sampleWidth: Double = 50
@@ -17,7 +17,7 @@ struct FigureLegend {
   init(of panels: [DiagramPanel], writer: SVGWriter) {
     let (start, end): (Point, Point) = (Point(x: 0, y: 8), Point(x: Self.sampleWidth - 4, y: 8))
     func entry(
-      _ ending: ArrowEnding, conflictIndex: Int = 0, isAltered: Bool = false, _ meaning: String
+      _ ending: ArrowEnding, conflictIndex: Int = 0, isAltered: Bool = false, _ caption: String
     )
       -> Entry
     {
@@ -26,19 +26,20 @@ struct FigureLegend {
         progress: 0.7)
       return Entry(
         sample: writer.group(ending == .rejected ? .fault : .plain, shape.markup(writer)),
-        meaning: meaning)
+        caption: caption)
     }
     let arrows: [MessageDiagram.Arrow] = panels.flatMap {
-      writer.isForWebPage ? $0.recorded.tracks.joined().map(\.arrow) : $0.diagram.arrows
+      writer.isForWebPage
+        ? $0.recordedDiagram.arrowHistories.joined().map(\.arrow) : $0.diagram.arrows
     }
     let endings: Set<ArrowEnding> = Set(arrows.map(ArrowEnding.init))
     var entries: [Entry] = ArrowEnding.allCases.filter(endings.contains).map {
-      entry($0, $0.meaning)
+      entry($0, $0.legendCaption)
     }
     if panels.contains(where: { $0.diagram.digests.count > 1 }) {
       entries.append(entry(.delivered, conflictIndex: 1, "conflicting request"))
     }
-    if panels.flatMap(\.recorded.tracks).contains(where: {
+    if panels.flatMap(\.recordedDiagram.arrowHistories).contains(where: {
       $0[0].arrow.message != $0[$0.count - 1].arrow.message
     }) {
       entries.append(entry(.delivered, isAltered: true, "altered on its way"))
@@ -47,7 +48,7 @@ struct FigureLegend {
       entries.append(
         Entry(
           sample: writer.group(.fault, writer.line(from: start, to: end, dashes: "5 5")),
-          meaning: "crashed replica"))
+          caption: "crashed replica"))
     }
     // Plain arrows need no legend.
     self.entries = entries.count == 1 && endings == [.delivered] ? [] : entries

@@ -26,7 +26,7 @@ extension Double {
 struct SVGWriter {
   /// The default font and stroke attributes of a figure; `page.css` sets the same values for the
   /// web page.
-  static let defaults: String =
+  static let defaultAttributes: String =
     "font-family=\"Helvetica,Arial,'Liberation Sans',sans-serif\" font-size=\"13\" stroke-width=\"1.2\""
 
   let isForWebPage: Bool
@@ -36,9 +36,9 @@ struct SVGWriter {
 
   /// Returns an SVG `<g>` element that draws `content` in one colour.
   func group(_ colour: FigureColour, attributes: String = "", _ content: String) -> String {
-    let paint: String =
+    let colourAttributes: String =
       isForWebPage ? "class=\"\(colour.name)\"" : "stroke=\"\(colour.hex)\" fill=\"\(colour.hex)\""
-    return "<g \(paint)\(attributes)>\(content)</g>"
+    return "<g \(colourAttributes)\(attributes)>\(content)</g>"
   }
 
   func text(
@@ -58,10 +58,10 @@ struct SVGWriter {
   }
 
   /// The attribute that fills a shape with the background colour.
-  var hollow: String { isForWebPage ? "class=\"hollow\"" : "fill=\"#fff\"" }
+  var backgroundFillAttribute: String { isForWebPage ? "class=\"hollow\"" : "fill=\"#fff\"" }
 
   func ring(at centre: Point, radius: Double) -> String {
-    "<circle cx=\"\(centre.x.svgText)\" cy=\"\(centre.y.svgText)\" r=\"\(radius.svgText)\" \(hollow)/>"
+    "<circle cx=\"\(centre.x.svgText)\" cy=\"\(centre.y.svgText)\" r=\"\(radius.svgText)\" \(backgroundFillAttribute)/>"
   }
 
   func cross(at centre: Point, radius: Int, width: Int) -> String {

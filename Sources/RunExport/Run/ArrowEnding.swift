@@ -2,7 +2,7 @@ internal import Evidence
 
 /// The delivery outcome of a message, as shown by the end of its arrow.
 enum ArrowEnding: CaseIterable {
-  case delivered, notCounted, rejected, lost, held, inFlight
+  case delivered, voteForOtherRequest, rejected, lost, held, inFlight
 
   init(_ arrow: MessageDiagram.Arrow) {
     self =
@@ -11,15 +11,15 @@ enum ArrowEnding: CaseIterable {
       case .held: .held
       case .inFlight: .inFlight
       case .rejected: .rejected
-      default: arrow.isVoteForOtherRequest ? .notCounted : .delivered
+      default: arrow.isVoteForOtherRequest ? .voteForOtherRequest : .delivered
       }
   }
 
   /// The text that explains this ending in a legend.
-  var meaning: String {
+  var legendCaption: String {
     switch self {
     case .delivered: "delivered"
-    case .notCounted: "vote for another request"
+    case .voteForOtherRequest: "vote for another request"
     case .rejected: "rejected"
     case .lost: "lost"
     case .held: "held back"

@@ -11,11 +11,11 @@ struct ExportPlan {
   struct Part {
     var branch: Int
     var steps: ClosedRange<Int>
-    var stops: [Stop] = []
+    var lessonStops: [LessonStop] = []
   }
 
   /// A point at which the lesson pauses.
-  struct Stop {
+  struct LessonStop {
     /// The zero-based index of this pause among the lesson's pauses.
     let index: Int
     let step: Int
@@ -40,16 +40,16 @@ struct ExportPlan {
         "--branch: there is no branch \(quoted(options.branch ?? "")); expected "
           + (names.prefix(8) + (names.count > 8 ? ["…"] : [])).joined(separator: ", "))
     }
-    let stops: [Stop] = model.stopMoments.filter {
+    let stops: [LessonStop] = model.stopMoments.filter {
       history.branch(branch, passesThrough: $0.moment)
     }
-    .map { Stop(index: $0.index, step: $0.moment.step) }
+    .map { LessonStop(index: $0.index, step: $0.moment.step) }
     parts = [
       Part(
         branch: branch, steps: 0...history.branches[branch].end,
-        stops: stops.sorted { ($0.step, $0.index) < ($1.step, $1.index) })
+        lessonStops: stops.sorted { ($0.step, $0.index) < ($1.step, $1.index) })
     ]
-    try narrow(options, in: history)
+    try restrictToRequestedSteps(options, in: history)
   }
 
   /// Plans an export that visits each point at which the lesson has paused, then the end of the
@@ -63,11 +63,11 @@ struct ExportPlan {
     parts = []
     for (index, moment) in model.stopMoments {
       extend(to: moment, in: history)
-      parts[parts.count - 1].stops.append(Stop(index: index, step: moment.step))
+      parts[parts.count - 1].lessonStops.append(LessonStop(index: index, step: moment.step))
     }
     let end: Moment = Moment(branch: history.branch, step: history.end)
     if !covers(end, in: history) { extend(to: end, in: history) }
-    try narrow(options, in: history)
+    try restrictToRequestedSteps(options, in: history)
   }
 
   private func covers(_ moment: Moment, in history: History) -> Bool {
@@ -92,7 +92,9 @@ struct ExportPlan {
     }
   }
 
-  private mutating func narrow(_ options: ExportOptions, in history: History) throws(ExportError) {
+  private mutating func restrictToRequestedSteps(_ options: ExportOptions, in history: History)
+    throws(ExportError)
+  {
     omittedBranches = history.branches.indices
       .filter { !covers(Moment(branch: $0, step: history.branches[$0].end), in: history) }
       .map { history.branches[$0].name }
@@ -107,12 +109,12 @@ struct ExportPlan {
     parts = parts.filter { $0.steps.overlaps(first...last) }.map { part in
       Part(
         branch: part.branch, steps: part.steps.clamped(to: first...last),
-        stops: part.stops.filter { (first...last).contains($0.step) })
+        lessonStops: part.lessonStops.filter { (first...last).contains($0.step) })
     }
-    let count: Int = parts.reduce(0) { $0 + $1.steps.count - 1 }
-    guard count <= RunExporter.stepLimit else {
+    let stepCount: Int = parts.reduce(0) { $0 + $1.steps.count - 1 }
+    guard stepCount <= RunExporter.stepLimit else {
       throw ExportError(
-        "the run has \(count) steps, and one export reads at most \(RunExporter.stepLimit); "
+        "the run has \(stepCount) steps, and one export reads at most \(RunExporter.stepLimit); "
           + "narrow it with --from STEP and --to STEP, such as --from \(first) --to \(first + 200)")
     }
   }

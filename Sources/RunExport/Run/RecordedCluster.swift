@@ -10,7 +10,7 @@ internal import Simulation
 struct RecordedCluster {
   /// The number of steps read before the exported range, to find messages that are still in flight
   /// or held when it begins.
-  private static let lookBack: Int = 20_000
+  private static let lookBackStepCount: Int = 20_000
 
   let source: DiagramSource
   let steps: ClosedRange<Int>
@@ -27,11 +27,11 @@ struct RecordedCluster {
   ///
   /// With `keepingContext`, a diagram keeps the messages that arrived before the first step of
   /// `part`.
-  static func all(
+  static func recordAll(
     in part: ExportPlan.Part, of model: Model, _ options: ExportOptions, keepingContext: Bool
   ) -> [RecordedCluster] {
     var model: Model = model
-    let start: Int = max(part.steps.lowerBound - lookBack, 0)
+    let start: Int = max(part.steps.lowerBound - lookBackStepCount, 0)
     model.seek(Moment(branch: part.branch, step: start))
     var sources: [DiagramSource] = model.comparedHistories.map { DiagramSource($0, at: start) }
     for step in stride(from: start + 1, through: part.steps.upperBound, by: 1) {
@@ -51,13 +51,13 @@ struct RecordedCluster {
   ) {
     (self.source, self.steps, self.world) = (source, steps, world)
     (self.formatter, self.options) = (formatter, options)
-    let index: DiagramIndex = DiagramIndex(source.log, in: world)
+    let diagramIndex: DiagramIndex = DiagramIndex(source.log, in: world)
     var view: View = source.firstView
     var allDiagrams: [RecordedDiagram] = []
-    for subject in index.subjects {
+    for subject in diagramIndex.subjects {
       view = subject.view ?? view
       if case .housekeeping = subject, !options.includesHousekeeping { continue }
-      let diagram: MessageDiagram = index.diagram(
+      let diagram: MessageDiagram = diagramIndex.diagram(
         of: subject, in: world, since: keepsContext ? 0 : steps.lowerBound)
       guard !diagram.arrows.isEmpty else { continue }
       allDiagrams.append(
@@ -67,7 +67,7 @@ struct RecordedCluster {
     for position in allDiagrams.indices.reversed() {
       allDiagrams[position].lastShownStep = max(
         allDiagrams[position].lastShownStep, nextDiagramStart - 1)
-      if !allDiagrams[position].diagram.subject.isSecondary {
+      if !allDiagrams[position].diagram.subject.isBackgroundTraffic {
         nextDiagramStart = min(nextDiagramStart, allDiagrams[position].proposalStep)
       }
     }
@@ -75,16 +75,16 @@ struct RecordedCluster {
       recorded.lastShownStep >= steps.lowerBound && options.sequence.map(recorded.concerns) != false
         && options.view.map { recorded.isIn($0, of: world.settings.protocol) } != false
     }
-    var empty: RecordedDiagram = RecordedDiagram(
-      index.diagram(of: .sequence(world.sequenceInProgress, view), in: world, since: .max),
+    var placeholderDiagram: RecordedDiagram = RecordedDiagram(
+      diagramIndex.diagram(of: .sequence(world.sequenceInProgress, view), in: world, since: .max),
       in: source.log, view: view, emptyAt: steps.lowerBound)
-    empty.lastShownStep = steps.upperBound
-    emptyDiagram = empty
+    placeholderDiagram.lastShownStep = steps.upperBound
+    emptyDiagram = placeholderDiagram
   }
 
   /// The steps in which the selected messages are sent and received; nil if there are none.
   var selectedSteps: ClosedRange<Int>? {
-    guard options.selectsMessages else { return steps }
+    guard options.filtersMessages else { return steps }
     guard let first = diagrams.map(\.steps.lowerBound).min(),
       let last = diagrams.map(\.steps.upperBound).max()
     else { return nil }
@@ -93,8 +93,10 @@ struct RecordedCluster {
 
   /// The legend of the letters that label requests in the diagrams, with lines such as `A = alice:
   /// append x a`.
-  var requestKey: [String] {
-    let proposals: [Batch] = source.rows.diagramRows.compactMap { $0.message?.proposedBatch }
+  var requestLegend: [String] {
+    let proposals: [Batch] = source.sequenceDiagramRows.diagramRows.compactMap {
+      $0.message?.proposedBatch
+    }
     let batches: [Digest: Batch] = Dictionary(proposals.map { ($0.digest, $0) }) { first, _ in first
     }
     return diagrams.flatMap(\.diagram.digests).uniqued().compactMap { digest in
@@ -106,7 +108,7 @@ struct RecordedCluster {
 
   /// Returns the index of the diagram that the Diagram tab would show at a step, or nil if there
   /// are no diagrams.
-  func shownDiagram(at step: Int) -> Int? {
+  func shownDiagramIndex(at step: Int) -> Int? {
     func isDown(_ node: Principal) -> Bool {
       source.health(of: node, at: step)?.isCrashed == true
     }
@@ -119,15 +121,17 @@ struct RecordedCluster {
     }
     let traffic: [(index: Int, kinds: [Message.Kind])] = diagrams.indices
       .filter { diagrams[$0].steps.contains(step) }
-      .map { ($0, diagrams[$0].traffic(at: step, excluding: isDown)) }.filter { !$0.1.isEmpty }
+      .map { ($0, diagrams[$0].activeMessageKinds(at: step, excluding: isDown)) }.filter {
+        !$0.1.isEmpty
+      }
     let subjectsInProgress: [MessageDiagram.Subject] = traffic.filter { index, kinds in
       diagrams[index].proposalStep <= step && kinds.contains { $0 != .reply }
-    }.map { diagrams[$0.index].diagram.subject }.filter { !$0.isSecondary }
+    }.map { diagrams[$0.index].diagram.subject }.filter { !$0.isBackgroundTraffic }
     if let subject = DiagramIndex.choose(among: subjectsInProgress) {
       return traffic.first { diagrams[$0.index].diagram.subject == subject }?.index
     }
     return traffic.first?.index
-      ?? diagrams.lastIndex { !$0.diagram.subject.isSecondary && $0.proposalStep <= step }
+      ?? diagrams.lastIndex { !$0.diagram.subject.isBackgroundTraffic && $0.proposalStep <= step }
       ?? diagrams.indices.first
   }
 }
@@ -135,9 +139,9 @@ struct RecordedCluster {
 extension [RecordedCluster] {
   /// The clients that take part in any diagram, then all replicas.
   var participants: [Principal] {
-    let active: Set<Principal> = Set(flatMap(\.diagrams).flatMap { $0.diagram.nodes })
+    let activeNodes: Set<Principal> = Set(flatMap(\.diagrams).flatMap { $0.diagram.nodes })
     return flatMap(\.world.clients).map { Principal.client($0.id) }.uniqued().filter(
-      active.contains)
+      activeNodes.contains)
       + flatMap(\.world.machines).uniqued().map(Principal.replica)
   }
 }

@@ -4,11 +4,11 @@ internal import PBFT
 /// A diagram in its final state, together with the step-by-step history of each arrow.
 struct RecordedDiagram {
   /// The states of one arrow in order, each with the step at which it began; never empty.
-  typealias Track = [(step: Int, arrow: MessageDiagram.Arrow)]
+  typealias ArrowHistory = [(step: Int, arrow: MessageDiagram.Arrow)]
 
   let diagram: MessageDiagram
   /// The history of each arrow, in the order of `diagram.arrows`.
-  let tracks: [Track]
+  let arrowHistories: [ArrowHistory]
   /// The steps from the diagram's first message to the last change of any of its arrows.
   let steps: ClosedRange<Int>
   /// The diagram shows crashes and restarts up to this step, which is normally just before the next
@@ -20,9 +20,9 @@ struct RecordedDiagram {
 
   init(_ diagram: MessageDiagram, in log: MessageLog, view: View, emptyAt step: Int) {
     (self.diagram, self.view) = (diagram, view)
-    tracks = diagram.arrows.map { log.states(of: $0.id) }
-    let changes: [Int] = tracks.joined().map(\.step)
-    steps = (changes.min() ?? step)...(changes.max() ?? step)
+    arrowHistories = diagram.arrows.map { log.states(of: $0.id) }
+    let changeSteps: [Int] = arrowHistories.joined().map(\.step)
+    steps = (changeSteps.min() ?? step)...(changeSteps.max() ?? step)
     lastShownStep = steps.upperBound
   }
 
@@ -33,27 +33,28 @@ struct RecordedDiagram {
 
   /// Whether the diagram belongs to a view; in Multi-Paxos, a round such as 1 also matches ballots
   /// such as 1.2.
-  func isIn(_ wanted: View, of replicationProtocol: ReplicationProtocol) -> Bool {
-    view == wanted
-      || replicationProtocol == .paxos && wanted.epoch == 0 && view.epoch == wanted.numberInEpoch
+  func isIn(_ requestedView: View, of replicationProtocol: ReplicationProtocol) -> Bool {
+    view == requestedView
+      || replicationProtocol == .paxos && requestedView.epoch == 0
+        && view.epoch == requestedView.numberInEpoch
   }
 
   /// The step at which ordering begins: that of the first message other than a client's request or
   /// read.
   var proposalStep: Int {
     guard case .sequence = diagram.subject else { return steps.lowerBound }
-    let first: Track? = tracks.first {
+    let firstOrderingArrow: ArrowHistory? = arrowHistories.first {
       ![.request, .read].contains($0[0].arrow.message.kind)
         && $0[0].arrow.message.replyKind != .read
     }
-    return first?[0].step ?? steps.lowerBound
+    return firstOrderingArrow?[0].step ?? steps.lowerBound
   }
 
   /// Returns the kinds of the messages that are in flight at a step, or whose status changes at
   /// that step.
-  func traffic(at step: Int, excluding isDown: (Principal) -> Bool) -> [Message.Kind] {
-    tracks.compactMap { track in
-      guard let state = track.last(where: { $0.step <= step }),
+  func activeMessageKinds(at step: Int, excluding isDown: (Principal) -> Bool) -> [Message.Kind] {
+    arrowHistories.compactMap { arrowHistory in
+      guard let state = arrowHistory.last(where: { $0.step <= step }),
         state.step == step || state.arrow.status.category == .inFlight, !isDown(state.arrow.to)
       else { return nil }
       return state.arrow.message.kind

@@ -9,18 +9,18 @@ extension SequenceListing {
   /// Returns the source of a Mermaid `sequenceDiagram`, avoiding arrow types that only recent
   /// Mermaid versions support.
   func mermaid() throws(ExportError) -> String {
-    let head: [String] =
+    let headerLines: [String] =
       [
         "%% \(exportSignature)",
         "title \(title.onOneLine.escapedForMermaid)",
       ]
-      + declarations
+      + participantDeclarations
     let blocks: [(step: Int, lines: [String])] =
-      [(0, head)] + items.map { ($0.step, mermaidLines($0.item)) }
-    let entries: [Entry] = blocks.enumerated().map { index, block in
+      [(0, headerLines)] + items.map { ($0.step, mermaidLines($0.item)) }
+    let entries: [SourceFragment] = blocks.enumerated().map { index, block in
       let text: String =
         (index == 0 ? "sequenceDiagram\n" : "") + block.lines.map { "  \($0)\n" }.joined()
-      return Entry(step: block.step, text: text, size: text.utf16.count)
+      return SourceFragment(step: block.step, text: text, size: text.utf16.count)
     }
     return try join(entries, limit: Self.mermaidCharacterLimit) {
       "the diagram would have \($0) characters, and Mermaid reads at most \(Self.mermaidCharacterLimit)"
@@ -38,16 +38,16 @@ extension SequenceListing {
       return ["rect rgba(128, 128, 128, 0.3)", "Note over \(allLifelines): \(label(text))", "end"]
     case .note(let text, nil): return ["Note over \(allLifelines): \(label(text, columns: 60))"]
     case .note(let text, let node?): return ["Note over \(node): \(label(text, columns: 30))"]
-    case .message(let sender, let copies, let text, let isDashed):
-      return copies.map { copy in
-        let head: String =
-          switch copy.ending {
-          case .delivered, .notCounted, .rejected: ">>"
+    case .message(let sender, let deliveries, let text, let isDashed):
+      return deliveries.map { delivery in
+        let arrowhead: String =
+          switch delivery.ending {
+          case .delivered, .voteForOtherRequest, .rejected: ">>"
           case .lost: "x"
           case .held, .inFlight: ")"
           }
         return
-          "\(sender)\(isDashed ? "--" : "-")\(head)\(copy.to): \(label(text + copy.suffix))"
+          "\(sender)\(isDashed ? "--" : "-")\(arrowhead)\(delivery.to): \(label(text + delivery.suffix))"
       }
     }
   }

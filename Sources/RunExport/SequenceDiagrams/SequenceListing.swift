@@ -10,14 +10,14 @@ struct SequenceListing {
   enum Item {
     /// A message to one or more recipients; its arrows are dashed if the message is for a
     /// conflicting request.
-    case message(from: Principal, copies: [Copy], label: String, isDashed: Bool)
+    case message(from: Principal, deliveries: [Delivery], label: String, isDashed: Bool)
     /// A note on one node's lifeline, or across all lifelines if the node is nil.
     case note(String, at: Principal?)
     case heading(String)
   }
 
   /// The outcome of a message for one of its recipients.
-  struct Copy {
+  struct Delivery {
     let to: Principal
     let ending: ArrowEnding
     /// Whether the message to this recipient was held back and later released.
@@ -26,13 +26,13 @@ struct SequenceListing {
     /// The text appended to the message's label to show the outcome, such as ` (lost)`.
     var suffix: String {
       (wasHeld ? " (held, then released)" : "")
-        + ([.delivered, .notCounted].contains(ending) ? "" : " (\(ending.meaning))")
+        + ([.delivered, .voteForOtherRequest].contains(ending) ? "" : " (\(ending.legendCaption))")
     }
   }
 
   /// A piece of the diagram's source text, with its step and its size (characters for Mermaid,
   /// pixels for PlantUML).
-  struct Entry {
+  struct SourceFragment {
     let step: Int
     let text: String
     let size: Int
@@ -67,26 +67,28 @@ struct SequenceListing {
   private static func items(of cluster: RecordedCluster, in range: ClosedRange<Int>)
     -> [(step: Int, item: Item)]
   {
-    var arrows: [Int: (arrow: MessageDiagram.Arrow, isRival: Bool)] = [:]
+    var arrows: [Int: (arrow: MessageDiagram.Arrow, isConflicting: Bool)] = [:]
     for diagram in cluster.diagrams.map(\.diagram) {
       for arrow in diagram.arrows { arrows[arrow.id] = (arrow, diagram.isConflicting(arrow)) }
     }
     var items: [(step: Int, item: Item)] = []
-    for row in cluster.source.rows.diagramRows {
-      let shown: [(arrow: MessageDiagram.Arrow, isRival: Bool)] = row.copies.compactMap {
+    for row in cluster.source.sequenceDiagramRows.diagramRows {
+      let shownArrows: [(arrow: MessageDiagram.Arrow, isConflicting: Bool)] = row.copies.compactMap
+      {
         arrows[$0.id]
       }
       // List each distinct content separately, because a broadcast may have been altered in transit
       // for some recipients.
-      for message in shown.map(\.arrow.message).uniqued() {
-        let sameContent: [(arrow: MessageDiagram.Arrow, isRival: Bool)] = shown.filter {
-          $0.arrow.message == message
-        }
-        var label: String = cluster.formatter.short(message)
+      for message in shownArrows.map(\.arrow.message).uniqued() {
+        let matchingArrows: [(arrow: MessageDiagram.Arrow, isConflicting: Bool)] =
+          shownArrows.filter {
+            $0.arrow.message == message
+          }
+        var label: String = cluster.formatter.shortLabel(message)
         if case .duplicate = row.content { label += " (duplicate)" }
         if message != row.message { label += " (altered)" }
-        let copies: [Copy] = sameContent.map {
-          Copy(
+        let deliveries: [Delivery] = matchingArrows.map {
+          Delivery(
             to: $0.arrow.to, ending: ArrowEnding($0.arrow),
             wasHeld: $0.arrow.status != .held
               && cluster.source.log.states(of: $0.arrow.id).contains { $0.arrow.status == .held })
@@ -95,8 +97,8 @@ struct SequenceListing {
           (
             row.position.step,
             .message(
-              from: sameContent[0].arrow.from, copies: copies, label: label,
-              isDashed: sameContent[0].isRival)
+              from: matchingArrows[0].arrow.from, deliveries: deliveries, label: label,
+              isDashed: matchingArrows[0].isConflicting)
           ))
       }
       if range.contains(row.position.step), let text = note(for: row, of: cluster) {
@@ -123,31 +125,34 @@ struct SequenceListing {
   }
 
   /// The lines that declare the participants, which are the same in Mermaid and PlantUML.
-  var declarations: [String] {
+  var participantDeclarations: [String] {
     participants.map { if case .client = $0 { "actor \($0)" } else { "participant \($0)" } }
   }
 
   func output(as format: ExportFormat) throws(ExportError) -> RunExporter.Output {
-    let count: Int = items.reduce(0) {
-      if case .message(_, let copies, _, _) = $1.item { $0 + copies.count } else { $0 }
+    let messageCount: Int = items.reduce(0) {
+      if case .message(_, let deliveries, _, _) = $1.item { $0 + deliveries.count } else { $0 }
     }
     let text: String = format == .plantuml ? try plantUML() : try mermaid()
     return RunExporter.Output(
       text: format == .markdown ? "```mermaid\n\(text)```\n" : text,
-      contents: pluralised(count, "message"))
+      summary: pluralised(messageCount, "message"))
   }
 
   /// Joins the entries, or throws if their total size exceeds the renderer's limit.
-  func join(_ entries: [Entry], limit: Int, reason: (Int) -> String) throws(ExportError) -> String {
-    let total: Int = entries.reduce(0) { $0 + $1.size }
-    guard total > limit else { return entries.map(\.text).joined() }
+  func join(_ entries: [SourceFragment], limit: Int, reason: (Int) -> String) throws(ExportError)
+    -> String
+  {
+    let totalSize: Int = entries.reduce(0) { $0 + $1.size }
+    guard totalSize > limit else { return entries.map(\.text).joined() }
     // The error suggests a shorter range of steps. That range fills only 80% of the limit, because
     // ending the run early adds "(in flight)" to some labels.
     var remainingSize: Int = limit * 4 / 5
-    let excess: Entry? = entries.sorted { $0.step < $1.step }.first {
+    let firstEntryOverLimit: SourceFragment? = entries.sorted { $0.step < $1.step }.first {
       remainingSize -= $0.size
       return remainingSize < 0
     }
-    throw ExportError(tooLarge: reason(total), fitting: excess.flatMap { steps.before($0.step) })
+    throw ExportError(
+      tooLarge: reason(totalSize), fitting: firstEntryOverLimit.flatMap { steps.before($0.step) })
   }
 }

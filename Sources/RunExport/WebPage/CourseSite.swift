@@ -14,7 +14,7 @@ package struct CourseSite {
       (self.name, self.scenario, self.group) = (name, scenario, group)
     }
 
-    package var file: String { "\(name).html" }
+    package var fileName: String { "\(name).html" }
     var title: String { (scenario.title ?? name).escapedForXML }
   }
 
@@ -35,7 +35,7 @@ package struct CourseSite {
     let links: [String] =
       ["<a href=\"\(Self.indexFile)\">All lessons</a>"]
       + neighbours.filter { entries.indices.contains($0.index) }.map {
-        "<a href=\"\(entries[$0.index].file)\" title=\"\(entries[$0.index].title)\">\($0.label)</a>"
+        "<a href=\"\(entries[$0.index].fileName)\" title=\"\(entries[$0.index].title)\">\($0.label)</a>"
       }
     return try exporter.webPage(
       ExportPlan(throughStopsOf: exporter.model, exporter.options), links: links.joined()
@@ -45,17 +45,17 @@ package struct CourseSite {
   /// The redirect pages that keep links to the former names of renamed lessons working.
   package var redirects: [(file: String, text: String)] {
     entries.compactMap { entry in
-      guard let file = RenamedDemos.formerName(for: entry.file) else { return nil }
+      guard let file = RenamedDemos.formerName(for: entry.fileName) else { return nil }
       let values: [String: String] = [
-        "signature": exportSignature, "file": entry.file, "title": entry.title,
+        "signature": exportSignature, "file": entry.fileName, "title": entry.title,
       ]
       return (file, Template("redirect.html").filled(with: values))
     }
   }
 
-  package var index: String {
+  package var indexPageHTML: String {
     let sections: [String] = DemoGroup.allCases.compactMap { group in
-      let items: [String] = entries.filter { $0.group == group }.map(item)
+      let items: [String] = entries.filter { $0.group == group }.map(listItemHTML)
       return items.isEmpty
         ? nil
         : "<h2>\(group.title.escapedForXML)</h2>\n<ul>\n\(items.joined(separator: "\n"))\n</ul>"
@@ -65,15 +65,15 @@ package struct CourseSite {
     ])
   }
 
-  private func item(for entry: Entry) -> String {
+  private func listItemHTML(for entry: Entry) -> String {
     let sections: [String] = entry.scenario.metadata.sections
-    let facts: [String?] = [
+    let detailTexts: [String?] = [
       entry.scenario.metadata.minutes.map { "\($0) minutes" },
       sections.isEmpty
         ? nil
         : "\(sections.count == 1 ? "section" : "sections") \(sections.joined(separator: ", "))",
     ]
-    return "<li><a href=\"\(entry.file)\">\(entry.title)</a> "
-      + "<span class=\"quiet\">\(facts.compactMap { $0 }.joined(separator: "; ").escapedForXML)</span></li>"
+    return "<li><a href=\"\(entry.fileName)\">\(entry.title)</a> "
+      + "<span class=\"quiet\">\(detailTexts.compactMap { $0 }.joined(separator: "; ").escapedForXML)</span></li>"
   }
 }

@@ -16,7 +16,7 @@ struct PageData {
   private var texts: Pool<String> = Pool()
   private var lines: Pool<[Span]> = Pool()
   private var cards: Pool<ClusterSummary.Card> = Pool()
-  private var contents: Pool<Content> = Pool()
+  private var namedMessages: Pool<NamedMessage> = Pool()
   private var frames: [JSON] = []
   private var parts: [JSON] = []
 
@@ -24,7 +24,7 @@ struct PageData {
   ///
   /// The name includes the letter (A, B, …) that labels the request, and that letter can differ
   /// between branches of the history.
-  private struct Content: Hashable {
+  private struct NamedMessage: Hashable {
     let message: Message
     let name: String
   }
@@ -34,7 +34,7 @@ struct PageData {
   func json(stops: [JSON]) -> JSON {
     .object([
       ("texts", texts.json), ("lines", lines.json), ("cards", cards.json),
-      ("contents", contents.json), ("parts", .array(parts)), ("stops", .array(stops)),
+      ("contents", namedMessages.json), ("parts", .array(parts)), ("stops", .array(stops)),
       ("frames", .array(frames)),
     ])
   }
@@ -43,8 +43,8 @@ struct PageData {
   /// diagrams.
   mutating func addPart(branch: String, _ clusters: [RecordedCluster]) {
     let encodedClusters: [JSON] = clusters.map { cluster in
-      let messages: [(String, JSON)] = cluster.diagrams.flatMap(\.tracks).map {
-        ("\($0[0].arrow.id)", message($0, in: cluster))
+      let messages: [(String, JSON)] = cluster.diagrams.flatMap(\.arrowHistories).map {
+        ("\($0[0].arrow.id)", encodeMessage($0, in: cluster))
       }
       return .object(messages)
     }
@@ -53,70 +53,78 @@ struct PageData {
 
   mutating func add(_ frame: Frame, of model: Model, _ clusters: [RecordedCluster]) {
     let step: Int = frame.moment.step
-    let screen: StepSummary = StepSummary(model)
-    let states: [JSON] = zip(screen.clusters, clusters).map { summary, cluster in
+    let stepSummary: StepSummary = StepSummary(model)
+    let clusterStates: [JSON] = zip(stepSummary.clusters, clusters).map { summary, cluster in
       .array([
-        .number(cluster.shownDiagram(at: step) ?? 0), line(summary.heading),
-        .array(summary.cards.map { card($0) }), .array(summary.clients.map { line($0) }),
-        text(summary.violation),
+        .number(cluster.shownDiagramIndex(at: step) ?? 0), internLine(summary.heading),
+        .array(summary.cards.map { internCard($0) }),
+        .array(summary.clientLines.map { internLine($0) }),
+        internText(summary.violationText),
       ])
     }
     frames.append(
       .array([
-        .number(frame.part), .number(step), .number(model.world.now.microseconds / 1_000),
-        frame.stop.map(JSON.number) ?? .null, text(screen.lastEvent), text(screen.waitingText),
-        text(frame.note), .array(states),
+        .number(frame.partIndex), .number(step), .number(model.world.now.microseconds / 1_000),
+        frame.lessonStopIndex.map(JSON.number) ?? .null, internText(stepSummary.lastEventText),
+        internText(stepSummary.waitingText),
+        internText(frame.note), .array(clusterStates),
       ]))
   }
 
-  private mutating func message(_ track: RecordedDiagram.Track, in cluster: RecordedCluster) -> JSON
-  {
-    let first: MessageDiagram.Arrow = track[0].arrow
-    let states: [JSON] = track.map { step, arrow in
-      let verdict: String =
-        arrow == first && arrow.status.arrivalTime != nil
+  private mutating func encodeMessage(
+    _ arrowHistory: RecordedDiagram.ArrowHistory, in cluster: RecordedCluster
+  ) -> JSON {
+    let initialArrow: MessageDiagram.Arrow = arrowHistory[0].arrow
+    let states: [JSON] = arrowHistory.map { step, arrow in
+      let statusSentence: String =
+        arrow == initialArrow && arrow.status.arrivalTime != nil
         ? "\(arrow.from) sends the message."
         : cluster.formatter.sentence(arrow.status, from: arrow.from, to: arrow.to)
-      return .array([.number(step), content(arrow.message, in: cluster), text(verdict)])
+      return .array([
+        .number(step), internMessage(arrow.message, in: cluster), internText(statusSentence),
+      ])
     }
-    return .array([text("\(first.from)"), text("\(first.to)"), .array(states)])
+    return .array([
+      internText("\(initialArrow.from)"), internText("\(initialArrow.to)"), .array(states),
+    ])
   }
 
-  private mutating func content(_ message: Message, in cluster: RecordedCluster) -> JSON {
+  private mutating func internMessage(_ message: Message, in cluster: RecordedCluster) -> JSON {
     let formatter: EventFormatter = cluster.formatter
-    let content: Content = Content(message: message, name: formatter.short(message))
-    if let existing = contents[content] { return existing }
+    let namedMessage: NamedMessage = NamedMessage(
+      message: message, name: formatter.shortLabel(message))
+    if let existing = namedMessages[namedMessage] { return existing }
     let fields: [JSON] = formatter.fields(message).map { field in
       let meaning: String? = formatter.meaning(
         of: field, in: message, under: cluster.world.settings)
-      return .array([text(field.name), text(field.value), text(meaning)])
+      return .array([internText(field.name), internText(field.value), internText(meaning)])
     }
-    let name: JSON = text(content.name)
-    return contents.add(content, as: .array([name, .array(fields)]))
+    let name: JSON = internText(namedMessage.name)
+    return namedMessages.add(namedMessage, as: .array([name, .array(fields)]))
   }
 
-  private mutating func card(_ card: ClusterSummary.Card) -> JSON {
+  private mutating func internCard(_ card: ClusterSummary.Card) -> JSON {
     if let existing = cards[card] { return existing }
-    let sections: [JSON] = [card.status, card.sequences, card.log].map {
-      .array($0.map { line($0) })
+    let sections: [JSON] = [card.statusLines, card.sequenceLines, card.logLines].map {
+      .array($0.map { internLine($0) })
     }
-    let title: JSON = line([card.title])
+    let title: JSON = internLine([card.title])
     return cards.add(card, as: .array([title, .bool(card.isCrashed)] + sections))
   }
 
-  private mutating func line(_ spans: [Span]) -> JSON {
+  private mutating func internLine(_ spans: [Span]) -> JSON {
     if let existing = lines[spans] { return existing }
     let encoded: [JSON] = spans.filter { !$0.text.isEmpty }.map {
-      .array([.string($0.text), .string(Self.classes(of: $0.style))])
+      .array([.string($0.text), .string(Self.cssClasses(of: $0.style))])
     }
     return lines.add(spans, as: .array(encoded))
   }
 
-  private mutating func text(_ text: String?) -> JSON {
+  private mutating func internText(_ text: String?) -> JSON {
     text.map { texts[$0] ?? texts.add($0, as: .string($0)) } ?? .null
   }
 
-  private static func classes(of style: Style) -> String {
+  private static func cssClasses(of style: Style) -> String {
     FigureColour(style.role).name + (style.emphasis.contains(.bold) ? " bold" : "")
       + (style.emphasis.contains(.reverse) ? " badge" : "")
   }

@@ -4,17 +4,17 @@ internal import FileFormats
 /// index.
 struct Pool<Value: Hashable> {
   private var indices: [Value: Int] = [:]
-  private var encoded: [JSON] = []
+  private var encodedValues: [JSON] = []
 
   /// The index of a value; nil if it has not been added.
   subscript(value: Value) -> JSON? { indices[value].map(JSON.number) }
 
   /// Adds a value, and returns its index.
   mutating func add(_ value: Value, as json: JSON) -> JSON {
-    indices[value] = encoded.count
-    encoded.append(json)
-    return .number(encoded.count - 1)
+    indices[value] = encodedValues.count
+    encodedValues.append(json)
+    return .number(encodedValues.count - 1)
   }
 
-  var json: JSON { .array(encoded) }
+  var json: JSON { .array(encodedValues) }
 }

@@ -11,13 +11,13 @@ internal import Simulation
 extension RunExporter {
   /// The maximum number of frames in a web page, which keeps the file to about 15 MB.
   private static let pageFrameLimit: Int = 20_000
-  private static let tabPictureSize: Size = Size(columns: 100, rows: 36)
+  private static let tabScreenshotSize: Size = Size(columns: 100, rows: 36)
 
   /// Builds the web page; `links` is the markup that links to the other pages of a course.
   func webPage(_ plan: ExportPlan, links: String = "") throws(ExportError) -> Output {
-    let stops: [StopSummary] = stops
+    let lessonStops: [StopSummary] = lessonStops
     if plan.parts.reduce(0, { $0 + $1.steps.count }) > Self.pageFrameLimit {
-      let frames: [Frame] = try frames(of: plan, hasStops: !stops.isEmpty)
+      let frames: [Frame] = try frames(of: plan, hasStops: !lessonStops.isEmpty)
       guard frames.count <= Self.pageFrameLimit else {
         throw ExportError(
           tooLarge:
@@ -34,32 +34,35 @@ extension RunExporter {
     for index in clusters[0].indices {
       templates += Self.diagramTemplates(ofCluster: index, clusters.map { $0[index] })
     }
-    visitFrames(of: plan, clusters, hasStops: !stops.isEmpty) { frame, model in
-      data.add(frame, of: model, clusters[frame.part])
-      if let stop = frame.stop,
-        let tab = model.tabScreenshot(ofStop: stop, size: Self.tabPictureSize)
+    visitFrames(of: plan, clusters, hasStops: !lessonStops.isEmpty) { frame, model in
+      data.add(frame, of: model, clusters[frame.partIndex])
+      if let stop = frame.lessonStopIndex,
+        let tab = model.tabScreenshot(ofStop: stop, size: Self.tabScreenshotSize)
       {
         let name: String = "The \(tab.title) tab"
         templates.append(
           "<template id=\"tab-\(stop)\" data-title=\"\(name.escapedForXML)\">"
-            + SVG.picture(
+            + SVG.render(
               tab.cells, theme: model.preferences.theme, title: name, description: tab.cells.text)
             + "</template>")
       }
     }
     // Omit the lesson's pauses that fall outside the exported range of steps.
-    let shown: Set<Int> = Set(plan.parts.flatMap(\.stops).map(\.index))
+    let shownStopIndices: Set<Int> = Set(plan.parts.flatMap(\.lessonStops).map(\.index))
     let json: JSON = data.json(
-      stops: stops.indices.map { shown.contains($0) ? stops[$0].json : .null })
+      stops: lessonStops.indices.map {
+        shownStopIndices.contains($0) ? lessonStops[$0].json : .null
+      })
     let text: String = Template("page.html").filled(with: [
       "signature": exportSignature, "title": title.escapedForXML, "links": links,
       "templates": templates.joined(separator: "\n"), "data": json.textForScriptElement,
     ])
-    let total: Int = model.lesson?.stopCount ?? 0
+    let lessonStopCount: Int = model.lesson?.stopCount ?? 0
     return Output(
       text: text,
-      contents: pluralised(data.frameCount, "step")
-        + (stops.isEmpty ? "" : ", \(shown.count) of \(pluralised(total, "stop"))"))
+      summary: pluralised(data.frameCount, "step")
+        + (lessonStops.isEmpty
+          ? "" : ", \(shownStopIndices.count) of \(pluralised(lessonStopCount, "stop"))"))
   }
 
   /// Returns HTML templates for a cluster's legend and for each of its diagrams, with every state
@@ -76,7 +79,7 @@ extension RunExporter {
       }
     }
     let legend: [String] = FigureLegend(of: panels.flatMap { $0 }, writer: writer).entries.map {
-      "<li><svg viewBox=\"0 0 \(FigureLegend.sampleWidth.svgText) 16\">\($0.sample)</svg>\($0.meaning)</li>"
+      "<li><svg viewBox=\"0 0 \(FigureLegend.sampleWidth.svgText) 16\">\($0.sample)</svg>\($0.caption)</li>"
     }
     return ["<template id=\"legend-\(index)\">\(legend.joined())</template>"]
       + panels.enumerated().flatMap { part, panels in
@@ -85,16 +88,18 @@ extension RunExporter {
   }
 
   private static func template(for panel: DiagramPanel, id: String) -> String {
-    let first: Message? = panel.diagram.arrows.first?.message
-    let title: String = first == nil ? "No messages" : panel.title
+    let firstMessage: Message? = panel.diagram.arrows.first?.message
+    let title: String = firstMessage == nil ? "No messages" : panel.title
     // Until a request is proposed, its sequence number and view are not known.
-    var earlyTitle: String = title
-    if case .sequence = panel.diagram.subject, let first, [.request, .read].contains(first.kind) {
-      earlyTitle = "Request of \(first.author)"
+    var titleBeforeProposal: String = title
+    if case .sequence = panel.diagram.subject, let firstMessage,
+      [.request, .read].contains(firstMessage.kind)
+    {
+      titleBeforeProposal = "Request of \(firstMessage.author)"
     }
-    return "<template id=\"\(id)\" data-first=\"\(panel.recorded.steps.lowerBound)\" "
-      + "data-title-step=\"\(panel.recorded.proposalStep)\" data-title=\"\(title.escapedForXML)\" "
-      + "data-early-title=\"\(earlyTitle.escapedForXML)\">"
+    return "<template id=\"\(id)\" data-first=\"\(panel.recordedDiagram.steps.lowerBound)\" "
+      + "data-title-step=\"\(panel.recordedDiagram.proposalStep)\" data-title=\"\(title.escapedForXML)\" "
+      + "data-early-title=\"\(titleBeforeProposal.escapedForXML)\">"
       + "<svg class=\"diagram\" viewBox=\"0 0 \(max(panel.width, 520).svgText) \(panel.height.svgText)\">"
       + panel.markup.joined() + "</svg></template>"
   }

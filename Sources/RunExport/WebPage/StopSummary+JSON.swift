@@ -16,9 +16,9 @@ extension StopSummary {
   private func json(_ block: Scenario.QuestionBlock) -> JSON {
     let answer: JSON? = solution.map { solution in
       .object([
-        ("text", .string(block.question.answer(solution))),
+        ("text", .string(block.question.correctAnswerText(solution))),
         ("right", .array(solution.correctChoices.map(JSON.number))),
-        ("remarks", Self.strings(solution.remarks.map { $0 ?? "" })),
+        ("remarks", Self.strings(solution.choiceFeedback.map { $0 ?? "" })),
         ("reasons", Self.strings(solution.reasons)),
       ])
     }

@@ -22,7 +22,7 @@ extension AnswerExpression {
       try world.check(watchExpression)
       return AnswerValue(world.value(of: watchExpression))
     case .primary(let view): return .replica(world.settings(of: view).primary(of: view))
-    case .copies(let pattern): return .number(world.copiesSent(like: pattern))
+    case .sentMessageCount(let pattern): return .number(world.copiesSent(like: pattern))
     case .votes(let replica, let kind, let n):
       return .number(try world.tally(of: kind, n, at: replica).have)
     case .missingVotes(let replica, let kind, let n):
@@ -33,9 +33,9 @@ extension AnswerExpression {
       return .digest(digest.map(world.formatter.name) ?? "none")
     case .proposals(let replica):
       try world.require(.certificates)
-      let proposed = world.pbft(replica)?.newView?.prePrepares ?? []
+      let prePrepares = world.pbft(replica)?.newView?.prePrepares ?? []
       return .proposals(
-        proposed.map { AnswerValue.Proposal($0.sequence, world.formatter.name(of: $0.digest)) })
+        prePrepares.map { AnswerValue.Proposal($0.sequence, world.formatter.name(of: $0.digest)) })
     case .size(.n): return .number(world.cluster.replicaCount)
     case .size(.f): return .number(world.cluster.faultsTolerated)
     case .size(.quorum): return .number(world.cluster.quorum)
@@ -78,20 +78,20 @@ extension World {
     throws(CommandError) -> (have: Int, need: Int)
   {
     try require(.inspection)
-    let vote: Message.Kind = settings.protocol.voteKind
-    guard kind == vote, summary(of: replica).isLeader else {
+    let voteKind: Message.Kind = settings.protocol.voteKind
+    guard kind == voteKind, summary(of: replica).isLeader else {
       throw CommandError(
-        "in \(protocolName) only the leader counts votes, and the votes are \(vote.rawValue) messages",
-        help: "ask the leader, as in `R0 has \(vote.rawValue) \(n.number)`")
+        "in \(protocolName) only the leader counts votes, and the votes are \(voteKind.rawValue) messages",
+        help: "ask the leader, as in `R0 has \(voteKind.rawValue) \(n.number)`")
     }
     if let state = viewstamped(replica) {
-      return (state.acknowledgementCount(for: n), settings.needs.prepares)
+      return (state.acknowledgementCount(for: n), settings.voteThresholds.prepares)
     }
     // Multi-Paxos discards the votes once a value is chosen, so report that no more votes are
     // needed.
     return (
       paxos(replica)?.votes(for: n)?.count ?? 0,
-      hasReached(.chosen, n, at: replica) ? 0 : settings.needs.quorum
+      hasReached(.chosen, n, at: replica) ? 0 : settings.voteThresholds.quorum
     )
   }
 }

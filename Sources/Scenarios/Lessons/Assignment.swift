@@ -28,7 +28,7 @@ package struct Assignment: Hashable, Sendable {
 
   /// Explains why one of the assignment's conditions can never hold in this cluster; nil if all of
   /// them can.
-  package func impossibleCondition(in world: World) -> String? {
+  package func impossibleConditionReason(in world: World) -> String? {
     guard !world.settings.usesLegacy(.acceptingImpossibleConditions) else { return nil }
     for condition in goals.map(\.condition) + remarks.map(\.condition) {
       do throws(CommandError) {
@@ -43,33 +43,34 @@ package struct Assignment: Hashable, Sendable {
   /// Returns the reason why the assignment forbids a command; nil if the command is allowed.
   package func rejectionReason(for command: Command) -> String? {
     guard command.countsTowardsLimit else { return nil }
-    if maxCommands != nil, case .each = command.unwrapped {
+    if maxCommands != nil, case .each = command.withoutQualifiers {
       return "`each` is not allowed here, because commands are counted; name one message"
     }
-    let word = command.word
+    let commandKeyword = command.keyword
     guard !allowedCommands.isEmpty else {
-      return word == "rule" ? "rules cannot be changed here" : nil
+      return commandKeyword == "rule" ? "rules cannot be changed here" : nil
     }
-    return allowedCommands.contains(word)
-      ? nil : "\(word) is not allowed here; you may use \(allowedCommands.joined(separator: ", "))"
+    return allowedCommands.contains(commandKeyword)
+      ? nil
+      : "\(commandKeyword) is not allowed here; you may use \(allowedCommands.joined(separator: ", "))"
   }
 }
 
 extension Command {
   /// The command's keyword, such as `crash`, ignoring an `in PROTOCOL` prefix.
-  package var word: String { String(unwrapped.text.prefix { $0 != " " }) }
+  package var keyword: String { String(withoutQualifiers.text.prefix { $0 != " " }) }
 
   /// Whether the command counts towards a task's command limit; `step` and `run` do not.
   package var countsTowardsLimit: Bool {
-    switch unwrapped {
+    switch withoutQualifiers {
     case .step, .run, .runUntil: false
     default: true
     }
   }
 
-  fileprivate var unwrapped: Command {
+  fileprivate var withoutQualifiers: Command {
     switch self {
-    case .among(_, let inner), .ifAny(let inner): inner.unwrapped
+    case .among(_, let inner), .ifAny(let inner): inner.withoutQualifiers
     default: self
     }
   }
@@ -81,19 +82,21 @@ extension Scenario {
   package func assignment(at index: Int) -> Assignment? {
     var assignment: Assignment
     switch lines[index].statement {
-    case .lesson(.free(let text)): assignment = Assignment(text: text, isTask: false)
+    case .lesson(.freePlay(let text)): assignment = Assignment(text: text, isTask: false)
     case .lesson(.task(let text)): assignment = Assignment(text: text, isTask: true)
     default: return nil
     }
     for line in lines[(index + 1)...] {
-      guard case .lesson(let part) = line.statement, part.belongsToPreviousStop else { break }
-      switch part {
+      guard case .lesson(let lessonLine) = line.statement, lessonLine.belongsToPreviousStop else {
+        break
+      }
+      switch lessonLine {
       case .when(let condition, let text):
         assignment.remarks.append(Assignment.Remark(condition: condition, text: text))
       case .until(let condition, let text):
         assignment.goals.append(LessonLine.Goal(condition, text: text))
       case .goal(let goal): assignment.goals.append(goal)
-      case .allow(let words): assignment.allowedCommands += words
+      case .allow(let keywords): assignment.allowedCommands += keywords
       case .limit(.commands(let count)): assignment.maxCommands = count
       case .limit(.faults(let count)): assignment.maxFaults = count
       case .limit(.time(let time)): assignment.timeLimit = time

@@ -10,7 +10,7 @@ package import Simulation
 package struct Attempt: Sendable {
   package let assignment: Assignment
   /// The step at which the student took control.
-  package let start: Int
+  package let startStep: Int
   /// For each goal, the step at which it was reached; nil if it has not been.
   ///
   /// For a goal that must hold throughout (`keep`), the entry is instead the step at which it was
@@ -22,7 +22,7 @@ package struct Attempt: Sendable {
   /// The student's commands that count towards the command limit.
   package private(set) var commands: [Command] = []
   /// The first violation of the task's rules, after which no further goal can be reached.
-  package private(set) var breach: Breach?
+  package private(set) var taskViolation: TaskViolation?
   /// Whether every goal that must become true has been reached, which makes the score final.
   private var hasReachedGoals: Bool = false
   private var lastCommandTime: Instant
@@ -30,7 +30,7 @@ package struct Attempt: Sendable {
   /// The last step of the history that has been evaluated.
   private var lastEvaluatedStep: Int
 
-  package struct Breach: Hashable, Sendable {
+  package struct TaskViolation: Hashable, Sendable {
     package let step: Int
     package let text: String
   }
@@ -38,7 +38,7 @@ package struct Attempt: Sendable {
   /// Creates an attempt that starts at the history's current step.
   package init(_ assignment: Assignment, from history: History) {
     self.assignment = assignment
-    (start, lastEvaluatedStep) = (history.step, history.step)
+    (startStep, lastEvaluatedStep) = (history.step, history.step)
     lastCommandTime = history.world.now
     goalSteps = Array(repeating: nil, count: assignment.goals.count)
     remarkSteps = Array(repeating: nil, count: assignment.remarks.count)
@@ -52,15 +52,15 @@ package struct Attempt: Sendable {
   package mutating func follow(_ history: History) {
     let lastCommonStep = cursor.adoptPath(of: history)
     guard history.step != lastEvaluatedStep || lastCommonStep < lastEvaluatedStep else { return }
-    guard lastCommonStep >= start, history.step >= start else { return }
+    guard lastCommonStep >= startStep, history.step >= startStep else { return }
     if lastCommonStep < lastEvaluatedStep || history.step < lastEvaluatedStep {
       // The history has switched to another branch or gone back on this one, so start again.
-      var beginning = history
-      beginning.seek(start)
-      var restarted = Attempt(assignment, from: beginning)
-      restarted.evaluateSteps(upTo: history)
-      restarted.cursor = cursor
-      self = restarted
+      var historyAtStart = history
+      historyAtStart.seek(startStep)
+      var restartedAttempt = Attempt(assignment, from: historyAtStart)
+      restartedAttempt.evaluateSteps(upTo: history)
+      restartedAttempt.cursor = cursor
+      self = restartedAttempt
     } else {
       evaluateSteps(upTo: history)
     }
@@ -78,11 +78,12 @@ package struct Attempt: Sendable {
   private mutating func evaluateSteps(upTo history: History) {
     guard history.step > lastEvaluatedStep else { return }
     if history.step > lastEvaluatedStep + 1 {
-      var past = history
-      past.seek(lastEvaluatedStep)
-      while past.step + 1 < history.step {
-        past.seek(past.step + 1)
-        evaluateStep(in: past.world, after: history.recordedAction(after: past.step - 1))
+      var rewoundHistory = history
+      rewoundHistory.seek(lastEvaluatedStep)
+      while rewoundHistory.step + 1 < history.step {
+        rewoundHistory.seek(rewoundHistory.step + 1)
+        evaluateStep(
+          in: rewoundHistory.world, after: history.recordedAction(after: rewoundHistory.step - 1))
       }
     }
     evaluateStep(in: history.world, after: history.recordedAction(after: history.step - 1))
@@ -100,24 +101,28 @@ package struct Attempt: Sendable {
   private mutating func record(_ command: Command, _ world: World) {
     commands.append(command)
     lastCommandTime = world.now
-    if let reason = assignment.rejectionReason(for: command) { recordBreach(reason, world.step) }
+    if let reason = assignment.rejectionReason(for: command) {
+      recordTaskViolation(reason, world.step)
+    }
     if let limit = assignment.maxCommands, commands.count > limit {
-      recordBreach("this is command \(commands.count), but the limit is \(limit)", world.step)
+      recordTaskViolation(
+        "this is command \(commands.count), but the limit is \(limit)", world.step)
     }
     checkFaults(in: world)
   }
 
   private mutating func checkFaults(in world: World) {
-    guard let limit = assignment.maxFaults, case let faults = world.faultCount, faults > limit
+    guard let limit = assignment.maxFaults, case let faultCount = world.faultCount,
+      faultCount > limit
     else {
       return
     }
-    let faulty: String = faults == 1 ? "1 replica is" : "\(faults) replicas are"
-    recordBreach("\(faulty) faulty, but the limit is \(limit)", world.step)
+    let replicaCountText: String = faultCount == 1 ? "1 replica is" : "\(faultCount) replicas are"
+    recordTaskViolation("\(replicaCountText) faulty, but the limit is \(limit)", world.step)
   }
 
-  private mutating func recordBreach(_ text: String, _ step: Int) {
-    if breach == nil { breach = Breach(step: step, text: text) }
+  private mutating func recordTaskViolation(_ text: String, _ step: Int) {
+    if taskViolation == nil { taskViolation = TaskViolation(step: step, text: text) }
   }
 
   private mutating func evaluateConditions(in world: World) {
@@ -126,19 +131,19 @@ package struct Attempt: Sendable {
       remarkSteps[index] = world.step
     }
     if hasReachedGoals { return }
-    let isLate =
+    let isPastTimeLimit =
       world.now.microseconds - lastCommandTime.microseconds > assignment.timeLimit.microseconds
     for (index, goal) in assignment.goals.enumerated() where goalSteps[index] == nil {
-      if goal.isKept {
+      if goal.mustHoldThroughout {
         if !world.holds(goal.condition) { goalSteps[index] = world.step }
-      } else if breach == nil, !isLate, world.holds(goal.condition) {
+      } else if taskViolation == nil, !isPastTimeLimit, world.holds(goal.condition) {
         goalSteps[index] = world.step
       }
     }
     let goals: [LessonLine.Goal] = assignment.goals
     hasReachedGoals =
-      goals.contains { !$0.isKept }
-      && goals.indices.allSatisfy { goals[$0].isKept || goalSteps[$0] != nil }
+      goals.contains { !$0.mustHoldThroughout }
+      && goals.indices.allSatisfy { goals[$0].mustHoldThroughout || goalSteps[$0] != nil }
   }
 }
 
@@ -148,9 +153,9 @@ extension Attempt {
   /// A goal that must hold throughout (`keep`) counts only after at least one ordinary goal is
   /// reached, if the task has any.
   package func isReached(_ index: Int) -> Bool {
-    guard assignment.goals[index].isKept else { return goalSteps[index] != nil }
-    let ordinaryGoals = assignment.goals.indices.filter { !assignment.goals[$0].isKept }
-    return goalSteps[index] == nil && (breach == nil || hasReachedGoals)
+    guard assignment.goals[index].mustHoldThroughout else { return goalSteps[index] != nil }
+    let ordinaryGoals = assignment.goals.indices.filter { !assignment.goals[$0].mustHoldThroughout }
+    return goalSteps[index] == nil && (taskViolation == nil || hasReachedGoals)
       && (ordinaryGoals.isEmpty || ordinaryGoals.contains { goalSteps[$0] != nil })
   }
 
@@ -163,15 +168,17 @@ extension Attempt {
   /// run out.
   ///
   /// The attempt must already have evaluated the history up to its current step.
-  package mutating func wait(in history: inout History, atMost steps: Int = .max) {
-    let end = history.world.now + assignment.timeLimit
-    let lastStep = history.step + Swift.min(steps, 1 << 40)
-    while !isSettled, history.step < lastStep, let due = history.world.next?.due, due <= end {
+  package mutating func runUntilSettled(in history: inout History, atMost maxSteps: Int = .max) {
+    let deadline = history.world.now + assignment.timeLimit
+    let lastStep = history.step + Swift.min(maxSteps, 1 << 40)
+    while !isSettled, history.step < lastStep, let due = history.world.nextEvent?.due,
+      due <= deadline
+    {
       guard (try? history.perform(.step)) != nil else { return }
       advance(with: history)
     }
   }
 
   /// Whether running the simulation further can no longer change the score.
-  private var isSettled: Bool { breach != nil || hasReachedGoals }
+  private var isSettled: Bool { taskViolation != nil || hasReachedGoals }
 }

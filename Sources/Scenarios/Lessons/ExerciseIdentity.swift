@@ -9,8 +9,8 @@ package struct ExerciseIdentity: Hashable, Sendable {
 
   /// Creates the identity of a scenario's exercise; nil if the scenario has no task.
   package init?(_ scenario: Scenario) {
-    guard let (task, assignment) = scenario.exercise else { return nil }
-    setup = scenario.lines[..<task].compactMap {
+    guard let (taskIndex, assignment) = scenario.exercise else { return nil }
+    setup = scenario.lines[..<taskIndex].compactMap {
       if case .command(let command) = $0.statement { command } else { nil }
     }
     goals = assignment.goals.map(\.condition)

@@ -34,15 +34,15 @@ package struct LessonOutline: Sendable {
       case .say(let text): narration.append(text)
       case .lesson(.presenterNote(let text)): notes.append(text)
       case .stop(let text): narration.append(text ?? "")
-      case .lesson(let line) where line.isStop: narration.append(line.caption ?? "")
+      case .lesson(let line) where line.pausesLesson: narration.append(line.caption ?? "")
       default: break
       }
-      guard line.statement.isStop else { continue }
-      let block = scenario.question(askedAt: index) ?? scenario.question(revealedAt: index)
+      guard line.statement.pausesLesson else { continue }
+      let questionBlock = scenario.question(askedAt: index) ?? scenario.question(revealedAt: index)
       stops.append(
         Stop(
           text: narration.filter { !$0.isEmpty }.joined(separator: " "), notes: notes,
-          question: block?.question, solution: player.solutions[index],
+          question: questionBlock?.question, solution: player.solutions[index],
           assignment: scenario.assignment(at: index)))
       (narration, notes) = ([], [])
     }

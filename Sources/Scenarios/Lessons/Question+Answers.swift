@@ -7,22 +7,22 @@ extension Question {
   /// If a choice is itself numeric, such as `5` or `R2`, the student types the value instead. If
   /// two choices contain the same number, typing it would be ambiguous, so the choices are numbered
   /// after all.
-  package var hasLabels: Bool {
-    let values: [String] = numbers.compactMap { $0 }
+  package var hasNumberedChoices: Bool {
+    let values: [String] = numbersInChoices.compactMap { $0 }
     return !choices.isEmpty && (values.isEmpty || Set(values).count < values.count)
   }
 
   /// The choices as displayed: `2) It waits` if they are numbered, and `[5]` otherwise.
   package var listedChoices: [String] {
-    hasLabels ? choices.enumerated().map { "\($0 + 1)) \($1)" } : choices.map { "[\($0)]" }
+    hasNumberedChoices ? choices.enumerated().map { "\($0 + 1)) \($1)" } : choices.map { "[\($0)]" }
   }
 
   /// The number in each choice, such as `2` for `R2`; nil for a choice that is not numeric.
-  private var numbers: [String?] {
+  private var numbersInChoices: [String?] {
     choices.map { choice in
-      let first: String = String(choice.prefix { $0 != " " && $0 != "," })
+      let firstWord: String = String(choice.prefix { $0 != " " && $0 != "," })
       return Self.number(in: choice)
-        ?? (first.first?.isNumber == true ? Self.number(in: first) : nil)
+        ?? (firstWord.first?.isNumber == true ? Self.number(in: firstWord) : nil)
     }
   }
 
@@ -30,8 +30,8 @@ extension Question {
   /// other text.
   private static func number(in text: String) -> String? {
     let digits: Substring = text.drop { !$0.isNumber }
-    let name: String = text[..<digits.startIndex].lowercased().filter { $0 != " " && $0 != "=" }
-    guard ["", "r", "n", "v", "f", "h", "seq", "view", "ballot"].contains(name), !digits.isEmpty,
+    let prefix: String = text[..<digits.startIndex].lowercased().filter { $0 != " " && $0 != "=" }
+    guard ["", "r", "n", "v", "f", "h", "seq", "view", "ballot"].contains(prefix), !digits.isEmpty,
       digits.allSatisfy({ $0.isNumber || $0 == "." })
     else { return nil }
     return String(digits)
@@ -42,8 +42,8 @@ extension Question {
   /// If the choices are not numbered, the digit must equal one choice's value, and no other value
   /// may start with it.
   package func choice(for digit: Character) -> Int? {
-    if hasLabels { return choices.indices.first { "\($0 + 1)" == String(digit) } }
-    let numbers: [String?] = numbers
+    if hasNumberedChoices { return choices.indices.first { "\($0 + 1)" == String(digit) } }
+    let numbers: [String?] = numbersInChoices
     return numbers.count { $0?.first == digit } == 1 ? numbers.firstIndex(of: String(digit)) : nil
   }
 
@@ -52,7 +52,7 @@ extension Question {
   /// `requestLabelCount` is the number of letters (A, B, …) that currently name requests.
   package func canBegin(with character: Character, requestLabelCount: Int) -> Bool {
     switch kind {
-    case nil where hasLabels:
+    case nil where hasNumberedChoices:
       character.isLowercase && choices.contains { $0.first == character && !$0.contains(" ") }
     case nil:
       character.isNumber || choices.contains { $0.first == character }
@@ -75,32 +75,35 @@ extension Question {
   ///
   /// - Throws: A `LanguageError` that describes the expected input if the answer is of the wrong
   ///   kind.
-  package func guess(parsing text: String, in vocabulary: Vocabulary, acceptsPosition: Bool = false)
+  package func studentAnswer(
+    parsing text: String, in vocabulary: Vocabulary, acceptsPosition: Bool = false
+  )
     throws(LanguageError) -> StudentAnswer
   {
     let text: String = Typography.tidied(text).trimmed
     if let kind {
       return .value(try AnswerValue(parsing: Self.normalised(text, kind), as: kind, in: vocabulary))
     }
-    if hasLabels || acceptsPosition && !numbers.contains(text), let label = naturalNumber(text),
-      choices.indices.contains(label - 1)
+    if hasNumberedChoices || acceptsPosition && !numbersInChoices.contains(text),
+      let choiceNumber = naturalNumber(text),
+      choices.indices.contains(choiceNumber - 1)
     {
-      return .choice(label - 1)
+      return .choice(choiceNumber - 1)
     }
     // A choice such as `seq 1, seq 2` may also be typed as `n = 1, n = 2`.
-    let typed: String = text.lowercased()
-    let spellings: [String] = [typed, typed.replacing("n = ", with: "seq ")]
+    let lowercasedText: String = text.lowercased()
+    let spellings: [String] = [lowercasedText, lowercasedText.replacing("n = ", with: "seq ")]
     if let index = choices.firstIndex(where: { spellings.contains($0.lowercased()) }) {
       return .choice(index)
     }
-    let matches: [Int] = choices.indices.filter { index in
-      Self.number(in: text).map { $0 == numbers[index] }
+    let matchingIndices: [Int] = choices.indices.filter { index in
+      Self.number(in: text).map { $0 == numbersInChoices[index] }
         ?? spellings.contains(where: { choices[index].lowercased().hasPrefix($0) })
     }
-    if matches.count == 1, !hasLabels { return .choice(matches[0]) }
+    if matchingIndices.count == 1, !hasNumberedChoices { return .choice(matchingIndices[0]) }
     throw LanguageError(
       line: 1, column: 1, problem: "\"\(text.escapingControls)\" is not one of the choices",
-      expected: hasLabels
+      expected: hasNumberedChoices
         ? "a number from 1 to \(choices.count)" : "one of " + listedChoices.joined(separator: " "))
   }
 

@@ -20,15 +20,15 @@ package struct Solution: Hashable, Sendable {
   /// The answer as computed from the question's `answer` line; nil if it has no such line.
   package let value: AnswerValue?
   /// The feedback for each choice, if any.
-  package let remarks: [String?]
+  package let choiceFeedback: [String?]
   package let reasons: [String]
 
   package init(
-    correctChoices: [Int] = [], value: AnswerValue? = nil, remarks: [String?] = [],
+    correctChoices: [Int] = [], value: AnswerValue? = nil, choiceFeedback: [String?] = [],
     because reasons: [String] = []
   ) {
-    (self.correctChoices, self.value, self.remarks, self.reasons) = (
-      correctChoices, value, remarks, reasons
+    (self.correctChoices, self.value, self.choiceFeedback, self.reasons) = (
+      correctChoices, value, choiceFeedback, reasons
     )
   }
 }
@@ -42,15 +42,15 @@ package enum StudentAnswer: Hashable, Sendable {
 
 extension Question {
   /// Returns a student's answer as text.
-  package func text(of guess: StudentAnswer) -> String {
-    switch guess {
+  package func text(of studentAnswer: StudentAnswer) -> String {
+    switch studentAnswer {
     case .choice(let index): choices.indices.contains(index) ? choices[index] : "?"
     case .value(let value): value.text
     }
   }
 
   /// The right answer in words.
-  package func answer(_ solution: Solution) -> String {
+  package func correctAnswerText(_ solution: Solution) -> String {
     solution.correctChoices.isEmpty
       ? solution.value?.text ?? ""
       : solution.correctChoices.map { choices[$0] }.joined(separator: "; ")
@@ -58,17 +58,20 @@ extension Question {
 }
 
 extension Solution {
-  package func isRight(_ guess: StudentAnswer) -> Bool {
-    switch guess {
+  package func isRight(_ studentAnswer: StudentAnswer) -> Bool {
+    switch studentAnswer {
     case .choice(let index): correctChoices.contains(index)
     // Typed answers are compared without regard to case.
-    case .value(let given): given == value || given.text.lowercased() == value?.text.lowercased()
+    case .value(let typedValue):
+      typedValue == value || typedValue.text.lowercased() == value?.text.lowercased()
     }
   }
 
   /// Returns the feedback for the selected choice, if it has any.
-  package func remark(on guess: StudentAnswer) -> String? {
-    guard case .choice(let index) = guess, remarks.indices.contains(index) else { return nil }
-    return remarks[index]
+  package func feedback(on studentAnswer: StudentAnswer) -> String? {
+    guard case .choice(let index) = studentAnswer, choiceFeedback.indices.contains(index) else {
+      return nil
+    }
+    return choiceFeedback[index]
   }
 }

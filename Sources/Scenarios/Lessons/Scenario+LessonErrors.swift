@@ -13,7 +13,7 @@ extension Scenario {
     /// The line indices of the question and of the assignment that are being read; nil outside a
     /// question or assignment.
     var (askIndex, assignmentIndex): (Int?, Int?)
-    var lastStop: Int?
+    var lastPauseIndex: Int?
     for (index, line) in lines.enumerated() {
       if case .lesson(let lesson) = line.statement {
         switch lesson {
@@ -34,7 +34,7 @@ extension Scenario {
             addError(index, "there is no open question to reveal", "an `ask` line before it")
           }
           (askIndex, assignmentIndex) = (nil, nil)
-        case .free: assignmentIndex = index
+        case .freePlay: assignmentIndex = index
         case .task:
           assignmentIndex = index
           if assignment(at: index)?.goals.isEmpty == true {
@@ -46,34 +46,40 @@ extension Scenario {
               index, "this line is not part of free play or a task",
               "a `free` or `task` line before it")
           }
-        case .show, .focus, .big, .point, .presenterNote: break
+        case .show, .focus, .largeLayout, .point, .presenterNote: break
         }
       }
       if !line.statement.belongsToPreviousStop, assignmentIndex != index { assignmentIndex = nil }
-      if let task = exercise?.line, index > task, !line.statement.belongsToPreviousStop {
+      if let taskIndex = exercise?.line, index > taskIndex, !line.statement.belongsToPreviousStop {
         addError(
-          index, "this line never runs, because it follows the task on line \(lines[task].number)",
+          index,
+          "this line never runs, because it follows the task on line \(lines[taskIndex].number)",
           "the task at the end of the file")
       }
-      if case .stop(nil) = line.statement, let lastStop, lastStop == index - 1 {
+      if case .stop(nil) = line.statement, let lastPauseIndex, lastPauseIndex == index - 1 {
         addError(index, "there is no command or narration between this stop and the previous one")
       }
-      if line.statement.isStop { lastStop = index }
+      if line.statement.pausesLesson { lastPauseIndex = index }
     }
     if let askIndex {
       addError(askIndex, "this question is never answered", "a `reveal` line after it")
     }
-    if let lastStop,
-      let next = lines.indices.first(where: { $0 > lastStop && isRecordedAction(at: $0) }),
-      !lines[lastStop...].contains(where: { if case .say = $0.statement { true } else { false } })
+    if let lastPauseIndex,
+      let nextCommandIndex = lines.indices.first(where: {
+        $0 > lastPauseIndex && isCommandLine(at: $0)
+      }),
+      !lines[lastPauseIndex...].contains(where: {
+        if case .say = $0.statement { true } else { false }
+      })
     {
       addError(
-        next, "the commands after the last stop have no narration", "a `stop` line after them")
+        nextCommandIndex, "the commands after the last stop have no narration",
+        "a `stop` line after them")
     }
     return errors
   }
 
-  private func isRecordedAction(at index: Int) -> Bool {
+  private func isCommandLine(at index: Int) -> Bool {
     switch lines[index].statement {
     case .command, .time: true
     default: false

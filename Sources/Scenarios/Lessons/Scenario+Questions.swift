@@ -13,7 +13,7 @@ extension Scenario {
     package let revealIndex: Int?
     let choices: [LessonLine.Choice]
     let answer: AnswerExpression?
-    let causes: [LessonLine.Cause]
+    let explanations: [LessonLine.AnswerExplanation]
   }
 
   /// All questions in order.
@@ -22,19 +22,19 @@ extension Scenario {
   }
 
   /// Returns the question that starts at the given line; nil if that line is not an `ask` line.
-  package func question(askedAt ask: Int) -> QuestionBlock? {
-    guard case .lesson(.ask(let text)) = lines[ask].statement else { return nil }
+  package func question(askedAt askIndex: Int) -> QuestionBlock? {
+    guard case .lesson(.ask(let text)) = lines[askIndex].statement else { return nil }
     var choices: [LessonLine.Choice] = []
     var answer: AnswerExpression?
-    var causes: [LessonLine.Cause] = []
-    var reveal: Int?
-    search: for index in lines.indices where index > ask {
+    var explanations: [LessonLine.AnswerExplanation] = []
+    var revealIndex: Int?
+    search: for index in lines.indices where index > askIndex {
       switch lines[index].statement {
       case .lesson(.choice(let choice)): choices.append(choice)
       case .lesson(.answer(let expression)): answer = expression
-      case .lesson(.because(let cause)): causes.append(cause)
+      case .lesson(.because(let explanation)): explanations.append(explanation)
       case .lesson(.reveal):
-        reveal = index
+        revealIndex = index
         break search
       case .lesson(.ask): break search
       default: break
@@ -42,19 +42,20 @@ extension Scenario {
     }
     let kind = choices.isEmpty ? answer?.kind : nil
     return QuestionBlock(
-      question: Question(text, choices: choices.map(\.text), kind: kind), askIndex: ask,
-      revealIndex: reveal,
-      choices: choices, answer: answer, causes: causes)
+      question: Question(text, choices: choices.map(\.text), kind: kind), askIndex: askIndex,
+      revealIndex: revealIndex,
+      choices: choices, answer: answer, explanations: explanations)
   }
 
   /// Returns the question whose answer is revealed at the given line; nil if that line reveals
   /// none.
-  package func question(revealedAt reveal: Int) -> QuestionBlock? {
-    guard case .lesson(.reveal) = lines[reveal].statement else { return nil }
-    let ask = lines[..<reveal].lastIndex {
+  package func question(revealedAt revealIndex: Int) -> QuestionBlock? {
+    guard case .lesson(.reveal) = lines[revealIndex].statement else { return nil }
+    let askIndex = lines[..<revealIndex].lastIndex {
       if case .lesson(.ask) = $0.statement { true } else { false }
     }
-    guard let ask, let block = question(askedAt: ask), block.revealIndex == reveal else {
+    guard let askIndex, let block = question(askedAt: askIndex), block.revealIndex == revealIndex
+    else {
       return nil
     }
     return block
@@ -81,9 +82,9 @@ extension Scenario.QuestionBlock {
       throw CommandError("this question has no answer", help: "add a line such as `answer R1 view`")
     }
     return Solution(
-      correctChoices: correctChoices, value: value, remarks: choices.map(\.remark),
-      because: causes.flatMap { cause in
-        switch cause {
+      correctChoices: correctChoices, value: value, choiceFeedback: choices.map(\.feedback),
+      because: explanations.flatMap { explanation in
+        switch explanation {
         case .text(let text): [text]
         case .query(let query): world.formatter.reasons(query, in: world)
         }
@@ -93,15 +94,15 @@ extension Scenario.QuestionBlock {
   private func isRight(
     _ choice: LessonLine.Choice, _ value: AnswerValue?, in world: World
   ) throws(CommandError) -> Bool {
-    if case .given(let condition) = choice.correctness {
+    if case .correctIf(let condition) = choice.correctness {
       try world.validate(condition)
       return world.holds(condition)
     }
-    let isMarked = choice.correctness != nil
-    guard let value else { return isMarked }
+    let isMarkedCorrect = choice.correctness != nil
+    guard let value else { return isMarkedCorrect }
     let choiceValue = try? AnswerValue(
       parsing: choice.text, as: value.kind, in: Vocabulary(world.configuration))
-    if isMarked, choiceValue != value {
+    if isMarkedCorrect, choiceValue != value {
       throw CommandError(
         "the scenario marks \(choice.text) as correct, but the simulation gives \(value.text)")
     }

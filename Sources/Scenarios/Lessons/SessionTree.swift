@@ -15,14 +15,14 @@ struct SessionTree {
     var name: String?
     var moves: [SubmittedSession.Move] = []
 
-    var end: Int { moves.last?.end ?? forkStep }
+    var endStep: Int { moves.last?.endStep ?? forkStep }
   }
 
   /// The branch and step reached after the lines applied so far.
   private(set) var position: Moment = Moment(branch: 0, step: 0)
   /// The branch and step at which the lesson reached each of its pauses, keyed by the pause's
   /// number.
-  private(set) var stops: [Int: Moment] = [:]
+  private(set) var pausePositions: [Int: Moment] = [:]
   private var branches: [Branch] = [Branch(parent: nil, forkStep: 0, name: "main")]
   private var indicesByName: [String: Int] = ["main": 0]
   private let clientCount: Int
@@ -35,8 +35,8 @@ struct SessionTree {
     case .command(let command):
       append(.command(command.decodedFromSession(clients: clientCount)), line: line)
     case .skipped(let command): append(.skipped(command), line: line)
-    case .reached(0): stops = [:]
-    case .reached(let stop): stops[stop] = position
+    case .reachedLessonStop(0): pausePositions = [:]
+    case .reachedLessonStop(let pauseNumber): pausePositions[pauseNumber] = position
     case .state, .check, .checksum, .heading: break
     case .time(let command):
       guard apply(command, line: line) else {
@@ -52,7 +52,7 @@ struct SessionTree {
   private mutating func apply(_ command: TimeCommand, line: Int) -> Bool {
     switch command {
     case .forward(let count):
-      let existingSteps: Int = min(count, branches[position.branch].end - position.step)
+      let existingSteps: Int = min(count, branches[position.branch].endStep - position.step)
       position = Moment(branch: position.branch, step: position.step + existingSteps)
       if count > existingSteps { append(.steps(count - existingSteps), line: line) }
     case .back(let count): return go(to: position.step - count, of: position.branch)
@@ -60,9 +60,9 @@ struct SessionTree {
       guard let branch = name.map({ indicesByName[$0.lowercased()] }) ?? position.branch else {
         return false
       }
-      return go(to: step ?? branches[branch].end, of: branch)
+      return go(to: step ?? branches[branch].endStep, of: branch)
     case .name(let name):
-      if let old = branches[position.branch].name { indicesByName[old] = nil }
+      if let oldName = branches[position.branch].name { indicesByName[oldName] = nil }
       branches[position.branch].name = name.lowercased()
       indicesByName[name.lowercased()] = position.branch
     case .note, .breakAt, .breakOff, .watch, .watchOff, .forget: break
@@ -72,34 +72,35 @@ struct SessionTree {
   }
 
   private mutating func go(to step: Int, of branch: Int) -> Bool {
-    guard (0...branches[branch].end).contains(step) else { return false }
+    guard (0...branches[branch].endStep).contains(step) else { return false }
     position = Moment(branch: branch, step: step)
     return true
   }
 
   private mutating func append(_ action: RecordedAction, line: Int) {
     var branch: Int = position.branch
-    if position.step < branches[branch].end {
+    if position.step < branches[branch].endStep {
       branches.append(Branch(parent: branch, forkStep: position.step))
       branch = branches.count - 1
     }
     let count: Int = if case .steps(let count) = action { count } else { 1 }
     position = Moment(branch: branch, step: position.step + count)
     branches[branch].moves.append(
-      SubmittedSession.Move(line: line, action: action, end: position.step))
+      SubmittedSession.Move(line: line, action: action, endStep: position.step))
   }
 
   /// Returns the recorded actions from `start` to the end of the current branch; nil if the branch
   /// does not pass through `start`.
   func moves(after start: Moment) -> [SubmittedSession.Move]? {
-    guard start.step <= branches[position.branch].end,
-      owner(of: start) == owner(of: Moment(branch: position.branch, step: start.step))
+    guard start.step <= branches[position.branch].endStep,
+      originatingBranch(of: start)
+        == originatingBranch(of: Moment(branch: position.branch, step: start.step))
     else { return nil }
     var segments: [[SubmittedSession.Move]] = []
     var (nextBranch, lastStep): (Int?, Int) = (position.branch, .max)
     while let index = nextBranch {
       segments.append(
-        branches[index].moves.compactMap { $0.part(after: start.step, upTo: lastStep) })
+        branches[index].moves.compactMap { $0.trimmed(after: start.step, upTo: lastStep) })
       (nextBranch, lastStep) = (branches[index].parent, min(lastStep, branches[index].forkStep))
     }
     return Array(segments.reversed().joined())
@@ -107,7 +108,7 @@ struct SessionTree {
 
   /// Returns the branch that first simulated the given step, which is an ancestor branch if the
   /// step is not after the fork.
-  private func owner(of moment: Moment) -> Int {
+  private func originatingBranch(of moment: Moment) -> Int {
     var branch: Int = moment.branch
     while let parent = branches[branch].parent, moment.step <= branches[branch].forkStep {
       branch = parent

@@ -9,15 +9,17 @@ package struct SubmittedSession: Sendable {
     package let line: Int
     package let action: RecordedAction
     /// The simulation's step after this move.
-    package let end: Int
+    package let endStep: Int
 
     /// Returns this move trimmed to the steps after `startStep` and up to `lastStep`; nil if it
     /// lies outside that range.
-    package func part(after first: Int, upTo last: Int) -> Move? {
-      guard case .steps(let count) = action else { return first < end && end <= last ? self : nil }
-      let stepsInRange: Int = min(end, last) - max(end - count, first)
+    package func trimmed(after startStep: Int, upTo lastStep: Int) -> Move? {
+      guard case .steps(let count) = action else {
+        return startStep < endStep && endStep <= lastStep ? self : nil
+      }
+      let stepsInRange: Int = min(endStep, lastStep) - max(endStep - count, startStep)
       return stepsInRange > 0
-        ? Move(line: line, action: .steps(stepsInRange), end: min(end, last)) : nil
+        ? Move(line: line, action: .steps(stepsInRange), endStep: min(endStep, lastStep)) : nil
     }
   }
 
@@ -33,7 +35,7 @@ package struct SubmittedSession: Sendable {
   package private(set) var problem: LanguageError?
 
   /// The maximum size in bytes of the scenario text that precedes the `session` line.
-  private static let longestScenario: Int = 200_000
+  private static let maxScenarioSize: Int = 200_000
 
   /// Parses a submitted session; nil if the text has no `session` line.
   ///
@@ -42,12 +44,14 @@ package struct SubmittedSession: Sendable {
   ///
   /// - Throws: `LanguageError` if the scenario or the `session` line cannot be read.
   package init?(_ text: String, in configuration: Configuration) throws(LanguageError) {
-    guard let heading = Self.headingLine(of: text) else { return nil }
+    guard let headingLineNumber = Self.headingLine(of: text) else { return nil }
     var lines: TextLines = TextLines(text)
-    var head: String = ""
-    while lines.number < heading, let line = lines.next() { head += line + "\n" }
-    scenario = try Scenario(parsing: head, advice: LanguageError.advice)
-    guard let format = scenario.session?.heading else { return nil }
+    var scenarioText: String = ""
+    while lines.lineNumber < headingLineNumber, let line = lines.next() {
+      scenarioText += line + "\n"
+    }
+    scenario = try Scenario(parsing: scenarioText, advice: LanguageError.advice)
+    guard let sessionHeading = scenario.session?.heading else { return nil }
     var tree: SessionTree = SessionTree(clientCount: configuration.clientCount)
     let vocabulary: Vocabulary = Vocabulary(configuration)
     do throws(LanguageError) {
@@ -55,20 +59,22 @@ package struct SubmittedSession: Sendable {
         // Skip `check` and `checksum` lines. They make up most of an autosaved file, and cannot
         // reveal tampering because a student could recompute them.
         if line.utf8.starts(with: "check".utf8) || TextLines.isBlank(line) { continue }
-        guard let entry = try format.entry(in: line, number: lines.number, vocabulary).entry else {
+        guard
+          let entry = try sessionHeading.entry(in: line, number: lines.lineNumber, vocabulary).entry
+        else {
           continue
         }
         // Ignore a last line that may be truncated: `heal` could be the start of `heal R1>R2`.
         guard lines.hadLineEnding || entry.isComplete(as: line, in: vocabulary) else { break }
-        try tree.apply(entry, line: lines.number)
+        try tree.apply(entry, line: lines.lineNumber)
       }
     } catch { problem = error }
     savedStep = tree.position.step
-    if let moves = start(in: tree).flatMap(tree.moves(after:)) {
+    if let moves = taskStart(in: tree).flatMap(tree.moves(after:)) {
       self.moves = moves
     } else if problem == nil {
       problem = LanguageError(
-        line: heading, column: 1,
+        line: headingLineNumber, column: 1,
         problem: "the session was saved on a branch where the task has not started; "
           + "start the exercise with Space (Enter in plain mode), solve it, and save again")
     }
@@ -77,11 +83,12 @@ package struct SubmittedSession: Sendable {
   private static func headingLine(of text: String) -> Int? {
     var lines: TextLines = TextLines(text)
     var length: Int = 0
-    while length <= longestScenario, let line = lines.next() {
+    while length <= maxScenarioSize, let line = lines.next() {
       length += line.utf8.count + 1
-      let word: String.UTF8View = Typography.tidied(line).utf8
-      if word.starts(with: "session ".utf8), word.dropFirst(8).first.map(isDigit) == true {
-        return lines.number
+      let lineBytes: String.UTF8View = Typography.tidied(line).utf8
+      if lineBytes.starts(with: "session ".utf8), lineBytes.dropFirst(8).first.map(isDigit) == true
+      {
+        return lines.lineNumber
       }
     }
     return nil
@@ -90,12 +97,15 @@ package struct SubmittedSession: Sendable {
   private static func isDigit(_ byte: UInt8) -> Bool { (0x30...0x39).contains(byte) }
 
   /// Returns the branch and step at which the student's task began; nil if it never did.
-  private func start(in tree: SessionTree) -> Moment? {
-    guard let task = scenario.exercise?.line, let stop = scenario.stops.firstIndex(of: task) else {
+  private func taskStart(in tree: SessionTree) -> Moment? {
+    guard let taskIndex = scenario.exercise?.line,
+      let pauseIndex = scenario.pauseLineIndices.firstIndex(of: taskIndex)
+    else {
       return nil
     }
     // If the exercise has no setup commands, the student may have started at step 0 without first
     // advancing the lesson to the task.
-    return tree.stops[stop + 1] ?? (scenario.commands.isEmpty ? Moment(branch: 0, step: 0) : nil)
+    return tree.pausePositions[pauseIndex + 1]
+      ?? (scenario.commands.isEmpty ? Moment(branch: 0, step: 0) : nil)
   }
 }

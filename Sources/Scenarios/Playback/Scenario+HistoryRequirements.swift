@@ -14,7 +14,7 @@ extension Scenario {
         switch statement {
         case .time(let command): command.needsPast
         // Checking an assignment runs its solution on a copy of the history.
-        case .lesson(.free), .lesson(.task): true
+        case .lesson(.freePlay), .lesson(.task): true
         default: false
         }
       }
@@ -44,8 +44,8 @@ extension LessonLine {
   /// Whether the line may refer to old sequence numbers or requests.
   fileprivate var needsPastRecords: Bool {
     switch self {
-    case .answer, .choice, .because, .point, .when, .until, .goal, .solution, .free, .task: true
-    case .show, .focus, .big, .presenterNote, .ask, .reveal, .allow, .limit, .hint: false
+    case .answer, .choice, .because, .point, .when, .until, .goal, .solution, .freePlay, .task: true
+    case .show, .focus, .largeLayout, .presenterNote, .ask, .reveal, .allow, .limit, .hint: false
     }
   }
 }

@@ -22,7 +22,7 @@ extension ScenarioPlayer {
         solutions[index] = try question.solution(in: history.world)
         recordOutcome(index, nil)
       } catch { recordOutcome(index, error.description) }
-    case .free, .task: checkSolution(index)
+    case .freePlay, .task: checkSolution(index)
     default: break
     }
   }
@@ -53,40 +53,41 @@ extension ScenarioPlayer {
   /// so that the lesson is unaffected.
   private mutating func checkSolution(_ index: Int) {
     guard let assignment = scenario.assignment(at: index) else { return }
-    if let problem = assignment.impossibleCondition(in: history.world) {
+    if let problem = assignment.impossibleConditionReason(in: history.world) {
       return recordOutcome(index, problem)
     }
     guard !assignment.goals.isEmpty else { return }
-    var trial = history
-    var attempt = Attempt(assignment, from: trial)
-    if let alreadyMet = assignment.goals.indices.first(where: {
-      !assignment.goals[$0].isKept && attempt.goalSteps[$0] != nil
+    var historyCopy = history
+    var attempt = Attempt(assignment, from: historyCopy)
+    if let metGoalIndex = assignment.goals.indices.first(where: {
+      !assignment.goals[$0].mustHoldThroughout && attempt.goalSteps[$0] != nil
     }) {
-      let goal = assignment.goals[alreadyMet].condition.text
-      return recordOutcome(index, "`\(goal)` is already true at the start")
+      let goalText = assignment.goals[metGoalIndex].condition.text
+      return recordOutcome(index, "`\(goalText)` is already true at the start")
     }
     for command in assignment.solution {
       do throws(CommandError) {
-        try trial.perform(command)
+        try historyCopy.perform(command)
       } catch {
         return recordOutcome(index, "the solution fails at `\(command.text)`: \(error.description)")
       }
     }
-    attempt.follow(trial)
-    attempt.wait(in: &trial)
-    if let breach = attempt.breach {
+    attempt.follow(historyCopy)
+    attempt.runUntilSettled(in: &historyCopy)
+    if let breach = attempt.taskViolation {
       return recordOutcome(index, "the solution breaks the rules of the task: \(breach.text)")
     }
-    guard let missedGoal = assignment.goals.indices.first(where: { !attempt.isReached($0) }) else {
+    guard let missedGoalIndex = assignment.goals.indices.first(where: { !attempt.isReached($0) })
+    else {
       return recordOutcome(index, nil)
     }
-    let condition = assignment.goals[missedGoal].condition
+    let condition = assignment.goals[missedGoalIndex].condition
     let failure =
       assignment.solution.isEmpty
       ? "waiting does not make `\(condition.text)` true; add `solution` lines with commands that do"
       : "the solution does not make `\(condition.text)` true"
     recordOutcome(
       index, failure,
-      because: trial.world.formatter.whyNot(condition, in: trial.world))
+      because: historyCopy.world.formatter.whyNot(condition, in: historyCopy.world))
   }
 }

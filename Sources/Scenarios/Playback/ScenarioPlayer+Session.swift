@@ -18,7 +18,8 @@ extension ScenarioPlayer {
         if case .command(.rule) = $0.entry { true } else { $0.entry.checkedStep != nil }
       }
     }
-    var replay: SessionReplay = SessionReplay(scenarioToReplay, plan: plan, limit: history.limit)
+    var replay: SessionReplay = SessionReplay(
+      scenarioToReplay, plan: replayPlan, limit: history.limit)
     defer {
       history = replay.history
       if !isControlRun { report = ReplayReport(replay, of: session, isPartial: false) }
@@ -30,28 +31,30 @@ extension ScenarioPlayer {
     of replay: inout SessionReplay, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(LanguageError) {
     let stepsBefore: Int = replay.history.stepCount
-    var steps: Int = .max
+    var remainingSteps: Int = .max
     var failure: SessionReplay.Failure?
-    do throws(SessionReplay.Failure) { try replay.advance(for: &steps) } catch { failure = error }
-    let saved: Session.Line = replay.line
+    do throws(SessionReplay.Failure) { try replay.advance(for: &remainingSteps) } catch {
+      failure = error
+    }
+    let savedLine: Session.Line = replay.currentLine
     let line: Scenario.Line
-    switch saved.entry {
+    switch savedLine.entry {
     case .command(let command), .skipped(let command):
-      line = Scenario.Line(saved.number, .command(command))
-    case .time(let command): line = Scenario.Line(saved.number, .time(command))
+      line = Scenario.Line(savedLine.number, .command(command))
+    case .time(let command): line = Scenario.Line(savedLine.number, .time(command))
     case .state, .check:
       let problem: String = failure?.text(in: replay) ?? "the replay differs from the saved run"
       outcomes.append(
         Outcome(
-          line: saved.number,
-          text: saved.entry.text.split(separator: " ").prefix(3).joined(separator: " "),
-          failure: replay.verifier.lastMatch == saved ? nil : problem))
+          line: savedLine.number,
+          text: savedLine.entry.text.split(separator: " ").prefix(3).joined(separator: " "),
+          failure: replay.verifier.lastMatchingLine == savedLine ? nil : problem))
       return
-    case .reached, .checksum, .heading: return
+    case .reachedLessonStop, .checksum, .heading: return
     }
     onEvents(line, [])
     replay.history.visitSteps(addedSince: stepsBefore) { onEvents(line, $0) }
-    if case .refused(let rejection) = failure { try handleRejection(rejection, line) }
+    if case .commandRejected(let rejection) = failure { try handleRejection(rejection, line) }
   }
 
   /// Runs a timeline command and reports the events of any new steps.
@@ -101,7 +104,7 @@ extension ScenarioPlayer {
       throw LanguageError(
         line: line.number, column: 1, problem: "`\(text)`: \(rejection.description)")
     }
-    skipped.append(Outcome(line: line.number, text: text, failure: rejection.description))
+    skippedCommands.append(Outcome(line: line.number, text: text, failure: rejection.description))
   }
 }
 
@@ -110,7 +113,7 @@ extension History {
   ///
   /// The new steps are at the end of the current branch.
   fileprivate func visitSteps(addedSince count: Int, _ body: ([TraceEvent]) -> Void) {
-    let added: Int = stepCount - count
-    if added > 0 { visit((end - added + 1)...end, body) }
+    let addedStepCount: Int = stepCount - count
+    if addedStepCount > 0 { visit((end - addedStepCount + 1)...end, body) }
   }
 }

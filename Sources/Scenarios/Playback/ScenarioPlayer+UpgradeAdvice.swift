@@ -11,16 +11,17 @@ extension ScenarioPlayer {
   /// the first group. An edit is suggested only if the scenario passes with it.
   package func upgradeAdvice() -> [String] {
     guard scenario.session == nil else { return [] }
-    let original: Edit = Edit(scenario: scenario)
-    let partitioned: Edit? = original.withExplicitPartitionClients
-    let forFirstRelease: [Edit?] = [
-      original.withoutReconnect, partitioned, partitioned?.withoutReconnect,
-      (partitioned?.withoutReconnect ?? partitioned ?? original.withoutReconnect ?? original)
+    let unedited: EditedScenario = EditedScenario(scenario: scenario)
+    let partitionEdit: EditedScenario? = unedited.withExplicitPartitionClients
+    let firstReleaseEdits: [EditedScenario?] = [
+      unedited.withReconnectRuleDisabled, partitionEdit, partitionEdit?.withReconnectRuleDisabled,
+      (partitionEdit?.withReconnectRuleDisabled ?? partitionEdit ?? unedited
+        .withReconnectRuleDisabled ?? unedited)
         .compatible(with: .first),
     ]
-    let edits: [Edit?] =
-      [original.compatible(with: .third), original.compatible(with: .second)]
-      + (scenario.configuration.settings.existedInFirstRelease ? forFirstRelease : [])
+    let edits: [EditedScenario?] =
+      [unedited.compatible(with: .third), unedited.compatible(with: .second)]
+      + (scenario.configuration.settings.existedInFirstRelease ? firstReleaseEdits : [])
     for case let edit? in edits {
       var player: ScenarioPlayer = ScenarioPlayer(
         edit.scenario, isControlRun: isControlRun, limit: history.limit, keepingPast: false)
@@ -36,38 +37,39 @@ extension ScenarioPlayer {
 }
 
 /// An edited copy of a scenario, with instructions that tell the user how to make the same edits.
-private struct Edit {
+private struct EditedScenario {
   var scenario: Scenario
   var instructions: [String] = []
 
-  var withoutReconnect: Edit? {
+  var withReconnectRuleDisabled: EditedScenario? {
     guard scenario.commands.contains(where: \.canRestoreLink),
       !scenario.configuration.settings.rulesOff.contains(.reconnect)
     else { return nil }
-    var edit: Edit = self
+    var edit: EditedScenario = self
     edit.scenario.configuration.settings.rulesOff.insert(.reconnect)
-    let names: [String] = edit.scenario.configuration.settings.rulesDisabledByUser.map(\.name)
+    let disabledRuleNames: [String] = edit.scenario.configuration.settings.rulesDisabledByUser.map(
+      \.name)
     edit.instructions.append(
-      "in the `world` line, write `without=\(names.joined(separator: ","))`")
+      "in the `world` line, write `without=\(disabledRuleNames.joined(separator: ","))`")
     return edit
   }
 
-  func compatible(with release: Release) -> Edit? {
-    var edit: Edit = self
+  func compatible(with release: Release) -> EditedScenario? {
+    var edit: EditedScenario = self
     edit.scenario.configuration.settings.compatibility = release
     edit.instructions.append("in the `world` line, add `compat=\(release.rawValue)`")
     return edit.scenario.configuration.problem == nil ? edit : nil
   }
 
-  var withExplicitPartitionClients: Edit? {
-    var edit: Edit = self
+  var withExplicitPartitionClients: EditedScenario? {
+    var edit: EditedScenario = self
     for (index, line) in scenario.lines.enumerated() {
       guard case .command(let command) = line.statement else { continue }
-      let explicit: Command = command.decodedFromSession(
+      let explicitCommand: Command = command.decodedFromSession(
         clients: scenario.configuration.clientCount)
-      if explicit == command { continue }
-      edit.scenario.lines[index] = Scenario.Line(line.number, .command(explicit))
-      edit.instructions.append("in line \(line.number), write `\(explicit.text)`")
+      if explicitCommand == command { continue }
+      edit.scenario.lines[index] = Scenario.Line(line.number, .command(explicitCommand))
+      edit.instructions.append("in line \(line.number), write `\(explicitCommand.text)`")
     }
     return edit.scenario == scenario ? nil : edit
   }

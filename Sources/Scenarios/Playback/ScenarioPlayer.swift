@@ -10,7 +10,7 @@ package struct ScenarioPlayer: Sendable {
   /// The simulations of the other protocols being compared, which receive the same commands.
   ///
   /// Each is brought up to date only when it is queried.
-  package internal(set) var mirrors: [MirroredSimulation] = []
+  package internal(set) var comparedSimulations: [MirroredSimulation] = []
   /// The result of each expectation checked so far.
   package internal(set) var outcomes: [Outcome] = []
   /// The correct answer to each question, keyed by the index of its `reveal` line.
@@ -22,11 +22,11 @@ package struct ScenarioPlayer: Sendable {
   package let isControlRun: Bool
   /// The commands that were rejected, and therefore skipped, in a run with every rule enabled (a
   /// control run).
-  package internal(set) var skipped: [Outcome] = []
+  package internal(set) var skippedCommands: [Outcome] = []
   /// Whether the condition of an earlier `run until` never became true.
   var hasUnmetRunUntil = false
   /// The options for replaying the scenario's saved session, if it has one.
-  let plan: SessionReplay.Plan
+  let replayPlan: SessionReplay.Plan
   package internal(set) var report: ReplayReport = ReplayReport()
 
   /// The result of an `expect`, `control`, `run until` or `check` line, or the reason why a command
@@ -69,9 +69,12 @@ package struct ScenarioPlayer: Sendable {
         configuration.settings.cluster = .four
       }
     }
-    plan = isControlRun ? SessionReplay.Plan() : SessionLoader.plan(for: scenario, limit: limit)
-    plan.apply(to: &configuration.settings)
-    mirrors = scenario.otherProtocols.map { MirroredSimulation(of: $0, beside: configuration) }
+    replayPlan =
+      isControlRun ? SessionReplay.Plan() : SessionLoader.plan(for: scenario, limit: limit)
+    replayPlan.apply(to: &configuration.settings)
+    comparedSimulations = scenario.otherProtocols.map {
+      MirroredSimulation(of: $0, beside: configuration)
+    }
     if keepsPast || scenario.needsHistory {
       history = History(configuration, limit: limit)
     } else {
@@ -82,7 +85,7 @@ package struct ScenarioPlayer: Sendable {
   }
 
   /// Whether every expectation so far was met.
-  package var passed: Bool { outcomes.allSatisfy(\.passed) && report.matches }
+  package var passed: Bool { outcomes.allSatisfy(\.passed) && report.matchesSavedRun }
 
   /// Plays the whole scenario, passing each line and the events of each step to `onEvents`.
   ///
@@ -94,7 +97,7 @@ package struct ScenarioPlayer: Sendable {
   ) throws(LanguageError) {
     if let session = scenario.session { return try play(session, onEvents) }
     for (index, line) in scenario.lines.enumerated() {
-      if line.statement.isStop, !isControlRun { checkHighlights() }
+      if line.statement.pausesLesson, !isControlRun { checkHighlights() }
       switch line.statement {
       case .say, .stop: onEvents(line, [])
       case .lesson:
@@ -108,7 +111,7 @@ package struct ScenarioPlayer: Sendable {
         onEvents(line, [])
       case .time(let command): try play(command, line, onEvents)
       case .command(.rule) where isControlRun: onEvents(line, [])
-      case .command(let command) where isControlRun: playControl(command, line, onEvents)
+      case .command(let command) where isControlRun: playInControlRun(command, line, onEvents)
       case .command(.runUntil(let condition, let limit)):
         do throws(CommandError) {
           try history.perform(.runUntil(condition, within: limit)) { onEvents(line, $0) }
@@ -117,7 +120,7 @@ package struct ScenarioPlayer: Sendable {
           outcomes.append(
             Outcome(
               line: line.number, text: line.statement.text, failure: error.description,
-              because: whyNot(condition)))
+              because: failureReasons(condition)))
           hasUnmetRunUntil = true
         }
       case .command(let command):
@@ -130,7 +133,7 @@ package struct ScenarioPlayer: Sendable {
     }
   }
 
-  func whyNot(_ condition: Condition) -> [String] {
+  func failureReasons(_ condition: Condition) -> [String] {
     history.world.formatter.whyNot(condition, in: history.world)
   }
 
@@ -138,13 +141,13 @@ package struct ScenarioPlayer: Sendable {
   ///
   /// A rejected command is skipped, because the event or message that it expects may never occur
   /// with the rules enabled.
-  private mutating func playControl(
+  private mutating func playInControlRun(
     _ command: Command, _ line: Scenario.Line, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) {
     do throws(CommandError) {
       try history.perform(command) { onEvents(line, $0) }
     } catch {
-      skipped.append(
+      skippedCommands.append(
         Outcome(line: line.number, text: line.statement.text, failure: error.description))
     }
   }
@@ -166,8 +169,8 @@ package struct ScenarioPlayer: Sendable {
           failure: history.world.meets(expectation: condition)
             ? nil
             : "not true at step \(history.step), \(EventFormatter.seconds(history.world.now))",
-          because: whyNot(condition)))
-      for index in mirrors.indices { check(condition, line, in: index) }
+          because: failureReasons(condition)))
+      for index in comparedSimulations.indices { check(condition, line, in: index) }
     } catch {
       outcomes.append(
         Outcome(line: line.number, text: line.statement.text, failure: error.description))
@@ -177,15 +180,15 @@ package struct ScenarioPlayer: Sendable {
   /// Checks an expectation in the cluster of a compared protocol, unless the condition does not
   /// apply to that cluster.
   private mutating func check(_ condition: Condition, _ line: Scenario.Line, in index: Int) {
-    mirrors[index].follow(history)
-    let world = mirrors[index].world
+    comparedSimulations[index].follow(history)
+    let world = comparedSimulations[index].world
     guard (try? world.validate(condition)) != nil, !world.meets(expectation: condition) else {
       return
     }
     outcomes.append(
       Outcome(
         line: line.number, text: line.statement.text,
-        failure: "not true in the \(mirrors[index].protocol.name) cluster at "
+        failure: "not true in the \(comparedSimulations[index].protocol.name) cluster at "
           + "\(EventFormatter.seconds(world.now))"))
   }
 }

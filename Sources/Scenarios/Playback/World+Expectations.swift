@@ -4,7 +4,7 @@ package import Simulation
 
 /// The rules that release 0.1 reported as rejecting a duplicate or late message; later releases
 /// report such a message as ignored.
-private let formerlyRefusing: RuleSet = [
+private let legacyRejectingRules: RuleSet = [
   .checkpointNew, .dataWanted, .newViewCurrent, .onePrePrepare, .oneVote, .requestFresh,
   .requestNewest, .viewChangeCurrent, .viewChangeOnce, .withinWatermarks,
 ]
@@ -20,10 +20,10 @@ extension World {
     guard settings.protocol == .pbft else { return false }
     switch condition {
     case .refused(_, .allCorrect):
-      return !correct.isEmpty
-        && correct.allSatisfy { meets(expectation: condition.applied(to: $0)) }
+      return !correctReplicas.isEmpty
+        && correctReplicas.allSatisfy { meets(expectation: condition.applied(to: $0)) }
     case .refused(let rule, let scope):
-      return formerlyRefusing.contains(rule) && holds(.nothingNew(rule, scope))
+      return legacyRejectingRules.contains(rule) && holds(.nothingNew(rule, scope))
     case .and(let left, let right): return meets(expectation: left) && meets(expectation: right)
     case .or(let left, let right): return meets(expectation: left) || meets(expectation: right)
     default: return false

@@ -17,7 +17,7 @@ package struct SessionProblem: Error, Sendable, CustomStringConvertible {
   /// The first line that cannot be loaded; all earlier lines can.
   package let firstUnloadableLine: Int
   /// The part of the file that was loaded; nil if even the scenario could not be parsed.
-  package internal(set) var loaded: SessionReader.Loaded?
+  package internal(set) var loadedPart: SessionReader.LoadedSession?
 
   /// The problem with its position, followed by how much of the file can still be loaded.
   package var description: String {
@@ -26,13 +26,14 @@ package struct SessionProblem: Error, Sendable, CustomStringConvertible {
     if let step { text += ", step \(step)" }
     text += ": \(problem)"
     if let help { text += "; \(help)" }
-    guard let loaded else { return text }
-    if loaded.history.stepCount == 0 {
+    guard let loadedPart else { return text }
+    if loadedPart.history.stepCount == 0 {
       return text + ". Only the scenario can be loaded, without its session"
     }
     let location = firstUnloadableLine == line ? "this line" : "line \(firstUnloadableLine)"
-    let count = "\(firstUnloadableLine - 1) lines, up to step \(loaded.history.step)"
-    return text + ". Everything before \(location) can be loaded (\(count))"
+    let loadableExtentText =
+      "\(firstUnloadableLine - 1) lines, up to step \(loadedPart.history.step)"
+    return text + ". Everything before \(location) can be loaded (\(loadableExtentText))"
   }
 }
 
@@ -41,32 +42,33 @@ extension SessionProblem {
   init(
     _ failure: SessionReplay.Failure, in replay: SessionReplay, _ session: Session, isPartial: Bool
   ) {
-    let line: Session.Line = replay.line
-    var advice: [String?] = [session.damage(isPartial: isPartial)]
-    var end: Int = line.number
+    let line: Session.Line = replay.currentLine
+    var advice: [String?] = [session.damageDescription(isPartial: isPartial)]
+    var firstUnloadableLine: Int = line.number
     switch failure {
-    case .refused(let rejection):
+    case .commandRejected(let rejection):
       advice.insert(rejection.help.isEmpty ? nil : rejection.help, at: 0)
     case .missingStop: break
-    case .wrongStep, .differs:
-      let word: Substring = line.entry.text.prefix { $0 != " " }
-      advice.append("to keep an edit, delete the `\(word)` lines from here on")
-      end = (replay.verifier.lastMatch?.number ?? session.number) + 1
+    case .wrongStep, .hashMismatch:
+      let keyword: Substring = line.entry.text.prefix { $0 != " " }
+      advice.append("to keep an edit, delete the `\(keyword)` lines from here on")
+      firstUnloadableLine =
+        (replay.verifier.lastMatchingLine?.number ?? session.headingLineNumber) + 1
     }
     let help: String = advice.compactMap { $0 }.joined(separator: "; ")
     self.init(
       line: line.number, column: nil, step: replay.history.step, problem: failure.text(in: replay),
-      help: help.isEmpty ? nil : help, firstUnloadableLine: end)
+      help: help.isEmpty ? nil : help, firstUnloadableLine: firstUnloadableLine)
   }
 }
 
 extension SessionReplay.Failure {
   func text(in replay: SessionReplay) -> String {
     switch self {
-    case .refused(let rejection): "`\(replay.line.entry.text)`: \(rejection.reason)"
-    case .wrongStep(let saved):
-      "the replay is at step \(replay.history.step), but the saved run was at step \(saved)"
-    case .differs(let difference): difference.text
+    case .commandRejected(let rejection): "`\(replay.currentLine.entry.text)`: \(rejection.reason)"
+    case .wrongStep(let savedStep):
+      "the replay is at step \(replay.history.step), but the saved run was at step \(savedStep)"
+    case .hashMismatch(let difference): difference.text
     case .missingStop(let stop):
       "the scenario has no stop \(stop); its last is stop \(replay.stopCount)"
     }

@@ -15,7 +15,7 @@ package import Simulation
 /// ```
 package struct SessionReader: Sendable {
   /// A scenario together with the history rebuilt from its saved session.
-  package struct Loaded: Sendable {
+  package struct LoadedSession: Sendable {
     /// The scenario, including the lines of its session that were replayed.
     package internal(set) var scenario: Scenario
     package internal(set) var history: History
@@ -43,7 +43,7 @@ package struct SessionReader: Sendable {
   /// Replays the session, once it has been parsed.
   private var loader: SessionLoader?
   /// The error to throw once the lines before it have been replayed.
-  private var problem: SessionProblem?
+  private var pendingProblem: SessionProblem?
 
   /// Parses a scenario and replays its session, if any, into a history of at most `limit` steps.
   ///
@@ -53,10 +53,10 @@ package struct SessionReader: Sendable {
   package static func read(
     _ text: String, limit: Int = History.defaultLimit, upTo line: Int? = nil,
     playedBy nodeType: (any Node.Type)? = nil
-  ) throws(SessionProblem) -> Loaded {
+  ) throws(SessionProblem) -> LoadedSession {
     var reader = SessionReader(text, limit: limit, upTo: line, playedBy: nodeType)
     while !(try reader.proceed(for: .max)) {}
-    return reader.loaded
+    return reader.loadedSession
   }
 
   /// A reader that has read nothing yet.
@@ -78,25 +78,25 @@ package struct SessionReader: Sendable {
   }
 
   /// The number of the line that is being parsed or replayed.
-  package var position: Int {
-    guard let replay = loader?.replay, replay.position > 0 else { return lines.number }
-    return replay.line.number
+  package var currentLineNumber: Int {
+    guard let replay = loader?.replay, replay.startedLineCount > 0 else { return lines.lineNumber }
+    return replay.currentLine.number
   }
 
   /// The result, once ``proceed(for:)`` has returned true.
-  package var loaded: Loaded {
-    var loaded: Loaded = Loaded(
+  package var loadedSession: LoadedSession {
+    var result: LoadedSession = LoadedSession(
       scenario: parser.scenario, history: history, hasComments: parser.hasComments)
-    guard let loader else { return loaded }
-    loaded.scenario = loader.scenario
-    loaded.scenario.configuration = loaded.history.world.configuration
-    loaded.reachedStops = loader.replay.reachedStops
-    loaded.linesPlayed = loader.replay.position
-    loaded.report = loader.report
-    if let ignored = loader.scenario.session?.ignoredLine {
-      loaded.report.lines.insert(ignored.warning, at: 0)
+    guard let loader else { return result }
+    result.scenario = loader.scenario
+    result.scenario.configuration = result.history.world.configuration
+    result.reachedStops = loader.replay.reachedStops
+    result.linesPlayed = loader.replay.startedLineCount
+    result.report = loader.report
+    if let ignoredLine = loader.scenario.session?.ignoredLine {
+      result.report.lines.insert(ignoredLine.warning, at: 0)
     }
-    return loaded
+    return result
   }
 
   /// Continues loading for about as long as `steps` simulation steps take, and returns whether
@@ -107,7 +107,7 @@ package struct SessionReader: Sendable {
     var steps: Int = steps
     if loader == nil {
       guard try parse(for: &steps) else { return false }
-      let isPartial: Bool = problem != nil || isCutShort
+      let isPartial: Bool = pendingProblem != nil || isCutShort
       loader = SessionLoader(
         parser.scenario, limit: limit, isPartial: isPartial, playedBy: nodeType)
     }
@@ -116,16 +116,16 @@ package struct SessionReader: Sendable {
     } catch {
       // Replay the loadable lines again from the start, because the failed line may have partly
       // run.
-      problem = error
+      pendingProblem = error
       var scenario: Scenario = parser.scenario
       scenario.session?.lines.removeAll { $0.number >= error.firstUnloadableLine }
       loader = SessionLoader(scenario, limit: limit, isPartial: true, playedBy: nodeType)
       return false
     }
-    guard var problem else { return true }
-    problem.step = problem.step ?? loader?.replay.history.step
-    problem.loaded = loaded
-    throw problem
+    guard var pendingProblem else { return true }
+    pendingProblem.step = pendingProblem.step ?? loader?.replay.history.step
+    pendingProblem.loadedPart = loadedSession
+    throw pendingProblem
   }
 
   /// Parses at most `count` lines, deducts them from `count`, and returns whether parsing is
@@ -133,24 +133,24 @@ package struct SessionReader: Sendable {
   ///
   /// - Throws: `SessionProblem` for a mistake in the scenario, since nothing can be loaded then.
   private mutating func parse(for count: inout Int) throws(SessionProblem) -> Bool {
-    while problem == nil, !isCutShort {
+    while pendingProblem == nil, !isCutShort {
       guard count > 0 else { return false }
       count -= 1
       let line: String? = lines.next()
-      isCutShort = lines.number >= endLine && line.map(isInSession) == true
+      isCutShort = lines.lineNumber >= endLine && line.map(isInSession) == true
       if isCutShort { break }
       do throws(LanguageError) {
         guard let line else {
           _ = try parser.finish()
           break
         }
-        try parser.read(line, number: lines.number, hasEnding: lines.hadLineEnding)
+        try parser.read(line, number: lines.lineNumber, hasEnding: lines.hadLineEnding)
       } catch {
         let parseProblem: SessionProblem = SessionProblem(
           line: error.line, column: error.column, problem: error.message, help: nil,
           firstUnloadableLine: error.line)
         guard let line, isInSession(line) else { throw parseProblem }
-        problem = parseProblem
+        pendingProblem = parseProblem
       }
     }
     return true

@@ -23,20 +23,20 @@ package struct SessionWriter: Sendable {
   /// replay.
   ///
   /// Each batch of written actions also ends with a `check` line.
-  package static let interval: Int = 1_024
+  package static let checkInterval: Int = 1_024
 
   /// What has been written of a branch so far.
   struct WrittenBranch: Sendable {
     let id: Int
     let parent: Int?
     var name: String
-    var end: Int
+    var endStep: Int
     var notes: [Note] = []
   }
 
   /// A position in the timeline, given as a step and a branch's stable ID (not the branch's index).
   struct Cursor: Hashable, Sendable {
-    let branch: Int
+    let branchID: Int
     let step: Int
   }
 
@@ -46,11 +46,11 @@ package struct SessionWriter: Sendable {
   }
 
   /// The branches written so far, which are the first branches of the history, in the same order.
-  var branches = [WrittenBranch(id: 0, parent: nil, name: "main", end: 0)]
+  var branches = [WrittenBranch(id: 0, parent: nil, name: "main", endStep: 0)]
   /// The position that a ``SessionReader`` reaches by replaying the lines written so far.
-  var cursor = Cursor(branch: 0, step: 0)
+  var cursor = Cursor(branchID: 0, step: 0)
   var breakpoints: [Condition] = []
-  var watched: [WatchExpression] = []
+  var watchExpressions: [WatchExpression] = []
   var stops: [Stop] = []
   /// The lines produced by the current call of `lines(_:reached:)`.
   var lines: [String] = []
@@ -68,17 +68,17 @@ package struct SessionWriter: Sendable {
     continuing session: Session, _ history: History, reached: [ReachedStop] = [], program: String
   ) {
     checksum = session.checksum
-    if session.lastHeading.engine != engineRevision {
-      pendingHeading = Session.Heading(program: program, protocol: session.heading.protocol)
+    if session.lastHeading.recordedEngineRevision != engineRevision {
+      pendingHeading = Session.Heading(programVersion: program, protocol: session.heading.protocol)
     }
     branches = history.branches.map { branch in
       WrittenBranch(
         id: branch.id, parent: branch.parent.map { history.branches[$0].id }, name: branch.name,
-        end: branch.end, notes: branch.notes)
+        endStep: branch.end, notes: branch.notes)
     }
     cursor = Self.currentCursor(history)
     breakpoints = history.breakpoints
-    watched = history.watchExpressions
+    watchExpressions = history.watchExpressions
     stops = Self.stops(reached, history)
   }
 
@@ -93,7 +93,7 @@ package struct SessionWriter: Sendable {
     writeListChanges(
       \.breakpoints, now: history.breakpoints, TimeCommand.breakAt, TimeCommand.breakOff)
     writeListChanges(
-      \.watched, now: history.watchExpressions, TimeCommand.watch, TimeCommand.watchOff)
+      \.watchExpressions, now: history.watchExpressions, TimeCommand.watch, TimeCommand.watchOff)
     go(to: Self.currentCursor(history))
     if lines.isEmpty { return [] }
     if let pendingHeading { lines.insert(pendingHeading.text, at: 0) }
@@ -111,21 +111,21 @@ package struct SessionWriter: Sendable {
     _ scenario: Scenario, _ history: History, reached: [ReachedStop] = [], program: String
   ) -> String {
     var writer = SessionWriter()
-    let beginning: String = writer.beginning(scenario, program: program)
-    return beginning + writer.lines(history, reached: reached).map { $0 + "\n" }.joined()
+    let header: String = writer.fileHeader(scenario, program: program)
+    return header + writer.lines(history, reached: reached).map { $0 + "\n" }.joined()
   }
 
   /// The start of a new file: the scenario, the `session` line and their checksum.
-  package mutating func beginning(_ scenario: Scenario, program: String) -> String {
+  package mutating func fileHeader(_ scenario: Scenario, program: String) -> String {
     var scenario = scenario
     let heading: Session.Heading = Session.Heading(
-      program: program, protocol: scenario.configuration.settings.protocol)
-    scenario.session = Session(heading: heading, number: 0)
+      programVersion: program, protocol: scenario.configuration.settings.protocol)
+    scenario.session = Session(heading: heading, headingLineNumber: 0)
     return withChecksum(Array(TextLines(scenario.text))).map { $0 + "\n" }.joined()
   }
 
   static func currentCursor(_ history: History) -> Cursor {
-    Cursor(branch: history.branches[history.branch].id, step: history.step)
+    Cursor(branchID: history.branches[history.branch].id, step: history.step)
   }
 
   /// Converts the lesson's reached pauses from branch indices to branch IDs, omitting any whose
@@ -138,7 +138,7 @@ package struct SessionWriter: Sendable {
       else { return nil }
       return Stop(
         number: stop.number,
-        cursor: Cursor(branch: history.branches[moment.branch].id, step: moment.step))
+        cursor: Cursor(branchID: history.branches[moment.branch].id, step: moment.step))
     }
   }
 }

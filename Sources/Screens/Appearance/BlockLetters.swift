@@ -75,10 +75,10 @@ extension CellBuffer {
     let area = region.centred(size)
     for (y, row) in letters.rows.enumerated() {
       for (x, isSet) in row.enumerated() where isSet {
-        let cell = Region(
+        let dotRegion = Region(
           x: area.x + x * scale.columns, y: area.y + y * scale.rows, columns: scale.columns,
           rows: scale.rows)
-        fill(cell, with: Cell(dot, style))
+        fill(dotRegion, with: Cell(dot, style))
       }
     }
   }

@@ -7,13 +7,13 @@ package struct DisplayPreferences: Sendable {
   /// The colour theme; if none is set, it matches the terminal's light or dark background.
   package var theme: Theme?
   /// Whether to draw with ASCII characters only.
-  package var ascii: Bool?
+  package var isASCIIOnly: Bool?
   /// Whether messages and timer bars are animated between events.
-  package var motion: Bool?
+  package var isAnimated: Bool?
   /// Whether the program captures the mouse; otherwise the terminal uses it to select text.
-  package var mouse: Bool?
+  package var capturesMouse: Bool?
   /// The initial playback speed.
-  package var pace: Speed?
+  package var playbackSpeed: Speed?
   /// The standard key bindings, with the user's changes applied.
   package private(set) var keys = KeyMap.standard
   /// The errors in the settings file, in line order.
@@ -22,22 +22,22 @@ package struct DisplayPreferences: Sendable {
   /// Parses a settings file; an invalid line is recorded as an error, and the other lines still
   /// apply.
   package init(parsing text: String) {
-    let names = PreferenceList.Names(
+    let validNames = PreferenceList.ValidNames(
       themes: Themes.all.map(\.name), paces: Speed.allCases.map(\.label),
       actions: KeyMap.bindableActions)
-    let list = PreferenceList(parsing: text, among: names)
+    let list = PreferenceList(parsing: text, among: validNames)
     parseErrors = list.parseErrors
     var boundKeys: [(key: Key, line: Int, column: Int)] = []
     for (line, preference) in list.entries {
       switch preference {
       case .theme(let name): theme = Themes.named(name)
-      case .ascii(let isOn): ascii = isOn
-      case .motion(let isOn): motion = isOn
-      case .mouse(let isOn): mouse = isOn
-      case .pace(let word): pace = Speed.allCases.first { $0.label == word }
+      case .ascii(let isOn): isASCIIOnly = isOn
+      case .motion(let isOn): isAnimated = isOn
+      case .mouse(let isOn): capturesMouse = isOn
+      case .pace(let word): playbackSpeed = Speed.allCases.first { $0.label == word }
       case .key(let word, let column, let action):
         do throws(LanguageError) {
-          let key = try Self.key(word, line, column)
+          let key = try Self.parseBindableKey(word, line, column)
           if let earlierBinding = boundKeys.first(where: { $0.key == key }) {
             throw LanguageError(
               line: line, column: column,
@@ -56,7 +56,9 @@ package struct DisplayPreferences: Sendable {
     parseErrors.sort { ($0.line, $0.column) < ($1.line, $1.column) }
   }
 
-  private static func key(_ word: String, _ line: Int, _ column: Int) throws(LanguageError) -> Key {
+  private static func parseBindableKey(_ word: String, _ line: Int, _ column: Int)
+    throws(LanguageError) -> Key
+  {
     guard let key = Key(word: word) else {
       throw LanguageError(
         line: line, column: column,
@@ -72,25 +74,25 @@ package struct DisplayPreferences: Sendable {
   /// Records an error if rebinding `key` has left actions without any key, and suggests a line that
   /// fixes it.
   private mutating func reportUnboundActions(of key: Key, _ line: Int, _ column: Int) {
-    let names = keys.bindingsLeftWithoutKey(of: key).compactMap(\.name)
-    guard let first = names.first else { return }
-    let remedy = keys.freeKey(like: key).map { "a line such as `key \($0.label) \(first)`" }
+    let unboundActionNames = keys.bindingsLeftWithoutKey(of: key).compactMap(\.name)
+    guard let first = unboundActionNames.first else { return }
+    let suggestedLine = keys.freeKey(like: key).map { "a line such as `key \($0.label) \(first)`" }
     parseErrors.append(
       LanguageError(
         line: line, column: column,
-        problem: "\(key.label) was the only key for \(names.joined(separator: ", "))",
-        expected: remedy))
+        problem: "\(key.label) was the only key for \(unboundActionNames.joined(separator: ", "))",
+        expected: suggestedLine))
   }
 }
 
 extension Model {
   /// Applies the user's display and input preferences.
-  package mutating func applyPreferences(_ requested: DisplayPreferences) {
-    if let theme = requested.theme { preferences.theme = theme }
-    preferences.followsTerminal = requested.theme == nil
-    preferences.hasMotion = requested.motion ?? true
-    preferences.hasMouse = requested.mouse ?? true
-    preferences.speed = requested.pace ?? .normal
-    preferences.keys = requested.keys
+  package mutating func applyPreferences(_ displayPreferences: DisplayPreferences) {
+    if let theme = displayPreferences.theme { preferences.theme = theme }
+    preferences.themeFollowsTerminal = displayPreferences.theme == nil
+    preferences.showsAnimations = displayPreferences.isAnimated ?? true
+    preferences.capturesMouse = displayPreferences.capturesMouse ?? true
+    preferences.speed = displayPreferences.playbackSpeed ?? .normal
+    preferences.keys = displayPreferences.keys
   }
 }

@@ -31,16 +31,16 @@ extension LegendDrawing {
 
   var notationEntries: [(mark: Span, meaning: String)] {
     let replicationProtocol: ReplicationProtocol = settings.protocol
-    let view: (mark: Span, meaning: String) =
+    let viewEntry: (mark: Span, meaning: String) =
       replicationProtocol.hasBallots
       ? (Span.symbol(word: "b1.2"), "ballot 1.2: round 1, owned by R2")
       : (
         Span.symbol(word: "v0"),
         "view 0, whose primary is R0 (R1 is the primary of view 1, and so on)"
       )
-    let size: String = replicationProtocol.toleratesOnlyCrashes ? "2f + 1" : "3f + 1"
-    let requests: [(mark: Span, meaning: String)] = [
-      view, (Span.symbol(word: "seq 3"), "sequence number 3"),
+    let clusterSizeFormula: String = replicationProtocol.toleratesOnlyCrashes ? "2f + 1" : "3f + 1"
+    let requestEntries: [(mark: Span, meaning: String)] = [
+      viewEntry, (Span.symbol(word: "seq 3"), "sequence number 3"),
       (
         Span.symbol(word: "A B C"),
         "requests, in the order of first proposal; the null request is shown as null or -"
@@ -51,7 +51,7 @@ extension LegendDrawing {
       ),
       (Span.symbol(word: "3A"), "sequence number 3 with request A, where space is short"),
     ]
-    let general: [(mark: Span, meaning: String)] = [
+    let generalEntries: [(mark: Span, meaning: String)] = [
       (Span.symbol(word: "T=500ms"), "this replica has its own view-change timeout"),
       (Span.symbol(word: "alice/3"), "alice's request with timestamp 3"),
       (Span.symbol(word: "#31"), "message 31; each recipient's copy has its own number"),
@@ -61,7 +61,7 @@ extension LegendDrawing {
       ),
       (
         Span.symbol(word: "f"),
-        "the number of faulty replicas tolerated, which takes at least \(size) replicas"
+        "the number of faulty replicas tolerated, which takes at least \(clusterSizeFormula) replicas"
       ),
       (
         Span.symbol(word: "faulty"),
@@ -69,20 +69,20 @@ extension LegendDrawing {
           + "more can stop progress, but only too many Byzantine ones endanger safety"
       ),
     ]
-    let epochs: [(mark: Span, meaning: String)] =
+    let epochEntries: [(mark: Span, meaning: String)] =
       replicationProtocol.hasReconfiguration
       ? [(Span.symbol(word: "e1"), "epoch 1; an epoch is the period between two reconfigurations")]
       : []
-    return requests + voteEntries + general + epochs
+    return requestEntries + voteEntries + generalEntries + epochEntries
   }
 
   private var voteEntries: [(mark: Span, meaning: String)] {
     guard settings.protocol.hasCertificates else {
-      let votes: String = "\(settings.protocol.voteKind.rawValue) messages"
+      let voteMessagesText: String = "\(settings.protocol.voteKind.rawValue) messages"
       return [
         (
           Span.symbol(word: "1/2"),
-          "\(votes) that the \(formatter.terms.primary) has received and needs"
+          "\(voteMessagesText) that the \(formatter.terms.primary) has received and needs"
         )
       ]
     }
@@ -99,7 +99,7 @@ extension LegendDrawing {
           + "a replica accepts only sequence numbers above h and up to H"
       ),
       (
-        Span.symbol(word: text(glyphs.tick) + text(glyphs.empty)),
+        Span.symbol(word: text(glyphs.tallyMark) + text(glyphs.empty)),
         "executed and unexecuted sequence numbers between the watermarks, "
           + "which advance when a checkpoint becomes stable"
       ),
@@ -107,7 +107,7 @@ extension LegendDrawing {
   }
 
   var comparisonEntries: [(mark: Span, meaning: String)] {
-    let phases: [(mark: Span, meaning: String)] = [
+    let phaseEntries: [(mark: Span, meaning: String)] = [
       (
         Span.symbol(word: "3A PCX"),
         "seq 3 with request A is prepared (P), committed (C) and executed (X); "
@@ -118,7 +118,7 @@ extension LegendDrawing {
     var lines: [(mark: Span, meaning: String)] = [
       (Span.symbol(glyphs.differs, Style(.notice, .bold)), "differs between the two branches")
     ]
-    if settings.protocol.hasCertificates { lines += phases }
+    if settings.protocol.hasCertificates { lines += phaseEntries }
     lines.append((Span.symbol(word: "exec 3"), "the last executed sequence number is 3"))
     return lines
   }

@@ -1,7 +1,7 @@
 internal import Cells
 
 /// A titled section of the legend, listing symbols and their meanings.
-struct LegendChapter {
+struct LegendSection {
   let title: String
   let lines: [(mark: Span, meaning: String)]
 }
@@ -10,17 +10,17 @@ struct LegendChapter {
 struct LegendDrawing: Drawing {
   let scene: Scene
 
-  var legend: [LegendChapter] {
+  var legend: [LegendSection] {
     Tab.allCases.flatMap { $0.definition.legend(scene) } + [
-      LegendChapter(title: "Symbols in lists and bars", lines: listMarks),
-      LegendChapter(title: "Symbols on the timeline bar", lines: timeMarks),
-      LegendChapter(title: "Letters for message types", lines: messageKindEntries),
-      LegendChapter(title: "Letters and numbers", lines: notationEntries),
-      LegendChapter(title: "Symbols in the branch comparison", lines: comparisonEntries),
+      LegendSection(title: "Symbols in lists and bars", lines: listSymbolEntries),
+      LegendSection(title: "Symbols on the timeline bar", lines: timelineSymbolEntries),
+      LegendSection(title: "Letters for message types", lines: messageKindEntries),
+      LegendSection(title: "Letters and numbers", lines: notationEntries),
+      LegendSection(title: "Symbols in the branch comparison", lines: comparisonEntries),
     ]
   }
 
-  private var listMarks: [(mark: Span, meaning: String)] {
+  private var listSymbolEntries: [(mark: Span, meaning: String)] {
     [
       (Span.symbol(glyphs.arrowRight, Style(.focus)), "the selected row"),
       (
@@ -28,16 +28,16 @@ struct LegendDrawing: Drawing {
         "more rows above or below; before a number, the arrow keys change that number"
       ),
       (
-        Span.symbol(glyphs.full, Style(.focus)),
+        Span.symbol(glyphs.barFilled, Style(.focus)),
         "the visible part of a list, or the filled part of a bar"
       ),
-      (Span.symbol(glyphs.shade), "the unfilled part of a bar"),
-      (Span.symbol(glyphs.margin, Style(.lesson)), "lesson text"),
+      (Span.symbol(glyphs.barUnfilled), "the unfilled part of a bar"),
+      (Span.symbol(glyphs.marginBar, Style(.lesson)), "lesson text"),
       (Span.symbol(glyphs.ellipsis), "truncated text"),
     ]
   }
 
-  private var timeMarks: [(mark: Span, meaning: String)] {
+  private var timelineSymbolEntries: [(mark: Span, meaning: String)] {
     let marks: [(TimelineMark, String)] = [
       (.currentStep, "the current step"), (.view(1), "view 1 starts"),
       (.viewChange, "a view change is in progress"),

@@ -4,7 +4,7 @@ package import PBFT
 /// The semantic categories of text that the tabs draw; a theme maps each one to colours.
 extension Role {
   /// Dimmed text of secondary importance.
-  package static let quiet = Role(1)
+  package static let muted = Role(1)
   package static let header = Role(2)
   /// An urgent warning in the header.
   package static let alert = Role(3)
@@ -21,7 +21,7 @@ extension Role {
   /// Checkpoints, and the messages that help lagging replicas catch up.
   package static let maintenance = Role(12)
   /// Success, such as an executed request, an accepted result or a met condition.
-  package static let done = Role(13)
+  package static let success = Role(13)
   /// The primary or leader.
   package static let leader = Role(14)
   /// The caption at the start of a row.
@@ -62,8 +62,8 @@ extension Role {
 }
 
 extension Style {
-  static let quiet = Style(.quiet)
+  static let muted = Style(.muted)
   static let label = Style(.label)
   static let fault = Style(.fault, .bold)
-  static let done = Style(.done)
+  static let success = Style(.success)
 }

@@ -10,9 +10,10 @@ extension Scene {
   ///
   /// The colour follows the request's letter (A, B, …). A digest without a letter is coloured by
   /// its index in `unlabelledDigests`, or else is plain.
-  func role(of digest: Digest?, among others: [Digest] = []) -> Role {
+  func role(of digest: Digest?, among unlabelledDigests: [Digest] = []) -> Role {
     guard let digest, digest != Batch.null.digest,
-      let index = formatter.digests.firstIndex(of: digest) ?? others.firstIndex(of: digest)
+      let index = formatter.labelledDigests.firstIndex(of: digest)
+        ?? unlabelledDigests.firstIndex(of: digest)
     else { return .plain }
     return Role(request: index)
   }
@@ -34,14 +35,15 @@ extension Scene {
     var spans: [Span] = []
     var rest: Substring = span.text[...]
     while let first = rest.first {
-      let run: Substring = rest.prefix { $0.isUppercase == first.isUppercase }
-      rest = rest[run.endIndex...]
+      let sameCaseRun: Substring = rest.prefix { $0.isUppercase == first.isUppercase }
+      rest = rest[sameCaseRun.endIndex...]
       // A letter followed by a digit, such as R1, names a replica even if a request has the label
       // R.
-      let index: Int? = rest.first?.isNumber == true ? nil : names.firstIndex { $0 == run }
+      let index: Int? = rest.first?.isNumber == true ? nil : names.firstIndex { $0 == sameCaseRun }
       spans.append(
         Span(
-          String(run), index.map { Style(role(of: digests[$0]), span.style.emphasis) } ?? span.style
+          String(sameCaseRun),
+          index.map { Style(role(of: digests[$0]), span.style.emphasis) } ?? span.style
         ))
     }
     return spans

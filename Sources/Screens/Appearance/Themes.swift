@@ -21,35 +21,35 @@ package enum Themes {
 
   package static let dark = Theme(
     name: "dark",
-    indexed256: table(
+    indexed256: attributeTable(
       background: 234,
       Colours(
-        plain: 252, quiet: 246, headerText: 255, headerBackground: 24, frame: 243, focus: 255,
+        plain: 252, muted: 246, headerText: 255, headerBackground: 24, frame: 243, focus: 255,
         prePrepare: 75, prepare: 178, commit: 49, viewChange: 225, fault: 167, client: 250,
         maintenance: 147, leader: 220, label: 110, key: 222, lesson: 230,
-        digests: [51, 208, 135, 230])),
+        requestColours: [51, 208, 135, 230])),
     sixteen: sixteenOnDark, monochrome: monochrome)
 
   package static let light = Theme(
     name: "light",
-    indexed256: table(
+    indexed256: attributeTable(
       background: 231,
       Colours(
-        plain: 234, quiet: 241, headerText: 231, headerBackground: 24, frame: 244, focus: 16,
+        plain: 234, muted: 241, headerText: 231, headerBackground: 24, frame: 244, focus: 16,
         prePrepare: 27, prepare: 130, commit: 23, viewChange: 54, fault: 88, client: 238,
         maintenance: 60, leader: 94, label: 24, key: 94, lesson: 18,
-        digests: [26, 131, 52, 17])),
+        requestColours: [26, 131, 52, 17])),
     sixteen: sixteenOnLight, monochrome: monochrome)
 
   package static let highContrast = Theme(
     name: "high-contrast",
-    indexed256: table(
+    indexed256: attributeTable(
       background: 16,
       Colours(
-        plain: 231, quiet: 251, headerText: 16, headerBackground: 231, frame: 250, focus: 231,
+        plain: 231, muted: 251, headerText: 16, headerBackground: 231, frame: 250, focus: 231,
         prePrepare: 75, prepare: 226, commit: 49, viewChange: 225, fault: 203, client: 231,
         maintenance: 189, leader: 220, label: 231, key: 228, lesson: 231,
-        digests: [51, 178, 141, 230])),
+        requestColours: [51, 178, 141, 230])),
     sixteen: sixteenOnDark, monochrome: monochrome)
 
   /// A theme without colour, even on a colour terminal.
@@ -61,20 +61,20 @@ package enum Themes {
   ///
   /// All indices are 16 or above, because those colours are the same on every terminal.
   private struct Colours {
-    let plain, quiet, headerText, headerBackground, frame, focus: UInt8
+    let plain, muted, headerText, headerBackground, frame, focus: UInt8
     let prePrepare, prepare, commit, viewChange, fault, client: UInt8
     let maintenance, leader, label, key, lesson: UInt8
     /// The four colours that are assigned to requests in turn.
-    let digests: [UInt8]
+    let requestColours: [UInt8]
   }
 
   /// Builds a theme's table of text attributes, indexed by `Role.rawValue`.
-  private static func table(background: UInt8, _ colours: Colours) -> [TextAttributes] {
+  private static func attributeTable(background: UInt8, _ colours: Colours) -> [TextAttributes] {
     func attributes(_ colour: UInt8, _ emphasis: Emphasis = []) -> TextAttributes {
       TextAttributes(.index(colour), on: .index(background), emphasis: emphasis)
     }
     return [
-      attributes(colours.plain), attributes(colours.quiet),
+      attributes(colours.plain), attributes(colours.muted),
       TextAttributes(
         .index(colours.headerText), on: .index(colours.headerBackground), emphasis: .bold),
       TextAttributes(.index(background), on: .index(colours.fault), emphasis: .bold),
@@ -85,7 +85,7 @@ package enum Themes {
       attributes(colours.leader, .bold),
       attributes(colours.label), attributes(colours.key, .bold), attributes(colours.lesson, .bold),
       attributes(colours.key),
-    ] + colours.digests.map { attributes($0, .bold) }
+    ] + colours.requestColours.map { attributes($0, .bold) }
   }
 
   /// The table for dark terminals with 8 or 16 colours; it keeps the terminal's own background.

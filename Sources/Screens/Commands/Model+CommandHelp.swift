@@ -25,21 +25,21 @@ extension Model {
     // If the topic is both a key binding's name and a command alias, prefer the key binding, except
     // in the line-based `--plain` mode.
     if guide?.name != topic, !display.isPlainMode || guide == nil,
-      let entry = keyEntry(named: topic),
-      entry.command == nil || guide == nil
+      let binding = keyBinding(named: topic),
+      binding.command == nil || guide == nil
     {
-      let example: String = command(of: entry) ?? topic
-      return ["\(topic): \(entry.effect)"]
-        + (display.isPlainMode && entry.command == nil
+      let example: String = command(of: binding) ?? topic
+      return ["\(topic): \(binding.actionDescription)"]
+        + (display.isPlainMode && binding.command == nil
           ? ["this works only in the full-screen display"]
-          : ["syntax: \(example)", "example: \(example)"]) + keyLines([entry])
+          : ["syntax: \(example)", "example: \(example)"]) + keyLines([binding])
     }
     guard let guide else { return nil }
-    let entries: [KeyBinding] = keys.table.filter {
+    let bindings: [KeyBinding] = keys.table.filter {
       $0.group.tab == nil && ($0.command ?? $0.hint).split(separator: " ")[0] == guide.name
     }
     return (guide.name == firstWord ? [] : ["`\(topic)` is done with `\(guide.name)`"])
-      + guide.lines(in: promptContext) + keyLines(entries.prefix(1))
+      + guide.lines(in: promptContext) + keyLines(bindings.prefix(1))
   }
 
   func noHelpMessage(on topic: String) -> String {
@@ -48,17 +48,17 @@ extension Model {
 
   /// Returns the current tab's key binding that `words` names, by its on-screen hint or by its name
   /// in the settings file.
-  func keyEntry(named words: String) -> KeyBinding? {
+  func keyBinding(named words: String) -> KeyBinding? {
     let name: String = words.lowercased().split(whereSeparator: " -_".contains).joined(
       separator: "-")
-    return keys.table.first { entry in
-      entry.action != .palette && (entry.group.tab ?? tab) == tab
-        && (entry.name == name || Tab.typedForm(entry.hint) == name)
+    return keys.table.first { binding in
+      binding.action != .palette && (binding.group.tab ?? tab) == tab
+        && (binding.name == name || Tab.typedForm(binding.hint) == name)
     }
   }
 
-  private func keyLines(_ entries: some Sequence<KeyBinding>) -> [String] {
-    display.isPlainMode ? [] : entries.filter { !$0.keys.isEmpty }.map { "key: \($0.label)" }
+  private func keyLines(_ bindings: some Sequence<KeyBinding>) -> [String] {
+    display.isPlainMode ? [] : bindings.filter { !$0.keys.isEmpty }.map { "key: \($0.label)" }
   }
 
   private static var commandList: [String] {

@@ -13,8 +13,8 @@ extension Model {
     } catch {
       // A typed name can trigger a key binding. Space's binding, `run`, is excluded: that key also
       // advances the tour and lessons, whereas typing `run` should only run the simulation.
-      if let entry = bindingWithoutCommand(line), entry.action != .advance {
-        return perform(entry, typed: line)
+      if let binding = bindingWithoutCommand(line), binding.action != .advance {
+        return perform(binding, typed: line)
       }
       return interpret(line, rejectedWith: error)
     }
@@ -23,15 +23,15 @@ extension Model {
   /// Performs the action of a key binding whose name the user typed.
   ///
   /// If the name is ambiguous, a notice mentions the other command that the user may have meant.
-  private mutating func perform(_ entry: KeyBinding, typed line: String) -> UpdateEffect {
-    let effect: UpdateEffect = performTyped(entry.action)
-    if let alternativeHint = Self.otherMeanings[line.lowercased().filter(\.isLetter)] {
+  private mutating func perform(_ binding: KeyBinding, typed line: String) -> UpdateEffect {
+    let effect: UpdateEffect = performTyped(binding.action)
+    if let alternativeHint = Self.hintsForAmbiguousNames[line.lowercased().filter(\.isLetter)] {
       notice = Notice(alternativeHint + (notice.map { "; " + $0.text } ?? ""))
     }
     return effect
   }
 
-  private static let otherMeanings: [String: String] = [
+  private static let hintsForAmbiguousNames: [String: String] = [
     "status": "`where` shows the cluster's status",
     "viewchange": "`force view change` starts a view change",
   ]
@@ -39,7 +39,7 @@ extension Model {
   private mutating func interpret(_ line: String, rejectedWith rejection: LanguageError)
     -> UpdateEffect
   {
-    if isBareAnswer(line) { return execute(line: "answer \(line)") }
+    if isAnswerWithoutKeyword(line) { return execute(line: "answer \(line)") }
     do throws(LanguageError) {
       let commands: [PromptCommand] = try PromptCommand.interpreting(
         line, rejectedWith: rejection, in: promptContext)
@@ -48,10 +48,10 @@ extension Model {
       return effect
     } catch {
       // Fall back to the name that a key binding has in the settings file, such as `run back`.
-      if let entry = keyEntry(named: String(line.trimmingPrefix("toggle "))),
-        entry.command == nil || entry.group == .time
+      if let binding = keyBinding(named: String(line.trimmingPrefix("toggle "))),
+        binding.command == nil || binding.group == .time
       {
-        return perform(entry, typed: line)
+        return perform(binding, typed: line)
       }
       prompt.error = error
       return .none
@@ -62,18 +62,18 @@ extension Model {
   /// effect.
   mutating func execute(_ commands: [PromptCommand]) -> UpdateEffect {
     guard commands.count > 1 else { return execute(commands[0]) }
-    var updated: Model = self
+    var updatedModel: Model = self
     for command in commands {
-      _ = updated.execute(command)
-      if let rejection = updated.prompt.rejection {
+      _ = updatedModel.execute(command)
+      if let rejection = updatedModel.prompt.rejection {
         prompt.rejection = rejection
         return .none
       }
     }
-    let isBranching: Bool = updated.history.branches.count > history.branches.count
-    updated.notice = isBranching ? Notice("on a new branch, keeping the old one") : nil
-    updated.playback.undoLog.record(from: history.step, in: updated.history)
-    self = updated
+    let didCreateBranch: Bool = updatedModel.history.branches.count > history.branches.count
+    updatedModel.notice = didCreateBranch ? Notice("on a new branch, keeping the old one") : nil
+    updatedModel.playback.undoLog.record(from: history.step, in: updatedModel.history)
+    self = updatedModel
     return .none
   }
 
@@ -133,14 +133,15 @@ extension Model {
       }
     case .time(let command):
       begin(typed: PendingWork(command, in: history))
-    case .stop(nil): return execute(ScreenCommand.word(.pause))
+    case .stop(nil): return execute(ScreenCommand.simple(.pause))
     case .say, .stop:
       prompt.rejection = "say and stop can only be used in a lesson file; try `note \"Look here.\"`"
     case .lesson(.show(let tabSelection)): switchTab(to: tabSelection)
     case .lesson(.focus(let replica)):
       select(replica)
       notice = Notice("\(replica) is selected")
-    case .lesson(.big(let isBig)): return performTyped(isBig ? .bigger : .smaller)
+    case .lesson(.largeLayout(let isBig)):
+      return performTyped(isBig ? .enterBigMode : .leaveBigMode)
     case .lesson(let line):
       prompt.rejection = "\(line.text.prefix { $0 != " " }) can only be used in a lesson file"
     }
@@ -159,7 +160,7 @@ extension Model {
     var context: PromptContext = PromptContext(world)
     context.undoSteps = playback.undoLog.stepsBack(in: history)
     context.redoSteps = playback.undoLog.stepsForward(in: history)
-    context.tab = tab.typedTitle
+    context.currentTabName = tab.typedTitle
     return context
   }
 
@@ -178,10 +179,10 @@ extension Model {
     let text: String = Self.canonicalText(of: commands)
     if let rejection = prompt.rejection {
       (prompt.rejection, notice) = ("\(text): \(rejection)", nil)
-    } else if let answer = notice {
-      guard !answer.text.hasPrefix(text) else { return }
-      let combined: String = "\(text): \(answer.text)"
-      notice = answer.isError ? Notice(error: combined) : Notice(combined)
+    } else if let currentNotice = notice {
+      guard !currentNotice.text.hasPrefix(text) else { return }
+      let prefixedText: String = "\(text): \(currentNotice.text)"
+      notice = currentNotice.isError ? Notice(error: prefixedText) : Notice(prefixedText)
     } else {
       notice = Notice(text)
     }
@@ -194,30 +195,31 @@ extension Model {
   mutating func execute(_ command: ScreenCommand) -> UpdateEffect {
     switch command {
     case .help(let topic): return showHelp(on: topic)
-    case .word(let word): return execute(word)
+    case .simple(let word): return execute(word)
     case .state(let replica):
       select(replica)
-      return perform(.state)
+      return perform(.showReplicaState)
     case .log(let replica):
       select(replica)
       (cursor.tab, display.isZoomed) = (.cluster, false)
       return perform(.zoom)
     case .theme(let name):
-      (preferences.theme, preferences.followsTerminal) = (
+      (preferences.theme, preferences.themeFollowsTerminal) = (
         Themes.named(name) ?? preferences.theme, false
       )
     case .pace(let word):
       preferences.speed = Speed.allCases.first { $0.label == word } ?? preferences.speed
-    case .turn(.ascii, let isOn): preferences.glyphs = isOn ? .ascii : .unicode
-    case .turn(.motion, let isOn): preferences.hasMotion = isOn
-    case .turn(.details, let isOn): display.wantsDetails = isOn
-    case .turn(.mouse, let isOn): if isOn != preferences.hasMouse { return performTyped(.mouse) }
+    case .setOption(.ascii, let isOn): preferences.glyphs = isOn ? .ascii : .unicode
+    case .setOption(.motion, let isOn): preferences.showsAnimations = isOn
+    case .setOption(.details, let isOn): display.wantsDetails = isOn
+    case .setOption(.mouse, let isOn):
+      if isOn != preferences.capturesMouse { return performTyped(.toggleMouse) }
     }
     (overlay, notice) = (nil, Notice(command.text))
     return .none
   }
 
-  private mutating func execute(_ word: ScreenCommand.Word) -> UpdateEffect {
+  private mutating func execute(_ word: ScreenCommand.SimpleCommand) -> UpdateEffect {
     switch word {
     case .play where playback.direction == .forwards: overlay = nil
     case .play: return performTyped(.runOrPause)
@@ -226,7 +228,8 @@ extension Model {
       // While a question is unanswered, hide the last two lines. They name the next event and what
       // the cluster is waiting for, which could reveal the answer.
       let hiddenLineCount: Int = activeQuestion?.isRevealed == false ? 2 : 0
-      window = TextWindow(title: "where", lines: commentary.whereLines.dropLast(hiddenLineCount))
+      window = TextWindow(
+        title: "where", lines: commentary.statusReportLines.dropLast(hiddenLineCount))
     case .saveAndQuit where !library.isAutosaved:
       prompt.rejection = "this session is not autosaved; try `save \"session.pbft\"`, then `quit`"
     case .quit, .saveAndQuit: return performTyped(.quit)
@@ -236,7 +239,7 @@ extension Model {
     case .zoom: return performTyped(.zoom)
     case .redraw: return performTyped(.redraw)
     case .picture: return performTyped(.screenshot)
-    case .faults: return performTyped(.faults)
+    case .faults: return performTyped(.faultMenu)
     case .invariants: return performTyped(.invariants)
     case .legend: return performTyped(.legend)
     case .tour: return performTyped(.tour)
@@ -265,12 +268,12 @@ extension Model {
     guard let selectedTab = Tab(tabSelection) else { return }
     guard world.isAvailable(selectedTab) else { return showError(world.pbftOnlyMessage) }
     start(on: selectedTab)
-    if tabSelection.text != selectedTab.word { show(tabSelection) }
+    if tabSelection.text != selectedTab.stableName { show(tabSelection) }
   }
 }
 
 extension Tab {
   init?(_ tabSelection: TabSelection) {
-    self.init(word: String(tabSelection.text.prefix { $0 != " " }))
+    self.init(stableName: String(tabSelection.text.prefix { $0 != " " }))
   }
 }

@@ -6,13 +6,13 @@ struct PastedLines: Hashable, Sendable {
   let count: Int
   /// The number of lines that have been entered so far.
   fileprivate(set) var enteredCount = 0
-  fileprivate var rest: ArraySlice<String>
+  fileprivate var remainingLines: ArraySlice<String>
 
   /// Splits a text into its non-blank lines.
   init(_ text: String) {
-    rest =
+    remainingLines =
       TextLines(text).filter { !TextLines.isBlank($0) }.map { Typography.tidied($0).trimmed }[...]
-    count = rest.count
+    count = remainingLines.count
   }
 }
 
@@ -33,27 +33,27 @@ extension Model {
     }
     let lines = PastedLines(prompt.text + text)
     guard lines.count > 0 else { return .none }
-    (pending.pasted, pending.completedSteps, notice) = (lines, 0, nil)
-    return pending.runsWorkInSlices ? .none : enterPasted()
+    (pending.pastedLines, pending.completedStepCount, notice) = (lines, 0, nil)
+    return pending.runsWorkInSlices ? .none : runPastedLines()
   }
 
   /// Runs pasted lines until one starts long-running work, fails, or returns an effect for the
   /// event loop.
-  mutating func enterPasted() -> UpdateEffect {
-    while pending.work == nil, pending.search == nil, var lines = pending.pasted {
+  mutating func runPastedLines() -> UpdateEffect {
+    while pending.work == nil, pending.search == nil, var lines = pending.pastedLines {
       if lines.enteredCount > 0, let problem = lastLineProblem {
         reportPasteFailure(problem, at: lines)
         return .none
       }
-      guard let line = lines.rest.popFirst() else {
-        pending.pasted = nil
+      guard let line = lines.remainingLines.popFirst() else {
+        pending.pastedLines = nil
         let lastResult = notice.map { " (last result: \($0.text))" } ?? ""
         if overlay == nil || isPromptOpen { overlay = nil }
         notice = Notice("ran \(pluralised(lines.count, "pasted line"))\(lastResult)")
         return .none
       }
       lines.enteredCount += 1
-      pending.pasted = lines
+      pending.pastedLines = lines
       (overlay, notice) = (.prompt, nil)
       prompt.replace(with: line)
       guard line.utf8.count <= Self.maxLineLength else {
@@ -61,8 +61,8 @@ extension Model {
           "the line has \(line.utf8.count) bytes, but the limit is \(Self.maxLineLength)"
         continue
       }
-      let effect = enter()
-      if effect == .quit { pending.pasted = nil }
+      let effect = submitPrompt()
+      if effect == .quit { pending.pastedLines = nil }
       if effect != .none || pending.runsWorkInSlices { return effect }
     }
     return .none
@@ -82,23 +82,23 @@ extension Model {
   /// Stops running pasted lines, leaves the failed line in the prompt, and reports how many ran or
   /// were skipped.
   private mutating func reportPasteFailure(_ message: String, at lines: PastedLines) {
-    pending.pasted = nil
+    pending.pastedLines = nil
     overlay = .prompt
     if prompt.error == nil { prompt.rejection = message }
-    let skippedCount = lines.rest.count
+    let skippedCount = lines.remainingLines.count
     guard lines.count > 1 else { return }
-    prompt.remark =
+    prompt.pasteFailureNote =
       "ran \(lines.enteredCount - 1) of \(lines.count) pasted lines before this one failed"
       + (skippedCount == 0 ? "" : "; skipped the remaining \(skippedCount)")
   }
 
   /// Discards the remaining pasted lines, and reports how many were skipped.
   mutating func cancelPastedLines() {
-    guard let lines = pending.pasted else { return }
-    pending.pasted = nil
-    if !lines.rest.isEmpty {
+    guard let lines = pending.pastedLines else { return }
+    pending.pastedLines = nil
+    if !lines.remainingLines.isEmpty {
       notice = Notice(
-        "\(notice?.text ?? "stopped") (skipped \(lines.rest.count) of \(lines.count) pasted lines)"
+        "\(notice?.text ?? "stopped") (skipped \(lines.remainingLines.count) of \(lines.count) pasted lines)"
       )
     }
   }

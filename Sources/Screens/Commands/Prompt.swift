@@ -9,14 +9,14 @@ package struct Prompt: Hashable, Sendable {
   package internal(set) var text = ""
   /// The index of the suggestion that is selected with the arrow keys; nil while the user is
   /// typing.
-  package internal(set) var choice: Int?
+  package internal(set) var selectedIndex: Int?
   /// The parse error of the last entered line.
   package internal(set) var error: LanguageError?
   /// The reason why the entered line was rejected, other than a parse error.
   package internal(set) var rejection: String?
   /// If the failed line was pasted with others, a note on how many of those lines ran and how many
   /// were skipped.
-  package internal(set) var remark: String?
+  package internal(set) var pasteFailureNote: String?
 
   /// The maximum line length, which fits a `note "…"` command with the longest allowed text.
   ///
@@ -55,64 +55,69 @@ package struct Prompt: Hashable, Sendable {
   }
 
   private mutating func clearSelectionAndErrors() {
-    choice = nil
+    selectedIndex = nil
     error = nil
     rejection = nil
-    remark = nil
+    pasteFailureNote = nil
   }
 }
 
 /// One line that the command palette offers: a key binding or a completion.
 enum PaletteItem: Hashable, Sendable {
   case key(KeyBinding)
-  case word(Completion)
+  case completion(Completion)
 }
 
 extension Model {
   /// The completions for the text at the prompt.
-  var candidates: [Completion] {
+  var promptCompletions: [Completion] {
     let formatter = EventFormatter(world)
     let context = CompletionContext(
       vocabulary: Vocabulary(world.configuration),
       messages: world.inFlight.map {
-        .init($0.id, "\(formatter.short($0.message)) \($0.from)>\($0.to)")
+        .init($0.id, "\(formatter.shortLabel($0.message)) \($0.from)>\($0.to)")
       },
-      requests: world.clients.compactMap { $0.outstanding.map { RequestName($0) } },
+      requests: world.clients.compactMap { $0.outstandingRequest.map { RequestName($0) } },
       digestCount: world.requestLabels.count, branches: history.branches.map(\.name),
       scenarios: library.demos.map { Completion($0.name, $0.title) },
-      optionalKinds: Message.Kind.all(under: world.settings).filter(Message.Kind.optional.contains))
+      optionalKinds: Message.Kind.all(under: world.settings).filter(
+        Message.Kind.optimisationKinds.contains))
     return completions(for: prompt.text, in: context)
   }
 
   /// The items in the command palette: the matching key bindings, followed by the completions.
-  var choices: [PaletteItem] { keyEntries.map(PaletteItem.key) + candidates.map(PaletteItem.word) }
+  var paletteItems: [PaletteItem] {
+    matchingKeyBindings.map(PaletteItem.key) + promptCompletions.map(PaletteItem.completion)
+  }
 
   /// The key bindings that match the typed text; those whose on-screen hint begins with that text
   /// come first.
-  private var keyEntries: [KeyBinding] {
-    let typed = prompt.text.lowercased()
-    guard !typed.contains(" ") else { return [] }
-    let entries = keys.table.filter {
+  private var matchingKeyBindings: [KeyBinding] {
+    let typedText = prompt.text.lowercased()
+    guard !typedText.contains(" ") else { return [] }
+    let bindings = keys.table.filter {
       $0.action != .palette && $0.action != .close && ($0.group.tab ?? tab) == tab
     }
-    if typed.isEmpty { return entries }
-    let hintMatches = entries.filter { $0.hint.lowercased().hasPrefix(typed) }
-    let otherMatches = entries.filter { entry in
-      !hintMatches.contains(entry)
-        && (entry.command?.hasPrefix(typed) == true
-          || entry.help.split(separator: " ").contains { $0.lowercased().hasPrefix(typed) })
+    if typedText.isEmpty { return bindings }
+    let hintMatches = bindings.filter { $0.hint.lowercased().hasPrefix(typedText) }
+    let otherMatches = bindings.filter { binding in
+      !hintMatches.contains(binding)
+        && (binding.command?.hasPrefix(typedText) == true
+          || binding.helpText.split(separator: " ").contains {
+            $0.lowercased().hasPrefix(typedText)
+          })
     }
     return hintMatches + otherMatches
   }
 
   /// Returns the command equivalent to a key binding, filled in with the selected replica and
   /// message.
-  func command(of entry: KeyBinding) -> String? {
-    if entry.action == .onTab(RulesAction.toggle) {
-      return tabs[RulesTab.self].switchCommand(in: Scene(self))?.text
+  func command(of binding: KeyBinding) -> String? {
+    if binding.action == .onTab(RulesAction.toggle) {
+      return tabs[RulesTab.self].toggleCommand(in: Scene(self))?.text
     }
     let id: Int? = selection.copies.compactMap(\.id).first ?? world.inFlight.first?.id
-    return entry.command?.replacing("R0", with: replica.description).replacing(
+    return binding.command?.replacing("R0", with: replica.description).replacing(
       "#1", with: "#\(id ?? 1)")
   }
 
@@ -138,10 +143,10 @@ extension Model {
   mutating func handlePaletteKey(_ key: Key) -> UpdateEffect {
     switch key {
     case .escape: overlay = nil
-    case .enter: return enter()
+    case .enter: return submitPrompt()
     case .tab: complete()
-    case .up: moveChoice(-1)
-    case .down: moveChoice(1)
+    case .up: movePaletteSelection(-1)
+    case .down: movePaletteSelection(1)
     case .left: chooseColumn(ofKeys: true)
     case .right: chooseColumn(ofKeys: false)
     // Backspace on an empty line does not close the prompt, in case the user holds the key too
@@ -160,14 +165,15 @@ extension Model {
 
   /// Completes the line with the selected item or, if none is selected, with the first completion.
   private mutating func complete() {
-    let choices = choices
-    let first = choices.first { if case .word = $0 { true } else { false } } ?? choices.first
-    let chosen = prompt.choice.flatMap { $0 < choices.count ? choices[$0] : nil }
-    switch chosen ?? first {
-    case .word(let word): complete(with: word)
-    case .key(let entry):
-      guard let command = command(of: entry) else {
-        prompt.rejection = "\(entry.hint) has no command form; press Enter or use its key"
+    let choices = paletteItems
+    let defaultItem =
+      choices.first { if case .completion = $0 { true } else { false } } ?? choices.first
+    let selectedItem = prompt.selectedIndex.flatMap { $0 < choices.count ? choices[$0] : nil }
+    switch selectedItem ?? defaultItem {
+    case .completion(let word): complete(with: word)
+    case .key(let binding):
+      guard let command = command(of: binding) else {
+        prompt.rejection = "\(binding.hint) has no command form; press Enter or use its key"
         return
       }
       prompt.replace(with: command)
@@ -176,23 +182,23 @@ extension Model {
   }
 
   /// Selects the first item in the column of key bindings, or in the column of completions.
-  private mutating func chooseColumn(ofKeys isKeys: Bool) {
-    let choices = choices
-    let index = choices.firstIndex { if case .key = $0 { isKeys } else { !isKeys } }
-    if let index { prompt.choice = index }
+  private mutating func chooseColumn(ofKeys isKeyColumn: Bool) {
+    let choices = paletteItems
+    let index = choices.firstIndex { if case .key = $0 { isKeyColumn } else { !isKeyColumn } }
+    if let index { prompt.selectedIndex = index }
   }
 
-  private mutating func moveChoice(_ distance: Int) {
-    let count = choices.count
+  private mutating func movePaletteSelection(_ distance: Int) {
+    let count = paletteItems.count
     guard count > 0 else { return }
-    let start = prompt.choice ?? (distance > 0 ? -1 : count)
-    prompt.choice = (start + distance + count) % count
+    let start = prompt.selectedIndex ?? (distance > 0 ? -1 : count)
+    prompt.selectedIndex = (start + distance + count) % count
   }
 
   /// Returns the line with a missing closing quotation mark added.
   private static func closingQuotation(_ line: String) -> String {
-    let endsCurly: Bool = line.hasSuffix("”") && !line.contains("“")
-    return isQuotationOpen(line) && !endsCurly ? line + "\"" : line
+    let endsWithCurlyQuote: Bool = line.hasSuffix("”") && !line.contains("“")
+    return isQuotationOpen(line) && !endsWithCurlyQuote ? line + "\"" : line
   }
 
   /// Whether the line ends inside a quoted string.
@@ -206,29 +212,29 @@ extension Model {
     return isOpen && !isEscaped
   }
 
-  mutating func enter() -> UpdateEffect {
-    if let choice = prompt.choice {
-      let choices = choices
+  mutating func submitPrompt() -> UpdateEffect {
+    if let choice = prompt.selectedIndex {
+      let choices = paletteItems
       guard choice < choices.count else { return .none }
       switch choices[choice] {
-      case .word(let word): complete(with: word)
-      case .key(let entry): return performTyped(entry.action)
+      case .completion(let word): complete(with: word)
+      case .key(let binding): return performTyped(binding.action)
       }
       return .none
     }
-    let typed = Self.closingQuotation(Typography.tidied(prompt.text))
-    guard typed.contains(where: { $0 != " " }) else {
+    let typedText = Self.closingQuotation(Typography.tidied(prompt.text))
+    guard typedText.contains(where: { $0 != " " }) else {
       overlay = nil
       return .none
     }
     (prompt.error, prompt.rejection) = (nil, nil)
-    return execute(line: typed)
+    return execute(line: typedText)
   }
 
   /// Returns the key binding whose on-screen hint equals the typed text, unless a prompt command
   /// does the same as that key.
-  func bindingWithoutCommand(_ typed: String) -> KeyBinding? {
-    let word = typed.trimmed.lowercased()
-    return keyEntries.first { $0.hint.lowercased() == word && command(of: $0) == nil }
+  func bindingWithoutCommand(_ typedText: String) -> KeyBinding? {
+    let word = typedText.trimmed.lowercased()
+    return matchingKeyBindings.first { $0.hint.lowercased() == word && command(of: $0) == nil }
   }
 }

@@ -4,10 +4,10 @@ internal import Simulation
 /// such as `run 5s`.
 struct UndoLog: Sendable {
   private struct Entry {
-    let start: Int
-    let end: Int
+    let startStep: Int
+    let endStep: Int
     /// The stable ID of the history branch that contains `endStep`.
-    let branch: Int
+    let branchID: Int
   }
 
   private var entries: [Entry] = []
@@ -19,25 +19,32 @@ struct UndoLog: Sendable {
     guard history.step > start else { return }
     if entries.count == Self.maxEntries { entries.removeFirst() }
     entries.append(
-      Entry(start: start, end: history.step, branch: Self.branch(at: history.step, in: history)))
+      Entry(
+        startStep: start, endStep: history.step,
+        branchID: Self.branchID(at: history.step, in: history)))
   }
 
   /// Returns how many steps `undo` goes back: those of the command that ended at the current step,
   /// or else 1.
-  func stepsBack(in history: History) -> Int { steps(in: history) { $0.end == history.step } }
+  func stepsBack(in history: History) -> Int {
+    stepCount(in: history) { $0.endStep == history.step }
+  }
 
   /// Returns how many steps `redo` goes forward: those of the command that began at the current
   /// step, or else 1.
-  func stepsForward(in history: History) -> Int { steps(in: history) { $0.start == history.step } }
-
-  private func steps(in history: History, where isMatch: (Entry) -> Bool) -> Int {
-    let entry: Entry? = entries.last {
-      isMatch($0) && $0.end <= history.end && $0.branch == Self.branch(at: $0.end, in: history)
-    }
-    return entry.map { $0.end - $0.start } ?? 1
+  func stepsForward(in history: History) -> Int {
+    stepCount(in: history) { $0.startStep == history.step }
   }
 
-  private static func branch(at step: Int, in history: History) -> Int {
+  private func stepCount(in history: History, where isMatch: (Entry) -> Bool) -> Int {
+    let entry: Entry? = entries.last {
+      isMatch($0) && $0.endStep <= history.end
+        && $0.branchID == Self.branchID(at: $0.endStep, in: history)
+    }
+    return entry.map { $0.endStep - $0.startStep } ?? 1
+  }
+
+  private static func branchID(at step: Int, in history: History) -> Int {
     history.branches[history.owner(of: step)].id
   }
 }

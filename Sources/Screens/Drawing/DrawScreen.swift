@@ -8,15 +8,16 @@ package func draw(_ model: Model, _ size: Size) -> CellBuffer {
   var buffer = CellBuffer(size: size)
   guard !size.isEmpty else { return buffer }
   guard model.display.meetsMinimumSize else {
-    drawTooSmall(&buffer, model)
+    drawTooSmallMessage(&buffer, model)
     return buffer
   }
   let parts = parts(of: model, size)
   for part in parts { part.draw(&buffer) }
   if model.lesson != nil, model.overlay == nil {
-    PointerDrawing(scene: Scene(model), tab: model.tabs[model.tab]).drawPointers(&buffer, parts)
+    LessonHighlightDrawing(scene: Scene(model), tab: model.tabs[model.tab]).drawHighlights(
+      &buffer, parts)
   }
-  if model.preferences.glyphs.isASCII { buffer.keepASCII() }
+  if model.preferences.glyphs.isASCII { buffer.replaceNonASCII() }
   return buffer
 }
 
@@ -28,34 +29,36 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
   let scene: Scene = Scene(model, highlightsReplica: selection == .replica(model.replica))
   // The Compare tab can display another protocol's simulation instead of the main one. The lesson
   // text and the timeline still use the main simulation's `scene`.
-  let compared: CompareTab? = model.tabs[model.tab] as? CompareTab
-  let displayedScene: Scene = compared?.openedScene(in: scene) ?? scene
+  let compareTab: CompareTab? = model.tabs[model.tab] as? CompareTab
+  let displayedScene: Scene = compareTab?.expandedScene(in: scene) ?? scene
   let (screen, body): (ScreenLayout, BodyLayout) = (ScreenLayout(size), BodyLayout(scene))
   let footer = FooterDrawing(
-    scene: scene, selection: selection, offers: model.offeredActions, filter: model.activeFilter,
+    scene: scene, selection: selection, offeredActions: model.offeredActions,
+    filter: model.activeFilter,
     hasWindow: model.overlay != nil)
-  let frame: [ScreenPart] = [
-    HeaderDrawing(scene: displayedScene, violatedProtocols: compared?.violatedProtocols ?? []).part(
-      screen.header),
+  let outerParts: [ScreenPart] = [
+    HeaderDrawing(scene: displayedScene, violatedProtocols: compareTab?.violatedProtocols ?? [])
+      .part(
+        screen.header),
     TabBarDrawing(scene: scene).part(screen.tabBar, named: "pages"),
     TimelineRowDrawing(scene: scene).part(screen.timeline, named: "timeline"),
     footer.part(screen.footer, named: "footer"),
   ]
   let commentary = CommentaryDrawing(
-    scene: displayedScene, notice: model.notice, progress: model.pending.progress)
+    scene: displayedScene, notice: model.notice, progressNotice: model.pending.progress)
   let lowerParts: [ScreenPart] = [
     ScreenPart("lesson", body.lesson) { LessonDrawing(scene: scene).drawLesson(&$0, body.lesson) },
-    ScreenPart("watched", body.watched) {
-      WatchDrawing(scene: scene).drawWatched(&$0, body.watched)
+    ScreenPart("watched", body.watchExpressions) {
+      WatchDrawing(scene: scene).drawWatchExpressions(&$0, body.watchExpressions)
     },
   ]
   let overlay: ScreenPart = ScreenPart(
-    "window", body.tabArea, isOverlay: true, click: { _ in .window }
+    "window", body.tabArea, isOverlay: true, hitTest: { _ in .window }
   ) {
     if let window = model.window { return window.draw(&$0, body.tabArea, scene) }
     PromptDrawing(model, scene).drawPalette(&$0, body.tabArea)
   }
-  return frame + model.tabs[model.tab].parts(displayedScene, body) + lowerParts
+  return outerParts + model.tabs[model.tab].parts(displayedScene, body) + lowerParts
     + commentary.parts(body)
     + (model.overlay == nil ? [] : [overlay])
 }
@@ -79,7 +82,7 @@ extension Model {
   }
 }
 
-private func drawTooSmall(_ buffer: inout CellBuffer, _ model: Model) {
+private func drawTooSmallMessage(_ buffer: inout CellBuffer, _ model: Model) {
   let (size, minimum) = (buffer.size, minimumBigModeSize)
   let lines = [
     "The terminal is too small.", "PBFTScope needs \(minimum.columns)x\(minimum.rows),",

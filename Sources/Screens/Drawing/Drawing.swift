@@ -26,6 +26,6 @@ protocol ClickableDrawing: Drawing {
 
 extension ClickableDrawing {
   func part(_ region: Region, named name: String = "page") -> ScreenPart {
-    ScreenPart(name, region, click: { target(at: $0, region) }) { draw(&$0, region) }
+    ScreenPart(name, region, hitTest: { target(at: $0, region) }) { draw(&$0, region) }
   }
 }

@@ -6,33 +6,34 @@ struct ListViewport {
   /// The number of items in the whole list.
   let count: Int
   /// The index of the item in the top row.
-  let first: Int
+  let firstVisibleIndex: Int
 
   /// Creates a viewport that is scrolled down by `offset` rows, but not past the end of the list.
   init(_ region: Region, count: Int, offset: Int) {
     (self.region, self.count) = (region, count)
-    first = max(min(offset, count - region.rows), 0)
+    firstVisibleIndex = max(min(offset, count - region.rows), 0)
   }
 
   /// Creates a viewport that centres the item at `index`, as far as the ends of the list allow.
   init(_ region: Region, count: Int, centring index: Int) {
-    self.init(region, count: count, offset: Self.first(centring: index, of: count, in: region.rows))
+    self.init(
+      region, count: count, offset: Self.startIndex(centring: index, of: count, in: region.rows))
   }
 
   /// Returns the first of `length` visible items when the item at `index` is centred, as far as the
   /// ends of the list allow.
-  static func first(centring index: Int, of count: Int, in length: Int) -> Int {
+  static func startIndex(centring index: Int, of count: Int, in length: Int) -> Int {
     max(min(index - length / 2, count - length), 0)
   }
 
-  var visibleIndices: Range<Int> { first..<min(first + region.rows, count) }
+  var visibleIndices: Range<Int> { firstVisibleIndex..<min(firstVisibleIndex + region.rows, count) }
 
   /// The row that shows a visible item.
-  func row(of index: Int) -> Region { region.row(index - first) }
+  func row(of index: Int) -> Region { region.row(index - firstVisibleIndex) }
 
   /// The item at a position on the screen, if any.
   func index(at position: Position) -> Int? {
-    let index: Int = first + position.y - region.y
+    let index: Int = firstVisibleIndex + position.y - region.y
     return region.contains(position) && index < count ? index : nil
   }
 }
@@ -51,7 +52,7 @@ extension Scene {
         ellipsis: usesEllipsis ? glyphs.ellipsis : nil)
       if index == selected { highlightSelectedRow(&buffer, row) }
     }
-    drawScrollArrows(&buffer, list.region, from: list.first, of: list.count)
+    drawScrollArrows(&buffer, list.region, from: list.firstVisibleIndex, of: list.count)
   }
 
   /// Draws scroll arrows to the right of a list that has more items above or below.
@@ -68,8 +69,8 @@ extension Scene {
   func drawSearch(_ buffer: inout CellBuffer, _ filter: TypedFilter, above details: Region) {
     let label: Span =
       filter.isEmpty
-      ? Span(" type in lower case to search ", .quiet)
-      : Span(" Search\(filter.suffix(glyphs)) ", Style(.focus))
+      ? Span(" type in lower case to search ", .muted)
+      : Span(" Search\(filter.titleSuffix(glyphs)) ", Style(.focus))
     buffer.put([label], at: details.origin.moved(down: -1), maxWidth: details.columns)
   }
 
@@ -77,19 +78,19 @@ extension Scene {
   func drawDetails(
     _ buffer: inout CellBuffer, _ lines: [[Span]], in region: Region, of parent: Region
   ) {
-    buffer.horizontalLine(
+    buffer.drawHorizontalLine(
       at: Position(x: parent.x, y: region.y - 1), length: parent.columns,
-      glyph: glyphs.light.horizontal, style: Style(.frame))
+      glyph: glyphs.lightLines.horizontal, style: Style(.frame))
     drawLines(&buffer, region, lines)
   }
 
   /// Wraps lines to the width of a region and draws as many as fit, with an ellipsis if some are
   /// cut off.
   func drawLines(_ buffer: inout CellBuffer, _ region: Region, _ lines: [[Span]]) {
-    let wrapped = lines.flatMap { $0.isEmpty ? [[]] : $0.wrapped(width: region.columns) }
-    for (row, line) in wrapped.prefix(region.rows).enumerated() {
-      let isCut = row == region.rows - 1 && wrapped.count > region.rows
-      let visibleLine = isCut ? line + [Span(" " + text(glyphs.ellipsis))] : line
+    let wrappedLines = lines.flatMap { $0.isEmpty ? [[]] : $0.wrapped(width: region.columns) }
+    for (row, line) in wrappedLines.prefix(region.rows).enumerated() {
+      let needsEllipsis = row == region.rows - 1 && wrappedLines.count > region.rows
+      let visibleLine = needsEllipsis ? line + [Span(" " + text(glyphs.ellipsis))] : line
       buffer.put(
         visibleLine, at: Position(x: region.x, y: region.y + row), maxWidth: region.columns,
         ellipsis: glyphs.ellipsis)

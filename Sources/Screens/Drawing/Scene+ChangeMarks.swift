@@ -24,7 +24,7 @@ extension Scene {
 
 extension Style {
   /// Returns this style with the emphasis for recent changes added if `isChanged` is true.
-  func changed(if isChanged: Bool) -> Style { isChanged ? adding(.fresh) : self }
+  func changed(if isChanged: Bool) -> Style { isChanged ? adding(.recentlyChanged) : self }
 
-  var isFresh: Bool { emphasis.contains(.fresh) }
+  var isRecentlyChanged: Bool { emphasis.contains(.recentlyChanged) }
 }

@@ -3,7 +3,7 @@ internal import Cells
 /// Text that wraps beside a label.
 extension Scene {
   /// The number of columns reserved for the label to the left of a text.
-  static let indent: Int = 6
+  static let labelColumnWidth: Int = 6
 
   /// Wraps a text into at most `size.rows` lines.
   ///
@@ -19,12 +19,12 @@ extension Scene {
   func drawLabelled(_ buffer: inout CellBuffer, _ region: Region, _ name: String, _ spans: [Span]) {
     guard region.rows > 0 else { return }
     buffer.put(name, at: region.origin.moved(right: 1), style: Style(.label, .bold))
-    let area: Region = region.inset(left: Self.indent + 1, right: 1)
+    let area: Region = region.inset(left: Self.labelColumnWidth + 1, right: 1)
     put(&buffer, wrap(spans, area.size), in: area)
   }
 
   /// Returns the number of rows that `drawLabelled` needs for a text in a region `columns` wide.
-  func rows(of spans: [Span], _ columns: Int) -> Int {
-    spans.wrapped(width: columns - Self.indent - 2).count
+  func labelledRowCount(of spans: [Span], _ columns: Int) -> Int {
+    spans.wrapped(width: columns - Self.labelColumnWidth - 2).count
   }
 }

@@ -22,11 +22,14 @@ extension Scene {
         + execution.view.name + results.joined()
     }
     var facts: [(name: String, value: String)] = []
-    if let tentative = replica.tentative { facts.append(("tentative", text(tentative))) }
-    if let undone = replica.rolledBack { facts.append(("rolled back", text(undone))) }
-    let blockingRule: String = replica.reasonToDeferReads.map { " (rule \($0.rule.name))" } ?? ""
+    if let tentative = replica.tentativeExecution { facts.append(("tentative", text(tentative))) }
+    if let rolledBackExecution = replica.rolledBack {
+      facts.append(("rolled back", text(rolledBackExecution)))
+    }
+    let blockingRuleSuffix: String =
+      replica.reasonToDeferReads.map { " (rule \($0.rule.name))" } ?? ""
     for request in replica.pendingReads.map(\.request) {
-      facts.append(("waiting read", "\(request) \(request.operation.text)\(blockingRule)"))
+      facts.append(("waiting read", "\(request) \(request.operation.text)\(blockingRuleSuffix)"))
     }
     for proposal in replica.unverifiedProposals {
       let name: String =
@@ -41,7 +44,7 @@ extension Scene {
 
   /// The legend section that explains the terms of the enabled optimisations; empty if there are
   /// none.
-  var optimisationLegend: [LegendChapter] {
+  var optimisationLegend: [LegendSection] {
     let lines: [(isShown: Bool, word: String, meaning: String)] = [
       (
         settings.executesTentatively, "tentative",
@@ -71,7 +74,7 @@ extension Scene {
     ].filter { $0.0 }
     guard !lines.isEmpty else { return [] }
     return [
-      LegendChapter(
+      LegendSection(
         title: "MACs and optimisations",
         lines: lines.map { (Span.symbol(word: $0.word), $0.meaning) })
     ]
@@ -80,9 +83,9 @@ extension Scene {
 
 extension Message {
   /// The suffix for the name of a tentative or digest-only reply; empty for other messages.
-  var qualifier: String { qualifier(tentative: " tentative", digest: " digest") }
+  var replySuffix: String { replySuffix(tentative: " tentative", digest: " digest") }
 
-  func qualifier(tentative: String, digest: String) -> String {
+  func replySuffix(tentative: String, digest: String) -> String {
     guard case .reply(let reply) = self else { return "" }
     return (reply.kind == .tentative ? tentative : "") + (reply.isDigest ? digest : "")
   }

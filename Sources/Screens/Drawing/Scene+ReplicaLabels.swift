@@ -16,15 +16,16 @@ extension Scene {
   func title(_ id: ReplicaID, width: Int) -> Span {
     let mark: Unicode.Scalar? =
       world.isCrashed(id)
-      ? glyphs.crashed : world.leads(id) ? glyphs.primary : world.isFaulty(id) ? glyphs.faulty : nil
+      ? glyphs.crashed
+      : world.isLeading(id) ? glyphs.primary : world.isFaulty(id) ? glyphs.faulty : nil
     let name: String = "\(id)" + (mark.map { " " + text($0) } ?? "")
     let nameWithFaultMark: String =
-      name + (world.leads(id) && world.isFaulty(id) ? text(glyphs.faulty) : "")
+      name + (world.isLeading(id) && world.isFaulty(id) ? text(glyphs.faulty) : "")
     let style: Style =
       world.isCrashed(id) || world.isFaulty(id)
-      ? .fault : world.leads(id) ? Style(.leader) : .plain.bold
+      ? .fault : world.isLeading(id) ? Style(.leader) : .plain.bold
     return Span(
-      fitting(
+      firstFitting(
         width, statusWordings(id).map { "\(name) \($0)" } + [nameWithFaultMark, name, "\(id)"]),
       style)
   }
@@ -35,9 +36,11 @@ extension Scene {
   /// involved the replica.
   func nameLabel(_ id: ReplicaID, width: Int) -> Span {
     let title: Span = title(id, width: width)
-    let isNew: Bool =
+    let tookPartInLastStep: Bool =
       history.recentEvents.last?.contains { $0.kind.participant == .replica(id) } == true
-    return Span(title.text, (isSelected(id) ? title.style.reverse : title.style).changed(if: isNew))
+    return Span(
+      title.text,
+      (isSelected(id) ? title.style.reverse : title.style).changed(if: tookPartInLastStep))
   }
 
   /// Draws a border around `content`, with the replica's title in its top edge and `footer` in its
@@ -45,20 +48,23 @@ extension Scene {
   ///
   /// The border and the content are dimmed if the replica has crashed.
   func drawReplicaFrame(
-    _ buffer: inout CellBuffer, _ region: Region, _ id: ReplicaID, foot: [Span],
+    _ buffer: inout CellBuffer, _ region: Region, _ id: ReplicaID, footer: [Span],
     content: (inout CellBuffer, Region) -> Void
   ) {
     let style: Style = Style(world.isFaulty(id) ? .fault : isSelected(id) ? .focus : .frame)
-    var lines: LineGlyphs = isSelected(id) ? glyphs.heavy : glyphs.light
+    var lines: LineGlyphs = isSelected(id) ? glyphs.heavyLines : glyphs.lightLines
     // A dashed border marks a crashed replica even on terminals that cannot show dimming.
-    if world.isCrashed(id) { lines.vertical = glyphs.dashedDown }
-    let inside: Region = buffer.box(region, lines: lines, style: style)
-    content(&buffer, inside)
+    if world.isCrashed(id) { lines.vertical = glyphs.dashedVertical }
+    let innerRegion: Region = buffer.drawBox(region, lines: lines, style: style)
+    content(&buffer, innerRegion)
     if world.isCrashed(id) { buffer.restyle(region) { _ in Style(.frame) } }
-    for (spans, row) in [([title(id, width: inside.columns - 1)], 0), (foot, region.rows - 1)]
+    for (spans, row) in [
+      ([title(id, width: innerRegion.columns - 1)], 0), (footer, region.rows - 1),
+    ]
     where spans.columns > 0 {
-      let padded: [Span] = fitting(inside.columns, [[" "] + spans + [" "], [" "] + spans, spans])
-      put(&buffer, [padded], in: region.row(row).inset(horizontally: 1))
+      let paddedSpans: [Span] = firstFitting(
+        innerRegion.columns, [[" "] + spans + [" "], [" "] + spans, spans])
+      put(&buffer, [paddedSpans], in: region.row(row).inset(horizontally: 1))
     }
   }
 
@@ -70,8 +76,9 @@ extension Scene {
       world.activeFaults(of: id).map { $0.label == FaultKind.byHand.keyword ? "faulty" : $0.label }
       + (world.hasTwin(id) ? ["two copies"] : [])
     if let first = faultNames.first {
-      let short: String = faultNames.count > 1 ? "\(first) +\(faultNames.count - 1)" : first
-      return [faultNames.joined(separator: ", "), short, "faulty"].map { $0.uppercased() }
+      let shortFaultText: String =
+        faultNames.count > 1 ? "\(first) +\(faultNames.count - 1)" : first
+      return [faultNames.joined(separator: ", "), shortFaultText, "faulty"].map { $0.uppercased() }
     }
     if world.isFaulty(id) { return ["counts as faulty", "faulty"] }
     let role: String = world.summary(of: id).role
@@ -79,8 +86,8 @@ extension Scene {
     if let words = membershipWordings(replica) { return words }
     if !replica.isActive { return replica.isPrimary ? ["next primary", "changing"] : ["backup"] }
     if replica.transfer != nil { return ["catching up", "behind"] }
-    guard let next = replica.pendingMembers else { return [role] }
-    return ["\(role), epoch \(next.epoch) after seq \(next.since.number)", role]
+    guard let nextMembers = replica.pendingMembers else { return [role] }
+    return ["\(role), epoch \(nextMembers.epoch) after seq \(nextMembers.since.number)", role]
   }
 
   /// Returns alternative status texts for a replica that is joining, leaving, not a member, or
@@ -98,28 +105,29 @@ extension Scene {
         ? ["still in epoch \(replica.view.epoch)", "in epoch \(replica.view.epoch)", "behind"]
         : ["not yet joined", "joining"]
     }
-    if replica.successorsWithState != nil { return ["handing over", "leaving"] }
+    if replica.newMembersWithState != nil { return ["handing over", "leaving"] }
     return replica.lastExecuted > .zero ? ["has left", "left"] : ["spare"]
   }
 
   /// Returns a replica's view label, such as `view 0` or `changing to view 1`.
   func viewLabel(_ id: ReplicaID, width: Int) -> Span {
     guard let status = world.viewStatus(of: id) else { return Span("") }
-    let view: String = "\(formatter.terms.view) \(status.view.name)"
+    let viewText: String = "\(formatter.terms.view) \(status.view.name)"
     // Add the role for a faulty primary, because its title shows the fault instead of the role.
-    let roles: [String] =
-      world.isFaulty(id) && world.leads(id) ? ["\(view), \(formatter.terms.primary)"] : []
+    let textsWithRole: [String] =
+      world.isFaulty(id) && world.isLeading(id) ? ["\(viewText), \(formatter.terms.primary)"] : []
     if status.isActive || world.summary(of: id).isRecovering {
-      return Span(fitting(width, roles + [view]))
+      return Span(firstFitting(width, textsWithRole + [viewText]))
     }
-    return Span(fitting(width, ["changing to \(view)", "to \(view)"]), Style(.viewChange, .bold))
+    return Span(
+      firstFitting(width, ["changing to \(viewText)", "to \(viewText)"]), Style(.viewChange, .bold))
   }
 
   /// Returns the index of the replica's group in a network partition, or nil if there is no
   /// partition.
   func partitionSide(of id: ReplicaID) -> Int? {
     guard linkConditions.first?.kind == .partitioned else { return nil }
-    return network.groups.firstIndex { $0.contains { $0.principal == .replica(id) } }
+    return network.partitionSides.firstIndex { $0.contains { $0.principal == .replica(id) } }
   }
 
   func style(ofSide index: Int) -> Style {
@@ -130,20 +138,22 @@ extension Scene {
   /// there is no partition.
   private func partitionLabel(_ id: ReplicaID, timeout: String?, width: Int) -> Span? {
     guard let index = partitionSide(of: id) else { return nil }
-    let side: String = "side \(index + 1)"
-    let names: [String] = network.groups[index].map(\.principal).uniqued().compactMap {
+    let sideLabel: String = "side \(index + 1)"
+    let names: [String] = network.partitionSides[index].map(\.principal).uniqued().compactMap {
       if case .replica = $0 { "\($0)" } else { nil }
     }
-    let members: String = names.joined(separator: " ")
-    let texts: [String] = ["partition \(side): \(members)", "\(side): \(members)", side]
-    return Span(fitting(width, adding(timeout, to: texts)), style(ofSide: index))
+    let membersText: String = names.joined(separator: " ")
+    let texts: [String] = [
+      "partition \(sideLabel): \(membersText)", "\(sideLabel): \(membersText)", sideLabel,
+    ]
+    return Span(firstFitting(width, appendingTimeout(timeout, to: texts)), style(ofSide: index))
   }
 
   func customTimeoutText(of id: ReplicaID) -> String? {
-    network.timeouts.first { $0.replica == id }?.text
+    network.timeoutOverrides.first { $0.replica == id }?.text
   }
 
-  private func adding(_ timeout: String?, to texts: [String]) -> [String] {
+  private func appendingTimeout(_ timeout: String?, to texts: [String]) -> [String] {
     timeout.map { timeout in [timeout, "T"].flatMap { end in texts.map { "\($0), \(end)" } } }
       ?? texts
   }
@@ -172,20 +182,21 @@ extension Scene {
     let affectsAllPeers: Bool = peers.count == nodes.count - 1
     let names: String = affectsAllPeers ? "all" : peers.map(\.description).joined(separator: " ")
     let direction: String = "\(isOutgoing ? "to" : "from") \(names)"
-    let word: String = condition.kind == .partitioned ? "cut off" : condition.kindName
-    let messages: String? = conditions.filter { $0.kind == condition.kind }.messagesLabel
+    let conditionName: String = condition.kind == .partitioned ? "cut off" : condition.kindName
+    let messageKindsLabel: String? = conditions.filter { $0.kind == condition.kind }.messagesLabel
     let messageSpecificTexts: [String] =
-      messages.map { affectsAllPeers ? [$0] : ["\($0) \(direction)", $0] } ?? []
+      messageKindsLabel.map { affectsAllPeers ? [$0] : ["\($0) \(direction)", $0] } ?? []
     let texts: [String] =
       condition.kind == .partitioned
-      ? ["\(word) \(direction)", condition.kindName, word]
+      ? ["\(conditionName) \(direction)", condition.kindName, conditionName]
       : ["\(condition.text) \(direction)"] + messageSpecificTexts + [
-        "\(word) link \(direction)", "\(word) \(direction)", "\(word) links", word,
+        "\(conditionName) link \(direction)", "\(conditionName) \(direction)",
+        "\(conditionName) links", conditionName,
         "links",
       ]
     return [
       Span(
-        fitting(width, adding(timeout, to: texts)),
+        firstFitting(width, appendingTimeout(timeout, to: texts)),
         condition.kind >= .cut ? .fault : Style(.notice, .bold))
     ]
   }

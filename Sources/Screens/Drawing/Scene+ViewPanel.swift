@@ -11,19 +11,20 @@ extension Scene {
   /// This is the highest view that a replica has entered, if a quorum is still active in it.
   /// Otherwise it is the highest view that a replica has asked to move to.
   var prevailingView: View {
-    let (requested, entered): (View, View?) = world.highestViews
+    let (requestedView, enteredView): (View, View?) = world.highestViews
     let activeCount: Int = world.members.replicas.count { id in
       !world.isCrashed(id)
-        && world.viewStatus(of: id).map { $0.isActive && $0.view == entered } == true
+        && world.viewStatus(of: id).map { $0.isActive && $0.view == enteredView } == true
     }
-    return activeCount >= settings.needs.quorum ? entered ?? requested : requested
+    return activeCount >= settings.voteThresholds.quorum
+      ? enteredView ?? requestedView : requestedView
   }
 
   /// Returns two alternative panel widths for the view number: one for double-width block digits,
   /// and one for single-width digits.
   func viewPanelWidths(_ view: View) -> [Int] {
-    let dots: Int = max(BlockLetters(view.name).width, 4)
-    return [2 * dots + 3, max(dots + 2, 8)]
+    let widthInDots: Int = max(BlockLetters(view.name).width, 4)
+    return [2 * widthInDots + 3, max(widthInDots + 2, 8)]
   }
 
   func viewPanel(_ view: View, _ region: Region) -> ScreenPart {
@@ -31,20 +32,20 @@ extension Scene {
       let digits: BlockLetters = BlockLetters(view.name)
       let area: Region = region.centred(
         Size(columns: region.columns, rows: BlockLetters.height + 2))
-      let (label, rest): (Region, Region) = area.split(
+      let (captionRegion, digitsRegion): (Region, Region) = area.split(
         top: area.rows > BlockLetters.height + 1 ? 2 : 1)
       guard
         let scale = BlockLetters.scale(
-          in: rest.inset(horizontally: 1).size, width: max(digits.width, 4))
+          in: digitsRegion.inset(horizontally: 1).size, width: max(digits.width, 4))
       else { return }
       let isEntered: Bool = world.highestViews.entered.map { $0 >= view } ?? false
       let style: Style = isEntered ? .plain.bold : Style(.viewChange, .bold)
-      let word: String = fitting(
+      let caption: String = firstFitting(
         region.columns, [(isEntered ? "" : "to ") + formatter.terms.view, formatter.terms.view])
       put(
-        &buffer, [[Span(word, style)]],
-        in: label.row(0).centred(Size(columns: word.columns, rows: 1)))
-      buffer.put(digits, in: rest, scale: scale, dot: glyphs.full, style: style)
+        &buffer, [[Span(caption, style)]],
+        in: captionRegion.row(0).centred(Size(columns: caption.columns, rows: 1)))
+      buffer.put(digits, in: digitsRegion, scale: scale, dot: glyphs.barFilled, style: style)
     }
   }
 }

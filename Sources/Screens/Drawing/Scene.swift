@@ -16,7 +16,7 @@ final class Scene: SharedState {
   let preferences: Preferences
   let display: Display
   private(set) var cursor: Cursor
-  let classroom: Classroom
+  let teachingAids: TeachingAids
   let library: Library
   private(set) var lookups: Lookups
   let glyphs: Glyphs
@@ -30,7 +30,7 @@ final class Scene: SharedState {
   private(set) lazy var formatter: EventFormatter = EventFormatter(world, roundsTimes: true)
   private(set) lazy var inFlight: [Envelope] = world.inFlight
   private(set) lazy var pendingTimers: [PendingTimer] = world.pendingTimers
-  private(set) lazy var pendingTimersBefore: [PendingTimer] = previousWorld.pendingTimers
+  private(set) lazy var previousPendingTimers: [PendingTimer] = previousWorld.pendingTimers
   /// The faults of the network.
   private(set) lazy var network: NetworkSummary = NetworkSummary(world)
   private(set) lazy var linkConditions: [LinkCondition] = world.linkConditions
@@ -38,27 +38,30 @@ final class Scene: SharedState {
   private(set) lazy var now: Instant = shownInstant ?? world.now
 
   /// Another protocol's simulation, shown in place of the main one.
-  typealias Mirror = (history: History, messages: MessageLog, previousWorld: World?)
+  typealias ComparedSimulation = (history: History, messages: MessageLog, previousWorld: World?)
 
   /// Creates a scene.
   ///
   /// If `requestLabels` is given, its order decides which request digest is shown as A, B, and so
   /// on, instead of the simulation's own order.
   init(
-    _ state: some SharedState, highlightsReplica: Bool = true, showing mirror: Mirror? = nil,
+    _ state: some SharedState, highlightsReplica: Bool = true,
+    showing comparedSimulation: ComparedSimulation? = nil,
     requestLabels: DigestList? = nil
   ) {
-    history = mirror?.history ?? state.history
+    history = comparedSimulation?.history ?? state.history
     world = history.world
     (playback, preferences, display) = (state.playback, state.preferences, state.display)
-    (cursor, classroom, library, lookups) = (
-      state.cursor, state.classroom, state.library, state.lookups
+    (cursor, teachingAids, library, lookups) = (
+      state.cursor, state.teachingAids, state.library, state.lookups
     )
     (glyphs, self.highlightsReplica) = (preferences.glyphs, highlightsReplica)
-    if let requestLabels { formatter.digests = requestLabels }
-    guard let mirror else { return }
-    (lookups.messages, lookups.previousWorld) = (mirror.messages, mirror.previousWorld)
-    playback.motion = nil
+    if let requestLabels { formatter.labelledDigests = requestLabels }
+    guard let comparedSimulation else { return }
+    (lookups.messages, lookups.previousWorld) = (
+      comparedSimulation.messages, comparedSimulation.previousWorld
+    )
+    playback.animation = nil
     if replica.index >= machineCount { cursor.replica = ReplicaID(0) }
   }
 
@@ -73,15 +76,15 @@ final class Scene: SharedState {
   }
 
   /// The labels that name the current view and its primary.
-  var views: ViewLabels { world.viewLabels(arrow: text(glyphs.arrowRight)) }
+  var currentViewLabels: ViewLabels { world.viewLabels(arrow: text(glyphs.arrowRight)) }
 
   /// Returns a compact description of what a message is about, such as `3C` for request C at
   /// sequence number 3.
-  func subject(_ message: Message) -> String {
+  func compactSummary(_ message: Message) -> String {
     switch message {
     case .request(let request): return request.description
     case .benign(let message):
-      guard let n = message.sequence else { return formatter.short(message.view) }
+      guard let n = message.sequence else { return formatter.shortLabel(message.view) }
       return "\(n.number)" + (message.digest.map(shortRequestLabel) ?? "")
     case .reply(let reply): return "\(reply.client)/\(reply.timestamp.number)"
     case .prePrepare, .prepare, .commit, .decided:
@@ -99,8 +102,8 @@ final class Scene: SharedState {
   }
 
   /// Formats the seconds until an instant, such as `1.94`.
-  func remaining(until instant: Instant) -> String {
-    Instant(microseconds: max(instant.microseconds - world.now.microseconds, 0)).rounded
+  func remainingSecondsText(until instant: Instant) -> String {
+    Instant(microseconds: max(instant.microseconds - world.now.microseconds, 0)).roundedSecondsText
   }
 
   /// Draws lines from the top of a region downwards, truncating any line that is too wide with an
@@ -115,12 +118,12 @@ final class Scene: SharedState {
 
   /// Returns the symbol for how a receiver handled a message: counted, stored, not needed or
   /// rejected.
-  func mark(_ result: RuleResult) -> Span {
+  func resultSymbol(_ result: RuleResult) -> Span {
     let mark = text(glyph(of: result.deliveryCategory))
     return switch result.deliveryCategory {
-    case .counted: Span(mark, .done)
+    case .counted: Span(mark, .success)
     case .rejected: Span(mark, .fault)
-    default: Span(mark, .quiet)
+    default: Span(mark, .muted)
     }
   }
 
@@ -132,9 +135,9 @@ final class Scene: SharedState {
     case .inFlight: isRight ? symbols.inFlightRight : symbols.inFlightLeft
     case .held: symbols.held
     case .counted: symbols.counted
-    case .kept: symbols.kept
+    case .kept: symbols.stored
     case .late: symbols.late
-    case .rejected: symbols.refused
+    case .rejected: symbols.rejected
     case .lost: symbols.lost
     case .withheld: symbols.withheld
     case .unknown: symbols.unknown
@@ -145,7 +148,8 @@ final class Scene: SharedState {
   /// Returns a sentence that names an in-flight message, its sender, its recipient and its arrival
   /// time.
   func description(_ envelope: Envelope) -> String {
-    let arrival: String = envelope.due.map { "arrives at \($0.rounded) s" } ?? "is held back"
+    let arrival: String =
+      envelope.due.map { "arrives at \($0.roundedSecondsText) s" } ?? "is held back"
     let name: String = Narrator(world).name(envelope.message, sentBy: envelope.from)
     return
       "#\(envelope.id) \(name) from \(envelope.link.ends.from) to \(envelope.link.ends.to) \(arrival)"
@@ -155,7 +159,7 @@ final class Scene: SharedState {
     switch status {
     case .rejected, .lost, .withheld: .fault
     case .held: Style(.notice)
-    case .late, .unknown, .absent: .quiet
+    case .late, .unknown, .absent: .muted
     case .inFlight, .counted, .kept: style.bold
     }
   }
@@ -181,12 +185,12 @@ extension String {
 }
 
 /// Returns the first text that fits the width, or the last text if none does.
-func fitting(_ width: Int, _ texts: [String]) -> String {
+func firstFitting(_ width: Int, _ texts: [String]) -> String {
   texts.first { $0.columns <= width } ?? texts.last ?? ""
 }
 
 /// Returns the first styled text that fits the width, or the last one if none does.
-func fitting(_ width: Int, _ texts: [[Span]]) -> [Span] {
+func firstFitting(_ width: Int, _ texts: [[Span]]) -> [Span] {
   texts.first { $0.columns <= width } ?? texts.last ?? []
 }
 

@@ -9,12 +9,12 @@ struct ScreenLayout {
   let header, body, timeline, footer: Region
 
   init(_ size: Size) {
-    let (top, underHeader) = Region(size: size).split(top: 1)
-    let (tabRow, below) = underHeader.split(top: size.rows >= 22 ? 1 : 0)
+    let (headerRow, underHeader) = Region(size: size).split(top: 1)
+    let (tabRow, belowTabBar) = underHeader.split(top: size.rows >= 22 ? 1 : 0)
     tabBar = tabRow
-    let (bottom, middle) = below.split(bottom: 1)
-    let (line, rest) = middle.split(bottom: 1)
-    (header, body, timeline, footer) = (top, rest, line, bottom)
+    let (footerRow, aboveFooter) = belowTabBar.split(bottom: 1)
+    let (timelineRow, bodyRegion) = aboveFooter.split(bottom: 1)
+    (header, body, timeline, footer) = (headerRow, bodyRegion, timelineRow, footerRow)
   }
 }
 
@@ -29,19 +29,19 @@ enum ClickTarget: Hashable, Sendable {
   /// A sequence number in the box that shows one replica's state.
   case sequence(SequenceNumber, at: ReplicaID)
   /// A step on the timeline of the current branch.
-  case moment(Int)
+  case timelineStep(Int)
   /// The open window, which handles its own clicks.
   case window
   /// A phase of a sequence number at a replica; a click explains why it has or has not been
   /// reached.
-  case why(ReplicaID, WhyCell)
+  case phaseExplanation(ReplicaID, WhyCell)
 }
 
 /// The regions between the tab bar and the timeline; a part that is not shown has no rows.
 struct BodyLayout {
   /// The regions below the tab, from the bottom up: lesson text, next event, description of the
   /// last event, and watch expressions.
-  let lesson, next, commentary, watched: Region
+  let lesson, nextEvent, commentary, watchExpressions: Region
   /// The remaining region, which the tab fills and a window may cover.
   let tabArea: Region
   /// The bottom rows of `tabArea` that list the messages in flight; empty if the list is not shown.
@@ -64,13 +64,13 @@ struct BodyLayout {
     }
     let (isTall, isShort): (Bool, Bool) = (region.rows >= 25, region.rows < 19)
     let hasOpenQuestion: Bool = scene.activeQuestion?.isRevealed == false
-    let isReduced: Bool = scene.display.isBig || scene.display.isZoomed
+    let isBigOrZoomed: Bool = scene.display.usesLargeDisplay || scene.display.isZoomed
     lesson = takeBottomRows(
-      LessonDrawing(scene: scene).lessonRows(
+      LessonDrawing(scene: scene).lessonPanelHeight(
         region.columns, narrationLimit: isTall ? 4 : region.rows >= 17 ? 3 : 2,
         totalLimit: region.rows / 3))
     // Hide the next event while a question is open, because it could give away the answer.
-    next = takeBottomRows(scene.display.showsDetails && !hasOpenQuestion ? 1 : 0)
+    nextEvent = takeBottomRows(scene.display.showsDetails && !hasOpenQuestion ? 1 : 0)
     let hasLesson: Bool = lesson.rows > 0
     let minCommentaryRows: Int =
       hasOpenQuestion || scene.display.isZoomed || isShort && hasLesson || region.rows < 15 ? 2 : 3
@@ -79,10 +79,11 @@ struct BodyLayout {
         minCommentaryRows,
         2
           + min(
-            CommentaryDrawing(scene: scene).remarkRows(region.columns), isTall ? 4 : isShort ? 1 : 3
+            CommentaryDrawing(scene: scene).violationAndNoteRowCount(region.columns),
+            isTall ? 4 : isShort ? 1 : 3
           )))
-    watched = takeBottomRows(
-      min(scene.history.watchExpressions.count, isShort || isReduced ? 1 : isTall ? .max : 2))
+    watchExpressions = takeBottomRows(
+      min(scene.history.watchExpressions.count, isShort || isBigOrZoomed ? 1 : isTall ? .max : 2))
     tabArea = rest
     let listsMessages: Bool =
       scene.display.showsDetails || scene.tab == .ladder
@@ -90,11 +91,12 @@ struct BodyLayout {
         && (scene.cursor.focus == .messages || !scene.highlightedMessageIDs.isEmpty)
     // Show the list for a selected message, unless the tab already shows that message, as the
     // Network tab and the zoomed Cluster tab do.
-    let showsSelectedCopy: Bool =
+    let showsSelectedMessage: Bool =
       scene.cursor.focus == .messages && scene.tab != .network
       && !(scene.tab == .cluster && scene.display.isZoomed)
     inFlight = takeBottomRows(
-      !listsMessages || isReduced && !showsSelectedCopy ? 0 : region.rows >= 39 ? 3 : isTall ? 2 : 1
+      !listsMessages || isBigOrZoomed && !showsSelectedMessage
+        ? 0 : region.rows >= 39 ? 3 : isTall ? 2 : 1
     )
     self.tabContent = rest
   }

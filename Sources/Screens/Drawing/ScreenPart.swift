@@ -9,18 +9,18 @@ package struct ScreenPart {
   package let region: Region
   /// Whether the part covers parts drawn earlier, as a window does.
   package let isOverlay: Bool
-  private let click: (Position) -> ClickTarget?
+  private let hitTest: (Position) -> ClickTarget?
   private let paint: (inout CellBuffer) -> Void
 
   init(
     _ name: String, _ region: Region, isOverlay: Bool = false,
-    click: @escaping (Position) -> ClickTarget? = { _ in nil },
+    hitTest: @escaping (Position) -> ClickTarget? = { _ in nil },
     paint: @escaping (inout CellBuffer) -> Void
   ) {
     self.name = name
     self.region = region
     self.isOverlay = isOverlay
-    self.click = click
+    self.hitTest = hitTest
     self.paint = paint
   }
 
@@ -31,5 +31,5 @@ package struct ScreenPart {
   package func draw(_ buffer: inout CellBuffer) { paint(&buffer) }
 
   /// Returns the click target at a position, if there is one.
-  func target(at position: Position) -> ClickTarget? { click(position) }
+  func target(at position: Position) -> ClickTarget? { hitTest(position) }
 }

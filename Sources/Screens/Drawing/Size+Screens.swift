@@ -6,20 +6,21 @@ extension Size {
   private static let largestScreen: Size = Size(columns: 400, rows: 200)
 
   /// The error text for an invalid screen size, which gives the expected format and range.
-  package static var screenAdvice: String {
+  package static var invalidScreenSizeMessage: String {
     "expected columns and rows like 100x28, from \(minimumBigModeSize.columns)x\(minimumBigModeSize.rows) "
       + "to \(largestScreen.columns)x\(largestScreen.rows)"
   }
 
   /// Reads a size such as `80x24`.
   package init?(ofScreen text: String) {
-    let sides: [Int] = text.split(separator: "x", omittingEmptySubsequences: false).compactMap {
+    let dimensions: [Int] = text.split(separator: "x", omittingEmptySubsequences: false).compactMap
+    {
       Int($0)
     }
-    guard sides.count == 2,
-      (minimumBigModeSize.columns...Self.largestScreen.columns).contains(sides[0]),
-      (minimumBigModeSize.rows...Self.largestScreen.rows).contains(sides[1])
+    guard dimensions.count == 2,
+      (minimumBigModeSize.columns...Self.largestScreen.columns).contains(dimensions[0]),
+      (minimumBigModeSize.rows...Self.largestScreen.rows).contains(dimensions[1])
     else { return nil }
-    self.init(columns: sides[0], rows: sides[1])
+    self.init(columns: dimensions[0], rows: dimensions[1])
   }
 }

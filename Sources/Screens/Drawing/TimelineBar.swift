@@ -3,31 +3,33 @@ internal import Simulation
 
 /// Maps a range of steps to the cells of a timeline bar, for drawing and hit testing.
 struct TimelineBar: Hashable {
-  let first: Int
-  let last: Int
+  let firstStep: Int
+  let lastStep: Int
   let columns: Int
 
   /// Creates a bar for the steps `firstStep` to `lastStep`, with at least one cell and one step.
-  init(first: Int = 0, last: Int, columns: Int) {
-    self.first = first
-    self.last = max(first, last)
+  init(firstStep: Int = 0, lastStep: Int, columns: Int) {
+    self.firstStep = firstStep
+    self.lastStep = max(firstStep, lastStep)
     self.columns = max(columns, 1)
   }
 
   /// Returns the cell that shows a step; only the last step maps to the last cell.
   func cell(of step: Int) -> Int {
-    guard last > first else { return 0 }
-    return (min(max(step, first), last) - first) * (columns - 1) / (last - first)
+    guard lastStep > firstStep else { return 0 }
+    return (min(max(step, firstStep), lastStep) - firstStep) * (columns - 1)
+      / (lastStep - firstStep)
   }
 
   /// Returns the steps that a cell shows, or nil if it shows none, which happens if the bar has
   /// more cells than steps.
   func steps(of cell: Int) -> ClosedRange<Int>? {
-    guard last > first, columns > 1 else { return cell == 0 ? first...last : nil }
-    let (length, cells) = (last - first, columns - 1)
-    let lower = (cell * length + cells - 1) / cells
-    let upper = ((cell + 1) * length + cells - 1) / cells - 1
-    return lower <= upper && lower <= length ? first + lower...first + min(upper, length) : nil
+    guard lastStep > firstStep, columns > 1 else { return cell == 0 ? firstStep...lastStep : nil }
+    let (stepSpan, lastCellIndex) = (lastStep - firstStep, columns - 1)
+    let firstOffset = (cell * stepSpan + lastCellIndex - 1) / lastCellIndex
+    let lastOffset = ((cell + 1) * stepSpan + lastCellIndex - 1) / lastCellIndex - 1
+    return firstOffset <= lastOffset && firstOffset <= stepSpan
+      ? firstStep + firstOffset...firstStep + min(lastOffset, stepSpan) : nil
   }
 
   /// Returns the step that a click on a cell selects: the cell's first step, or the nearest step if
@@ -35,7 +37,7 @@ struct TimelineBar: Hashable {
   func step(at cell: Int) -> Int {
     let cell = min(max(cell, 0), columns - 1)
     if let steps = steps(of: cell) { return steps.lowerBound }
-    return first + (cell * (last - first) + (columns - 1) / 2) / max(columns - 1, 1)
+    return firstStep + (cell * (lastStep - firstStep) + (columns - 1) / 2) / max(columns - 1, 1)
   }
 }
 
@@ -54,17 +56,17 @@ enum TimelineMark: Hashable {
 
 /// Chooses the symbols (for faults, views, checkpoints and so on) to draw on the timeline bar of
 /// one history branch.
-struct TimelinePainter {
+struct TimelineMarkSelector {
   let history: History
   let segments: [BranchSegment]
-  private let notes: [Int]
-  private let forks: [Int]
+  private let noteSteps: [Int]
+  private let forkSteps: [Int]
 
   init(_ history: History, branch: Int) {
     self.history = history
     segments = history.path(of: branch)
-    notes = history.notes(along: segments).map(\.step)
-    forks = history.forks(along: segments)
+    noteSteps = history.notes(along: segments).map(\.step)
+    forkSteps = history.forks(along: segments)
   }
 
   /// Returns the symbol for the most important event in a range of steps; the result is never
@@ -73,11 +75,11 @@ struct TimelinePainter {
     let marks = history.marks(in: steps, along: segments)
     if marks.contains(.violation) { return .violation }
     if marks.contains(.fault) { return .fault }
-    if Self.isAny(of: notes, in: steps) { return .note }
+    if Self.isAny(of: noteSteps, in: steps) { return .note }
     if marks.contains(.view), let view = history.viewEntered(in: steps, along: segments) {
       return .view(view.numberInEpoch)
     }
-    if Self.isAny(of: forks, in: steps) { return .fork }
+    if Self.isAny(of: forkSteps, in: steps) { return .fork }
     if marks.contains(.viewChange) { return .viewChange }
     // Omit checkpoints if a cell covers over 100 steps, because nearly every cell would then have
     // the mark.
@@ -85,8 +87,8 @@ struct TimelinePainter {
   }
 
   /// Whether any step in the sorted array lies within `steps`.
-  private static func isAny(of sorted: [Int], in steps: ClosedRange<Int>) -> Bool {
-    let first: Int = sorted.partitionPoint { $0 >= steps.lowerBound }
-    return first < sorted.count && sorted[first] <= steps.upperBound
+  private static func isAny(of sortedSteps: [Int], in steps: ClosedRange<Int>) -> Bool {
+    let firstIndex: Int = sortedSteps.partitionPoint { $0 >= steps.lowerBound }
+    return firstIndex < sortedSteps.count && sortedSteps[firstIndex] <= steps.upperBound
   }
 }

@@ -9,11 +9,12 @@ internal import Simulation
 /// Each array holds alternative texts, from longest to shortest, so that the caller can pick one
 /// that fits.
 extension CommentaryDrawing {
-  var lastEvent: [String] {
+  var lastEventTexts: [String] {
     // While playback passes over routine background events, keep describing the last significant
     // event.
     let step: Int =
-      scene.isRunning ? min(scene.playback.motion?.firstStep ?? world.step, world.step) : world.step
+      scene.isRunning
+      ? min(scene.playback.animation?.firstStep ?? world.step, world.step) : world.step
     if let command = history.skippedCommand(at: step) {
       return ["`\(command.text)` was skipped because it no longer applies."]
     }
@@ -27,31 +28,33 @@ extension CommentaryDrawing {
   /// Returns alternative texts for the next event, from longest to shortest.
   ///
   /// The event is found by running one step in a copy of the simulation.
-  func nextEvent(hasHint: Bool) -> [String] {
+  func nextEventTexts(hasHint: Bool) -> [String] {
     var command: Command = .step
     switch history.nextRecordedAction {
     case .wait: return ["Time passes."]
     case .skipped(let command):
       return ["`\(command.text)` will be skipped because it no longer applies."]
-    case .command(let recorded): command = recorded
+    case .command(let recordedCommand): command = recordedCommand
     case .steps: break
     case nil:
-      guard world.next == nil else { break }
-      let idle: String = "no events are pending"
-      return [scene.hasOpenTask || !hasHint ? idle : appendingHint(idle + "; ", idleHint)]
+      guard world.nextEvent == nil else { break }
+      let idleText: String = "no events are pending"
+      return [scene.hasOpenTask || !hasHint ? idleText : appendingHint(idleText + "; ", idleHint)]
     }
-    var future: World = world
-    guard let event = try? future.perform(command) else { return ["nothing"] }
-    return Narrator(future).sentences(event).map { "\(future.now.rounded) s  \($0)" }
+    var nextWorld: World = world
+    guard let event = try? nextWorld.perform(command) else { return ["nothing"] }
+    return Narrator(nextWorld).sentences(event).map {
+      "\(nextWorld.now.roundedSecondsText) s  \($0)"
+    }
   }
 
   var waitingTexts: [String] {
     let wordings: [String] = Narrator(world, suggestsCommands: !scene.hasOpenTask)
       .awaitedDescriptions
     guard wordings.isEmpty else { return wordings.map { "Waiting for \($0)" } }
-    let idle: String = "No client is waiting"
+    let idleText: String = "No client is waiting"
     return scene.lesson == nil && !hasHintAbove
-      ? [appendingHint(idle + "; ", .request), idle] : [idle]
+      ? [appendingHint(idleText + "; ", .request), idleText] : [idleText]
   }
 
   /// Whether the hint on what the user can do next is shown in the row for the next event.
@@ -75,20 +78,20 @@ extension CommentaryDrawing {
 
   /// Appends a hint to a text, naming the keys as the user has bound them.
   private func appendingHint(_ text: String, _ hint: NextStepHint) -> String {
-    let combined: String = text + scene.ascii(scene.hint(hint))
-    return display.isPlainMode ? combined : scene.keys.translated(combined)
+    let textWithHint: String = text + scene.asciiIfNeeded(scene.hint(hint))
+    return display.isPlainMode ? textWithHint : scene.keys.replacingKeyNames(textWithHint)
   }
 }
 
 /// The output of the `where` command: the current step and the cluster's status, one fact per line.
 extension CommentaryDrawing {
-  var whereLines: [String] {
+  var statusReportLines: [String] {
     let history = history
     let name = history.branches[history.branch].name
     var lines = [
       "step \(history.step) of \(history.end) on branch \(name), \(EventFormatter.seconds(world.now))"
     ]
-    lines.append("\(scene.cluster.replicaCount) replicas, \(scene.views.spoken)")
+    lines.append("\(scene.cluster.replicaCount) replicas, \(scene.currentViewLabels.spokenLabel)")
     lines.append(formatter.sentence(world.guarantee))
     let disabledRules = settings.rulesDisabledByUser
     if !disabledRules.isEmpty {
@@ -99,9 +102,11 @@ extension CommentaryDrawing {
         ?? "safe: no invariant is violated")
     if let note = history.note(at: history.step) { lines.append("note: \(note)") }
     lines +=
-      WatchDrawing(scene: scene).watchedLines + (display.isPlainMode ? upcomingCommandOffer : [])
+      WatchDrawing(scene: scene).watchExpressionLines
+      + (display.isPlainMode ? upcomingCommandTexts : [])
     return lines + [
-      "last event: \(lastEvent[0])", "next event: \(nextEvent(hasHint: !hasHintAbove)[0])",
+      "last event: \(lastEventTexts[0])",
+      "next event: \(nextEventTexts(hasHint: !hasHintAbove)[0])",
       "waiting: \(Narrator(world, suggestsCommands: !scene.hasOpenTask).reasonsForWaiting)",
     ]
   }
@@ -110,12 +115,14 @@ extension CommentaryDrawing {
   /// the user gave before stepping back.
   ///
   /// The array is empty if the next step is not such a command.
-  var upcomingCommandOffer: [String] {
+  var upcomingCommandTexts: [String] {
     guard let command = scene.upcomingCommand else { return [] }
     if display.isPlainMode {
       return ["next: \(command.text), as you did before; type `retract` to go on without it"]
     }
-    let (repeatKey, skipKey): (String, String) = (scene.key(.skip(1)), scene.key(.retract))
+    let (repeatKey, skipKey): (String, String) = (
+      scene.keyLabel(.stepToSignificantEvent(1)), scene.keyLabel(.retract)
+    )
     return [
       "Next: \(command.text), as you did before. \(repeatKey) repeats it, \(skipKey) goes on without it.",
       "Next: \(command.text). \(repeatKey) repeats it, \(skipKey) goes on without it.",

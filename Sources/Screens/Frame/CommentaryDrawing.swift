@@ -9,19 +9,20 @@ internal import Simulation
 struct CommentaryDrawing: Drawing {
   let scene: Scene
   var notice: Notice?
-  var progress: Notice?
+  var progressNotice: Notice?
 
   func parts(_ layout: BodyLayout) -> [ScreenPart] {
     [
-      ScreenPart("next", layout.next) {
-        guard layout.next.rows > 0 else { return }
-        let next: String = fitting(
-          layout.next.columns - Scene.indent - 2, nextEvent(hasHint: hasHintInNextEvent))
-        scene.drawLabelled(&$0, layout.next, "next", [Span(next, .quiet)])
+      ScreenPart("next", layout.nextEvent) {
+        guard layout.nextEvent.rows > 0 else { return }
+        let nextEventText: String = firstFitting(
+          layout.nextEvent.columns - Scene.labelColumnWidth - 2,
+          nextEventTexts(hasHint: hasHintInNextEvent))
+        scene.drawLabelled(&$0, layout.nextEvent, "next", [Span(nextEventText, .muted)])
       },
       ScreenPart("commentary", layout.commentary) {
         let region: Region = layout.commentary.inset(horizontally: 1)
-        let lines: [[Span]] = commentary(region.size)
+        let lines: [[Span]] = commentaryLines(region.size)
         scene.put(&$0, lines, in: region.split(bottom: lines.count).bottom)
       },
     ]
@@ -31,39 +32,43 @@ struct CommentaryDrawing: Drawing {
   ///
   /// Rows are given in this order to a notice, an invariant violation, the user's note, the last
   /// event and what the cluster is waiting for.
-  private func commentary(_ size: Size) -> [[Span]] {
+  private func commentaryLines(_ size: Size) -> [[Span]] {
     var freeRows: Int = size.rows
-    func allocateRows(_ spans: [Span], leaving reserved: Int = 0) -> [[Span]] {
+    func allocateRows(_ spans: [Span], leaving reservedRows: Int = 0) -> [[Span]] {
       let lines: [[Span]] = scene.wrap(
-        spans, Size(columns: size.columns, rows: max(freeRows - reserved, min(freeRows, 1))))
+        spans, Size(columns: size.columns, rows: max(freeRows - reservedRows, min(freeRows, 1))))
       freeRows -= lines.count
       return lines
     }
     let noticeLines: [[Span]] = allocateRows(noticeSpans(size.columns))
     // Reserve a row for the last event, however long the violation and the note are.
-    let remarks: [[Span]] = allocateRows(violation, leaving: 1) + allocateRows(note, leaving: 1)
+    let violationAndNoteLines: [[Span]] =
+      allocateRows(violationSpans, leaving: 1) + allocateRows(noteSpans, leaving: 1)
     // Do not say what the cluster is waiting for if that could reveal the answer to a question, or
     // if the View change tab already says so.
     let isShownByTab: Bool =
       scene.tab == .viewChange && world.highestViews.requested != world.highestViews.entered
     let showsWaitReason: Bool = scene.activeQuestion?.isRevealed != false && !isShownByTab
-    let rows: Int = max(freeRows - (showsWaitReason ? 1 : 0), 1)
-    let sentences: [[Span]] = lastEvent.map { [Span($0, .plain.bold)] }
+    let maxEventRows: Int = max(freeRows - (showsWaitReason ? 1 : 0), 1)
+    let alternativeSentences: [[Span]] = lastEventTexts.map { [Span($0, .plain.bold)] }
     let suffix: [Span] =
       scene.playback.skippedEventCount == 0
-      ? [] : [Span(" (\(scene.playback.skippedEventCount) skipped)", .quiet)]
+      ? [] : [Span(" (\(scene.playback.skippedEventCount) skipped)", .muted)]
     let sentence: [Span] =
-      sentences.first { ($0 + suffix).wrapped(width: size.columns).count <= rows } ?? sentences.last
+      alternativeSentences.first {
+        ($0 + suffix).wrapped(width: size.columns).count <= maxEventRows
+      } ?? alternativeSentences.last
       ?? []
     let hasSpareRow: Bool =
-      scene.playback.skippedEventCount > 0 && sentence.wrapped(width: size.columns).count < rows
-    let event: [[Span]] =
+      scene.playback.skippedEventCount > 0
+      && sentence.wrapped(width: size.columns).count < maxEventRows
+    let eventLines: [[Span]] =
       hasSpareRow
-      ? allocateRows([Span("(\(scene.playback.skippedText))", .quiet)]) + allocateRows(sentence)
+      ? allocateRows([Span("(\(scene.playback.skippedText))", .muted)]) + allocateRows(sentence)
       : allocateRows(sentence + suffix)
-    return noticeLines + remarks + event
+    return noticeLines + violationAndNoteLines + eventLines
       + (showsWaitReason && freeRows > 0
-        ? allocateRows([Span(fitting(size.columns, waitingTexts))]) : [])
+        ? allocateRows([Span(firstFitting(size.columns, waitingTexts))]) : [])
   }
 
   /// Returns the current notice or progress text.
@@ -71,31 +76,32 @@ struct CommentaryDrawing: Drawing {
   /// Without either, the result announces the recorded command that the next step would replay, if
   /// any.
   private func noticeSpans(_ columns: Int) -> [Span] {
-    guard let notice = progress ?? notice else {
+    guard let notice = progressNotice ?? notice else {
       return scene.lookups.scannedStep.map {
         [Span("searching the history: step \($0) of \(history.step)", Style(.notice))]
       }
         ?? (scene.isRunning || scene.upcomingCommand == nil
-          ? [] : [Span(fitting(columns, upcomingCommandOffer), Style(.notice))])
+          ? [] : [Span(firstFitting(columns, upcomingCommandTexts), Style(.notice))])
     }
-    let mark: String = notice.isError ? "\(text(glyphs.refused)) " : ""
-    let words: String = notice.isQuoting ? notice.text : scene.keys.translated(notice.text)
-    return [Span(mark + words, notice.isError ? .fault : Style(.notice))]
+    let errorPrefix: String = notice.isError ? "\(text(glyphs.rejected)) " : ""
+    let noticeText: String =
+      notice.isQuoting ? notice.text : scene.keys.replacingKeyNames(notice.text)
+    return [Span(errorPrefix + noticeText, notice.isError ? .fault : Style(.notice))]
   }
 
-  private var note: [Span] {
+  private var noteSpans: [Span] {
     history.note(at: history.step).map {
       [Span("note  ", .label), Span("\"\($0.onOneLine)\"", Style(.lesson))]
     } ?? []
   }
 
-  private var violation: [Span] {
+  private var violationSpans: [Span] {
     world.gravestViolation.map { [Span(formatter.sentence($0), .fault)] } ?? []
   }
 
   /// Returns the number of rows needed for the invariant violation and the user's note at the
   /// current step.
-  func remarkRows(_ columns: Int) -> Int {
-    violation.wrapped(width: columns - 2).count + note.wrapped(width: columns - 2).count
+  func violationAndNoteRowCount(_ columns: Int) -> Int {
+    violationSpans.wrapped(width: columns - 2).count + noteSpans.wrapped(width: columns - 2).count
   }
 }

@@ -16,17 +16,17 @@ struct HeaderDrawing: Drawing {
   }
 
   private func drawHeader(_ buffer: inout CellBuffer, _ region: Region) {
-    let plain = Style(.header)
-    buffer.fill(region, with: Cell(" ", plain))
-    let right = health(region.columns) + [Span(" ", plain)]
-    buffer.put(right, endingAt: region.endX, y: region.y)
-    let availableWidth = region.columns - right.columns - 2
-    var used = 1
-    for piece in leftItems(availableWidth) where used < availableWidth {
+    let headerStyle = Style(.header)
+    buffer.fill(region, with: Cell(" ", headerStyle))
+    let rightSpans = faultStatusSpans(region.columns) + [Span(" ", headerStyle)]
+    buffer.put(rightSpans, endingAt: region.endX, y: region.y)
+    let availableWidth = region.columns - rightSpans.columns - 2
+    var usedColumns = 1
+    for item in leftItems(availableWidth) where usedColumns < availableWidth {
       buffer.put(
-        piece, at: Position(x: region.x + used, y: region.y), style: plain,
-        maxWidth: availableWidth - used + 1, ellipsis: glyphs.ellipsis)
-      used += piece.columns + 2
+        item, at: Position(x: region.x + usedColumns, y: region.y), style: headerStyle,
+        maxWidth: availableWidth - usedColumns + 1, ellipsis: glyphs.ellipsis)
+      usedColumns += item.columns + 2
     }
   }
 
@@ -34,30 +34,37 @@ struct HeaderDrawing: Drawing {
   ///
   /// The step, branch and seed are shown in the timeline row instead.
   private func leftItems(_ availableWidth: Int) -> [String] {
-    let views = scene.views
-    let running =
+    let viewLabels = scene.currentViewLabels
+    let playbackLabel =
       switch scene.playback.direction {
       case .forwards: "\(text(glyphs.running)) running \(scene.preferences.speed.label)"
       case .backwards: "\(text(glyphs.arrowLeft)) back \(scene.preferences.speed.label)"
       case nil: "\(text(glyphs.paused)) paused"
       }
-    let essential = [views.viewLabel, views.leader, "\(scene.now.rounded) s"]
-    let sizes = sizeLabels
+    let essentialItems = [
+      viewLabels.viewLabel, viewLabels.primaryLabel, "\(scene.now.roundedSecondsText) s",
+    ]
+    let clusterSizeLabels = sizeLabels
     // If the cluster can be reconfigured, keep its membership visible even in a narrow header.
     let membershipVariants =
       !world.settings.isReconfigurable
       ? []
-      : sizes.map { [$0] + essential + [running] } + sizes.map { [$0] + essential }
-        + [[sizes[sizes.count - 1], views.short]]
+      : clusterSizeLabels.map { [$0] + essentialItems + [playbackLabel] }
+        + clusterSizeLabels.map { [$0] + essentialItems }
+        + [[clusterSizeLabels[clusterSizeLabels.count - 1], viewLabels.shortLabel]]
     let candidates: [[String]] =
-      [["PBFTScope", sizes[0]] + essential + [running], [sizes[0]] + essential + [running]]
-      + membershipVariants + [
-        essential + [running], essential, [views.viewLabel, views.leader],
-        [views.short, "\(scene.now.rounded) s"],
-        [views.short],
+      [
+        ["PBFTScope", clusterSizeLabels[0]] + essentialItems + [playbackLabel],
+        [clusterSizeLabels[0]] + essentialItems + [playbackLabel],
       ]
-    let fitting = candidates.first { $0.reduce(0) { $0 + $1.columns + 2 } <= availableWidth }
-    return fitting ?? candidates[candidates.count - 1]
+      + membershipVariants + [
+        essentialItems + [playbackLabel], essentialItems,
+        [viewLabels.viewLabel, viewLabels.primaryLabel],
+        [viewLabels.shortLabel, "\(scene.now.roundedSecondsText) s"],
+        [viewLabels.shortLabel],
+      ]
+    let fittingItems = candidates.first { $0.reduce(0) { $0 + $1.columns + 2 } <= availableWidth }
+    return fittingItems ?? candidates[candidates.count - 1]
   }
 
   /// Alternative labels for the cluster size, such as `4 replicas`, from longest to shortest.
@@ -66,31 +73,31 @@ struct HeaderDrawing: Drawing {
   /// and any pending membership change.
   var sizeLabels: [String] {
     let count: Int = scene.cluster.replicaCount
-    let size: String = "\(count) replicas"
-    guard world.settings.isReconfigurable else { return [size] }
+    let sizeText: String = "\(count) replicas"
+    guard world.settings.isReconfigurable else { return [sizeText] }
     let epoch = world.members.epoch
-    guard let next = world.pendingMembers else {
-      return ["epoch \(epoch), \(size)", "e\(epoch) \(size)", "e\(epoch) n=\(count)"]
+    guard let nextMembers = world.pendingMembers else {
+      return ["epoch \(epoch), \(sizeText)", "e\(epoch) \(sizeText)", "e\(epoch) n=\(count)"]
     }
-    let sizeChange = "\(count)\(text(glyphs.arrowRight))\(next.cluster.replicaCount)"
-    let (current, upcoming) = (world.members, next)
+    let sizeChange = "\(count)\(text(glyphs.arrowRight))\(nextMembers.cluster.replicaCount)"
+    let (currentMembers, upcomingMembers) = (world.members, nextMembers)
     let changes =
-      upcoming.replicas.filter { !current.contains($0) }.map { "+\($0)" }
-      + current.replicas.filter { !upcoming.contains($0) }.map { "-\($0)" }
+      upcomingMembers.replicas.filter { !currentMembers.contains($0) }.map { "+\($0)" }
+      + currentMembers.replicas.filter { !upcomingMembers.contains($0) }.map { "-\($0)" }
     let changeList: String = changes.joined(separator: " ")
-    let effectivePoint: String = "after \(next.since.label)"
+    let takesEffectText: String = "after \(nextMembers.since.label)"
     let detailedLabels =
       changes.count > 4
       ? []
       : [
-        "epoch \(epoch), \(size), \(changeList) \(effectivePoint)",
-        "epoch \(epoch), \(changeList) \(effectivePoint)",
-        "e\(epoch) \(changeList) \(effectivePoint)", "epoch \(epoch), \(changeList)",
+        "epoch \(epoch), \(sizeText), \(changeList) \(takesEffectText)",
+        "epoch \(epoch), \(changeList) \(takesEffectText)",
+        "e\(epoch) \(changeList) \(takesEffectText)", "epoch \(epoch), \(changeList)",
         "e\(epoch) \(changeList)",
       ]
     return detailedLabels + [
-      "epoch \(epoch), \(sizeChange) replicas \(effectivePoint)",
-      "e\(epoch) \(sizeChange) replicas \(effectivePoint)",
+      "epoch \(epoch), \(sizeChange) replicas \(takesEffectText)",
+      "e\(epoch) \(sizeChange) replicas \(takesEffectText)",
       "e\(epoch) \(sizeChange) replicas", "e\(epoch) n=\(sizeChange)",
     ]
   }
@@ -99,9 +106,9 @@ struct HeaderDrawing: Drawing {
   /// disabled rules and any violation.
   ///
   /// It uses the longest wording that fits. Faults are abbreviated if necessary, but never omitted.
-  func health(_ columns: Int) -> [Span] {
+  func faultStatusSpans(_ columns: Int) -> [Span] {
     let leftSideWidth = 19
-    let variants = [0, 1, 2, 3].map(health(abbreviationLevel:))
+    let variants = [0, 1, 2, 3].map(faultStatusSpans(abbreviationLevel:))
     let networkLabels = scene.network.labels
     guard let shortestLabel = networkLabels.last else {
       return variants.first { $0.columns + leftSideWidth <= columns } ?? variants[3]
@@ -114,9 +121,9 @@ struct HeaderDrawing: Drawing {
     if let detailedLabel { return networkSpans(detailedLabel) + variants[0] }
     // If rules are disabled, use the shortest status, to leave room for the more important view and
     // leader.
-    let forms: [[Span]] = scene.disabledRulesWarnings.isEmpty ? variants : [variants[3]]
-    let compactVariants = networkLabels.suffix(3).flatMap { word in
-      forms.map { networkSpans(word) + $0 }
+    let allowedVariants: [[Span]] = scene.disabledRulesWarnings.isEmpty ? variants : [variants[3]]
+    let compactVariants = networkLabels.suffix(3).flatMap { networkLabel in
+      allowedVariants.map { networkSpans(networkLabel) + $0 }
     }
     return compactVariants.first { $0.columns + leftSideWidth <= columns } ?? networkSpans(
       shortestLabel) + variants[3]
@@ -130,50 +137,57 @@ struct HeaderDrawing: Drawing {
   ///
   /// The violation is shortened first, since the text below the tab describes it in full. The
   /// warning about too many faults is shortened next, and the disabled rules last.
-  private func health(abbreviationLevel: Int) -> [Span] {
-    let plain = Style(.header)
+  private func faultStatusSpans(abbreviationLevel: Int) -> [Span] {
+    let headerStyle = Style(.header)
     let guarantee = world.guarantee
-    let count = "\(guarantee.count)" + (guarantee.faultsTolerated.map { "/\($0)" } ?? "")
+    let faultCountText = "\(guarantee.count)" + (guarantee.faultsTolerated.map { "/\($0)" } ?? "")
     var spans: [Span] = []
     if guarantee.countsByzantineSeparately, guarantee.status == .noGuarantee {
       // This protocol tolerates no Byzantine replicas, so show their count separately from the
       // crashes.
-      let (crashes, byzantineCount) = ("\(guarantee.crashCount)", "\(guarantee.byzantineCount)")
-      let tolerated = guarantee.faultsTolerated ?? 0
+      let (crashCountText, byzantineCountText) = (
+        "\(guarantee.crashCount)", "\(guarantee.byzantineCount)"
+      )
+      let toleratedCount = guarantee.faultsTolerated ?? 0
       let hasByzantine: Bool = guarantee.byzantineCount > 0
-      let cause: String =
+      let causeText: String =
         hasByzantine
-        ? "\(byzantineCount) Byzantine, 0 tolerated" : "\(crashes) crashed, \(tolerated) tolerated"
-      let short: String =
-        hasByzantine ? "Byzantine \(byzantineCount)/0" : "crashed \(crashes)/\(tolerated)"
+        ? "\(byzantineCountText) Byzantine, 0 tolerated"
+        : "\(crashCountText) crashed, \(toleratedCount) tolerated"
+      let shortCauseText: String =
+        hasByzantine
+        ? "Byzantine \(byzantineCountText)/0" : "crashed \(crashCountText)/\(toleratedCount)"
       let fullText: String =
         hasByzantine && guarantee.crashCount > 0
-        ? "crashed \(crashes)/\(tolerated), \(short)" : cause
+        ? "crashed \(crashCountText)/\(toleratedCount), \(shortCauseText)" : causeText
       let texts: [String] = [
-        " \(fullText): no guarantee ", " \(fullText): no guarantee ", " \(short): no guarantee ",
+        " \(fullText): no guarantee ", " \(fullText): no guarantee ",
+        " \(shortCauseText): no guarantee ",
         " no guarantee ",
       ]
       spans.append(Span(texts[abbreviationLevel], Style(.alert)))
     } else if guarantee.exceedsTolerance {
-      let risk: String =
+      let riskText: String =
         switch guarantee.status {
         case .noProgress: "no progress"
         case .mayStall: "may stall"
         case .holds, .noGuarantee: "no guarantee"
         }
-      let text: String = abbreviationLevel < 2 ? " faulty \(count): \(risk) " : " \(count) \(risk) "
+      let text: String =
+        abbreviationLevel < 2
+        ? " faulty \(faultCountText): \(riskText) " : " \(faultCountText) \(riskText) "
       spans.append(Span(text, Style(.alert)))
     } else {
-      spans.append(Span("faulty \(count)", plain))
+      spans.append(Span("faulty \(faultCountText)", headerStyle))
     }
-    spans.append(Span(scene.disabledRulesWarnings.isEmpty ? "  " : " ", plain))
+    spans.append(Span(scene.disabledRulesWarnings.isEmpty ? "  " : " ", headerStyle))
     if !scene.disabledRulesWarnings.isEmpty {
       let text =
         abbreviationLevel < 3
         ? scene.disabledRulesWarnings[0]
         : scene.disabledRulesWarnings[scene.disabledRulesWarnings.count - 1]
       spans.append(Span(text, Style(.alert)))
-      spans.append(Span(" ", plain))
+      spans.append(Span(" ", headerStyle))
     }
     if let violation = world.gravestViolation {
       let name = abbreviationLevel == 0 ? " \(violation.invariant.name)" : ""
@@ -183,7 +197,7 @@ struct HeaderDrawing: Drawing {
       spans.append(
         Span(abbreviationLevel < 3 ? " VIOLATED in \(names) " : " VIOLATED ", Style(.alert)))
     } else {
-      spans.append(Span("safe \(text(glyphs.done))", plain))
+      spans.append(Span("safe \(text(glyphs.done))", headerStyle))
     }
     return spans
   }

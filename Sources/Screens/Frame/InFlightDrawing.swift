@@ -17,7 +17,7 @@ struct InFlightDrawing: Drawing {
 
       ScreenPart(
         "in flight", region,
-        click: { position in
+        hitTest: { position in
           messageLayout(region).first {
             region.contains($0.region.origin) && $0.region.contains(position)
           }
@@ -33,14 +33,15 @@ struct InFlightDrawing: Drawing {
     let isFocused = scene.cursor.focus == .messages
     // Choose a heading that leaves a space before the list.
     let count = scene.inFlight.count
-    let heading = fitting(Self.listIndent - 2, ["in flight \(count)", "\(count) msgs", "\(count)"])
+    let heading = firstFitting(
+      Self.listIndent - 2, ["in flight \(count)", "\(count) msgs", "\(count)"])
     buffer.put(
       heading, at: region.origin.moved(right: 1),
       style: isFocused ? Style(.focus) : Style(.label, .bold))
     let entries = messageLayout(region)
-    let earlier = earlierMessages
+    let previousMessages = earlierMessages
     for entry in entries where region.contains(entry.region.origin) {
-      let item = markingChanges(entry.item, entry.envelope, earlier)
+      let item = markingChanges(entry.item, entry.envelope, previousMessages)
       buffer.put(
         item, at: entry.region.origin, maxWidth: entry.region.columns, ellipsis: glyphs.ellipsis)
       if isFocused, entry.envelope.id == scene.selectedInFlightMessage?.id {
@@ -48,7 +49,7 @@ struct InFlightDrawing: Drawing {
       }
     }
     if let last = entries.last, last.region.y >= region.endY {
-      buffer.put([Span(text(glyphs.ellipsis), .quiet)], endingAt: region.endX, y: region.endY - 1)
+      buffer.put([Span(text(glyphs.ellipsis), .muted)], endingAt: region.endX, y: region.endY - 1)
     }
   }
 
@@ -60,7 +61,7 @@ struct InFlightDrawing: Drawing {
     var entries: [(envelope: Envelope, item: [Span], row: Int, x: Int)] = []
     var (row, x) = (0, 0)
     for envelope in scene.inFlight {
-      let item = item(envelope, isNext: envelope.id == scene.inFlight.first?.id)
+      let item = listEntry(envelope, isNext: envelope.id == scene.inFlight.first?.id)
       if x > 0, x + item.columns > availableWidth { (row, x) = (row + 1, 0) }
       entries.append((envelope, item, row, x))
       x += item.columns + 2
@@ -86,32 +87,34 @@ struct InFlightDrawing: Drawing {
 
   /// Underlines what the last step changed in a message's list entry; for a newly sent message,
   /// that is its ID.
-  private func markingChanges(_ item: [Span], _ envelope: Envelope, _ earlier: [Int: Envelope])
+  private func markingChanges(
+    _ item: [Span], _ envelope: Envelope, _ previousMessages: [Int: Envelope]
+  )
     -> [Span]
   {
-    guard let previousEnvelope = earlier[envelope.id] else {
+    guard let previousEnvelope = previousMessages[envelope.id] else {
       return [Span(item[0].text, item[0].style.changed(if: true))] + item.dropFirst()
     }
-    return zip(item, self.item(previousEnvelope, isNext: false)).map { current, previous in
+    return zip(item, self.listEntry(previousEnvelope, isNext: false)).map { current, previous in
       Span(current.text, current.style.changed(if: current.text != previous.text))
     }
   }
 
   /// Returns a message's list entry: its ID, sender and recipient, kind, the letter of its request,
   /// and its arrival time.
-  private func item(_ envelope: Envelope, isNext: Bool) -> [Span] {
+  private func listEntry(_ envelope: Envelope, isNext: Bool) -> [Span] {
     let message = envelope.message
     let style = isNext ? scene.style(message).bold : scene.style(message)
     let arrow = text(glyphs.arrowRight)
-    let due = envelope.due.map(\.rounded) ?? "\(text(glyphs.held))held"
+    let arrivalText = envelope.due.map(\.roundedSecondsText) ?? "\(text(glyphs.held))held"
     return [
-      Span("#\(envelope.id)", .quiet),
+      Span("#\(envelope.id)", .muted),
       Span(" \(envelope.link.ends.from)\(arrow)\(envelope.link.ends.to) "),
-      Span(message.kind.rawValue + message.qualifier, style),
+      Span(message.kind.rawValue + message.replySuffix, style),
       Span(
         message.requestDigest.map { " " + scene.requestLabel($0) } ?? "",
         Style(scene.role(of: message.requestDigest))
-      ), Span(" "), Span(due, .quiet),
+      ), Span(" "), Span(arrivalText, .muted),
     ]
   }
 }

@@ -11,12 +11,12 @@ struct TabBarDrawing: ClickableDrawing {
   }
 
   /// The tabs to hide when the bar is too narrow, in the order in which they are hidden.
-  private static let dispensable: [Tab] = [
+  private static let tabHidingOrder: [Tab] = [
     .rules, .message, .ladder, .timeline, .start, .viewChange, .quorums, .diagram, .compare,
   ]
 
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
-    for name in tabTitleRegions(region) { buffer.put(name.spans, at: name.region.origin) }
+    for title in tabTitleRegions(region) { buffer.put(title.spans, at: title.region.origin) }
   }
 
   /// Lays out the tab titles; if some are hidden, a final `more` item links to the next hidden tab.
@@ -27,35 +27,37 @@ struct TabBarDrawing: ClickableDrawing {
     let listedTabs: [Tab] = Tab.allCases.filter {
       $0 != .compare || scene.tab == .compare || scene.comparesProtocols
     }
-    let more: Span = Span(" more" + text(glyphs.ellipsis), .quiet)
-    var width: Int = listedTabs.reduce(0) { $0 + name(of: $1).columns }
-    var hidden: [Tab] = []
-    for tab in Self.dispensable where listedTabs.contains(tab) && tab != scene.tab {
-      guard width + (hidden.isEmpty ? 0 : more.columns) > region.columns else { break }
-      hidden.append(tab)
-      width -= name(of: tab).columns
+    let moreLabel: Span = Span(" more" + text(glyphs.ellipsis), .muted)
+    var width: Int = listedTabs.reduce(0) { $0 + titleSpans(of: $1).columns }
+    var hiddenTabs: [Tab] = []
+    for tab in Self.tabHidingOrder where listedTabs.contains(tab) && tab != scene.tab {
+      guard width + (hiddenTabs.isEmpty ? 0 : moreLabel.columns) > region.columns else { break }
+      hiddenTabs.append(tab)
+      width -= titleSpans(of: tab).columns
     }
-    var names: [(tab: Tab, spans: [Span])] = listedTabs.filter { !hidden.contains($0) }.map {
-      ($0, name(of: $0))
+    var titles: [(tab: Tab, spans: [Span])] = listedTabs.filter { !hiddenTabs.contains($0) }.map {
+      ($0, titleSpans(of: $0))
     }
-    if let next = (listedTabs.drop { $0 != scene.tab } + listedTabs).first(where: hidden.contains) {
-      names.append((next, [more]))
+    if let nextHiddenTab = (listedTabs.drop { $0 != scene.tab } + listedTabs).first(
+      where: hiddenTabs.contains)
+    {
+      titles.append((nextHiddenTab, [moreLabel]))
     }
     var x: Int = region.x
-    return names.map { tab, spans in
+    return titles.map { tab, spans in
       defer { x += spans.columns }
       return (tab, spans, Region(x: x, y: region.y, columns: spans.columns, rows: 1))
     }
   }
 
-  private func name(of tab: Tab) -> [Span] {
+  private func titleSpans(of tab: Tab) -> [Span] {
     guard tab != scene.tab else {
       return [Span(" \(tab.title) ", Style(.plain, [.reverse, .bold]))]
     }
     // Highlight the tab's shortcut letter only if the user has not rebound that key.
-    let isShortcut: Bool = scene.keys.action(for: .character(tab.letter)) == .showTab(tab)
-    let key: Span = Span(String(tab.letter), isShortcut ? Style(.key, .bold) : .label)
-    guard tab.title.first == tab.letter else {
+    let isShortcut: Bool = scene.keys.action(for: .character(tab.shortcutKey)) == .showTab(tab)
+    let key: Span = Span(String(tab.shortcutKey), isShortcut ? Style(.key, .bold) : .label)
+    guard tab.title.first == tab.shortcutKey else {
       return [Span(" \(tab.title) (", .label), key, Span(") ", .label)]
     }
     return [" ", key, Span(String(tab.title.dropFirst()), .label), " "]

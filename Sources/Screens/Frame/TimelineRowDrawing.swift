@@ -7,24 +7,25 @@ struct TimelineRowDrawing: ClickableDrawing {
 
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     let bar: Region = timelineRowLayout(region).bar
-    return bar.contains(position) ? .moment(timelineBar(bar).step(at: position.x - bar.x)) : nil
+    return bar.contains(position)
+      ? .timelineStep(timelineBar(bar).step(at: position.x - bar.x)) : nil
   }
 
   /// Lays out the row's left text, bar and right text, for both drawing and hit testing.
   func timelineRowLayout(_ region: Region) -> (left: [Span], bar: Region, right: [Span]) {
     let history = history
     // Pad the step number to a fixed width, so that the bar does not shift as the step changes.
-    let end = "\(history.end)"
-    let stepCounter = "\(history.step)".rightAligned(end.columns) + "/\(end)"
+    let endStepText = "\(history.end)"
+    let stepCounter = "\(history.step)".rightAligned(endStepText.columns) + "/\(endStepText)"
     let name = history.branches[history.branch].name
     // To leave room for the bar, truncate a long branch name, and write `s` instead of `seed`
     // before a long seed.
     let nameWidth = max(min(18, region.columns / 6), 6)
     let shortName = name.cut(columns: nameWidth, ellipsis: text(glyphs.ellipsis))
-    let word = region.columns >= 76 ? "step " : ""
+    let stepPrefix = region.columns >= 76 ? "step " : ""
     let seed = "\(world.configuration.seed)"
     let left = [
-      Span(" \(shortName) ", Style(.label, .bold)), Span(word, .label),
+      Span(" \(shortName) ", Style(.label, .bold)), Span(stepPrefix, .label),
       Span(stepCounter, Style(.plain, .bold)),
       Span(" "),
     ]
@@ -32,8 +33,8 @@ struct TimelineRowDrawing: ClickableDrawing {
       !(display.wantsDetails ?? (region.columns >= 100 || display.showsDetails))
       ? [" "]
       : [
-        Span(" \(stateHash)", .quiet), Span(seed.columns > 8 ? " s" : " seed ", .quiet),
-        Span(seed + " ", .quiet),
+        Span(" \(stateHash)", .muted), Span(seed.columns > 8 ? " s" : " seed ", .muted),
+        Span(seed + " ", .muted),
       ]
     let rest = region.split(left: left.columns).rest
     return (left, rest.split(right: right.columns).rest, right)
@@ -44,7 +45,7 @@ struct TimelineRowDrawing: ClickableDrawing {
 
   /// Returns the timeline bar of the current branch.
   func timelineBar(_ region: Region) -> TimelineBar {
-    TimelineBar(last: history.end, columns: region.columns)
+    TimelineBar(lastStep: history.end, columns: region.columns)
   }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
@@ -54,37 +55,41 @@ struct TimelineRowDrawing: ClickableDrawing {
     let history = history
     drawLine(
       &buffer, layout.bar, timelineBar(layout.bar),
-      painter: TimelinePainter(history, branch: history.branch), steps: 0...history.end,
-      reached: history.step, currentStep: history.step)
+      markSelector: TimelineMarkSelector(history, branch: history.branch), steps: 0...history.end,
+      reachedStep: history.step, currentStep: history.step)
   }
 
   /// Draws the timeline of a history branch over `steps`, with a heavy line up to `reachedStep`.
   ///
   /// `forkGlyph` marks the point at which the branch forks from its parent.
   func drawLine(
-    _ buffer: inout CellBuffer, _ region: Region, _ bar: TimelineBar, painter: TimelinePainter,
-    steps: ClosedRange<Int>, start: Unicode.Scalar? = nil, reached: Int?, currentStep: Int?
+    _ buffer: inout CellBuffer, _ region: Region, _ bar: TimelineBar,
+    markSelector: TimelineMarkSelector,
+    steps: ClosedRange<Int>, forkGlyph: Unicode.Scalar? = nil, reachedStep: Int?, currentStep: Int?
   ) {
     guard region.columns > 0 else { return }
-    let first = bar.cell(of: steps.lowerBound)
+    let firstCell = bar.cell(of: steps.lowerBound)
     // The first cell shows the start of the line, so event symbols that would fall there move to
     // the second cell.
-    let firstMarkCell = min(first + 1, region.columns - 1)
-    let last = max(bar.cell(of: steps.upperBound), firstMarkCell)
-    let heavyEnd = reached.map { max(bar.cell(of: $0), first) } ?? first
-    for cell in first...last {
-      let lines = cell < heavyEnd ? glyphs.heavy : glyphs.light
-      let isFirst = cell == first
+    let firstMarkCell = min(firstCell + 1, region.columns - 1)
+    let lastCell = max(bar.cell(of: steps.upperBound), firstMarkCell)
+    let heavyLineEndCell = reachedStep.map { max(bar.cell(of: $0), firstCell) } ?? firstCell
+    for cell in firstCell...lastCell {
+      let lines = cell < heavyLineEndCell ? glyphs.heavyLines : glyphs.lightLines
+      let isFirst = cell == firstCell
       let glyph =
         isFirst
-        ? start ?? glyphs.light.teeRight : cell == last ? glyphs.light.teeLeft : lines.horizontal
-      buffer[region.x + cell, region.y] = Cell(glyph, Style(cell < heavyEnd ? .plain : .frame))
+        ? forkGlyph ?? glyphs.lightLines.teeRight
+        : cell == lastCell ? glyphs.lightLines.teeLeft : lines.horizontal
+      buffer[region.x + cell, region.y] = Cell(
+        glyph, Style(cell < heavyLineEndCell ? .plain : .frame))
     }
     // Draw from right to left, so that a two-digit view number cannot overwrite the next mark.
-    var nextMarkCell = last + 1
-    for cell in (firstMarkCell...last).reversed() {
-      guard let cellSteps = range(of: cell, firstMarkCell, bar, steps, isBranch: start != nil),
-        let mark = painter.mark(in: cellSteps)
+    var nextMarkCell = lastCell + 1
+    for cell in (firstMarkCell...lastCell).reversed() {
+      guard
+        let cellSteps = stepRange(of: cell, firstMarkCell, bar, steps, isBranch: forkGlyph != nil),
+        let mark = markSelector.mark(in: cellSteps)
       else { continue }
       buffer.put(
         [span(mark, availableWidth: nextMarkCell - cell)],
@@ -94,7 +99,7 @@ struct TimelineRowDrawing: ClickableDrawing {
     }
     if let currentStep {
       let cell =
-        start == nil ? bar.cell(of: currentStep) : max(bar.cell(of: currentStep), firstMarkCell)
+        forkGlyph == nil ? bar.cell(of: currentStep) : max(bar.cell(of: currentStep), firstMarkCell)
       buffer[region.x + cell, region.y] = Cell(glyphs.currentPosition, Style(.focus))
     }
   }
@@ -103,17 +108,17 @@ struct TimelineRowDrawing: ClickableDrawing {
   ///
   /// The cell `firstMarkCell` also takes the steps of the preceding cell, which is occupied by the
   /// line's start symbol.
-  private func range(
+  private func stepRange(
     of cell: Int, _ firstMarkCell: Int, _ bar: TimelineBar, _ steps: ClosedRange<Int>,
     isBranch: Bool
   ) -> ClosedRange<Int>? {
     let cellSteps = bar.steps(of: cell)
     guard cell == firstMarkCell else { return cellSteps }
     // A branch begins with the step after its fork.
-    let lower = steps.lowerBound + (isBranch ? 1 : 0)
-    let upper = min(
+    let firstStep = steps.lowerBound + (isBranch ? 1 : 0)
+    let lastStep = min(
       cellSteps?.upperBound ?? bar.steps(of: cell - 1)?.upperBound ?? 0, steps.upperBound)
-    return upper >= lower ? lower...upper : nil
+    return lastStep >= firstStep ? firstStep...lastStep : nil
   }
 
   /// Returns the styled symbol for a timeline mark.
@@ -122,10 +127,10 @@ struct TimelineRowDrawing: ClickableDrawing {
     case .currentStep: Span(text(glyphs.currentPosition), Style(.focus))
     case .violation: Span("!", Style(.alert))
     case .note: Span("\"", Style(.lesson))
-    case .fault: Span(text(glyphs.refused), .fault)
+    case .fault: Span(text(glyphs.rejected), .fault)
     case .view(let number):
       Span("\(number)".columns <= availableWidth ? "\(number)" : "v", Style(.viewChange, .bold))
-    case .fork: Span(text(glyphs.light.teeDown), Style(.label, .bold))
+    case .fork: Span(text(glyphs.lightLines.teeDown), Style(.label, .bold))
     case .viewChange: Span("V", Style(.viewChange))
     case .checkpoint: Span("C", Style(.maintenance))
     }

@@ -8,8 +8,8 @@ struct WatchDrawing: Drawing {
   let scene: Scene
 
   /// Draws one row per watch expression; if not all fit, the last row shows how many are hidden.
-  func drawWatched(_ buffer: inout CellBuffer, _ region: Region) {
-    let watchHistory = scene.lookups.watched
+  func drawWatchExpressions(_ buffer: inout CellBuffer, _ region: Region) {
+    let watchHistory = scene.lookups.watchedValues
     let width = watchHistory.watchExpressions.map(\.text.columns).max() ?? 0
     for row in 0..<min(region.rows, watchHistory.watchExpressions.count) {
       let hiddenCount =
@@ -21,7 +21,7 @@ struct WatchDrawing: Drawing {
         [Span(watchHistory.watchExpressions[row].text.leftAligned(width) + "  ", .label)]
           + changeSpans(changes))
       if hiddenCount > 0 {
-        buffer.put([Span("+\(hiddenCount) more", .quiet)], endingAt: region.endX, y: line.rest.y)
+        buffer.put([Span("+\(hiddenCount) more", .muted)], endingAt: region.endX, y: line.rest.y)
       }
     }
   }
@@ -31,17 +31,17 @@ struct WatchDrawing: Drawing {
     changes.prefix(12).enumerated().flatMap { index, change in
       let isNew = index == 0 && change.step == world.step && world.step > 0
       return [
-        Span(index == 0 ? "" : ", ", .quiet),
-        Span(change.value.text, index == 0 ? Style(.plain, .bold).changed(if: isNew) : .quiet),
-        Span(" since \(change.time.rounded)", .quiet),
+        Span(index == 0 ? "" : ", ", .muted),
+        Span(change.value.text, index == 0 ? Style(.plain, .bold).changed(if: isNew) : .muted),
+        Span(" since \(change.time.roundedSecondsText)", .muted),
       ]
     }
   }
 
   /// The watch expressions and their changes as plain text, suitable for screen readers.
-  var watchedLines: [String] {
-    scene.lookups.watched.watchExpressions.enumerated().map { index, watchExpression in
-      "\(watchExpression.text): \(changeSpans(scene.lookups.watched.pastValues(of: index, in: history)).text)"
+  var watchExpressionLines: [String] {
+    scene.lookups.watchedValues.watchExpressions.enumerated().map { index, watchExpression in
+      "\(watchExpression.text): \(changeSpans(scene.lookups.watchedValues.pastValues(of: index, in: history)).text)"
     }
   }
 }

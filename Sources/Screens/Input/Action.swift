@@ -7,10 +7,10 @@ package enum Action: Hashable, Sendable {
   /// Steps forward or back by exactly one event.
   case forward, back
   /// Steps to the next (1) or previous (-1) event that changes protocol state.
-  case skip(Int)
+  case stepToSignificantEvent(Int)
   /// `goToStart` goes to the step at which the scenario opened or, if already there, to step 0;
   /// `goToEnd` goes to the last step.
-  case first, last
+  case goToStart, goToEnd
   /// Goes to the next (1) or previous (-1) pause in the lesson; outside a lesson, steps by one
   /// event.
   case pageBy(Int)
@@ -21,75 +21,75 @@ package enum Action: Hashable, Sendable {
   /// Goes to the next pause in the lesson; outside a lesson, starts or pauses playback.
   case advance
   /// Goes back to the previous pause in the lesson.
-  case retreat
+  case previousLessonStop
   /// Takes back a command.
   ///
   /// If the next step would replay a recorded command, the run continues without it. Otherwise the
   /// user chooses an earlier fault to undo.
   case retract
   /// Opens the window that compares two branches side by side.
-  case compare
+  case compareBranches
   /// Opens the menu of events to jump to.
   case jumpMenu
   /// Opens the list of invariants.
   case invariants
   /// Searches for faults that would make correct replicas disagree.
-  case search
+  case searchForAttack
   /// Opens a list of the selected replica's variables, from which the user can choose one to watch.
   case watchExpressions
   /// Asks a quiz question about the current step, or prompts for the answer to the open question.
-  case ask
+  case askOrAnswer
   /// Opens the list of exercises.
   case exercises
   /// Prompts for the number of students who chose each answer.
   case showOfHands
   /// Opens the prompt to add a note to the current step.
-  case note
+  case addNote
   case runOrPause, runBackOrPause, runFromStart, faster, slower, nextBranch
   // Selection and tabs
-  case focus(Int)
+  case selectReplica(Int)
   case nextPane, previousPane, up, down
   case showTab(Tab)
   /// Opens the menu of actions for the selection.
-  case actions
+  case actionsMenu
   /// Opens the Message tab for the message with this ID.
   case inspect(Int)
-  case state
+  case showReplicaState
   /// Explains the last event and the phases that the selected replica has or has not reached.
-  case why
+  case explainProgress
   // Actions on the selected replica
   /// Opens the menu of faults that can be injected.
-  case faults
-  case crash, restart, equivocate, silence, delay, fire
+  case faultMenu
+  case crash, restart, equivocate, silence, delay, fireTimer
   /// Requests a reconfiguration that adds or removes the selected replica.
-  case members
+  case toggleMembership
   // Client requests
-  case request, load
+  case sendRequest, toggleLoad
   // Actions on the selected message
   case drop, deliver, hold
   /// Drops, delivers or holds back the selected message for every recipient that it has not reached
   /// yet.
   case dropAll, deliverAll, holdAll
   /// Drops the selected message for every recipient, and also drops any retransmission of it.
-  case dropResent
+  case dropIncludingResends
   /// An action that one particular tab defines and handles.
   indirect case tabSpecific(AnyTabAction)
   // Appearance
   /// Toggles between showing only the selected pane and showing all panes.
   case zoom
   /// Switches to the large display for projectors, or back to the normal display.
-  case bigger, smaller
+  case enterBigMode, leaveBigMode
   /// Toggles whether consecutive STATUS messages (replicas' progress reports) and their responses
   /// are collapsed into one line.
-  case foldStatus
+  case toggleStatusCollapsing
   /// Toggles the display of the messages in flight, the next event, the state hash and the seed.
-  case details
-  case theme, glyphs
+  case toggleDetails
+  case nextTheme, toggleASCII
   // General actions
   /// Saves a screenshot as SVG and as text.
   case screenshot
   /// Toggles whether the program captures the mouse.
-  case mouse
+  case toggleMouse
   /// Starts or leaves the introductory tour.
   case tour
   /// Opens the help at the legend of symbols and abbreviations.
@@ -101,7 +101,7 @@ extension Action {
   /// Whether the action applies to the selected in-flight message.
   var actsOnMessage: Bool {
     switch self {
-    case .deliver, .drop, .hold, .deliverAll, .dropAll, .holdAll, .dropResent: true
+    case .deliver, .drop, .hold, .deliverAll, .dropAll, .holdAll, .dropIncludingResends: true
     default: false
     }
   }
@@ -109,7 +109,7 @@ extension Action {
   /// Whether the action changes the simulation and needs a selected replica or message.
   var needsSelection: Bool {
     switch self {
-    case .crash, .restart, .equivocate, .silence, .delay, .fire, .members: true
+    case .crash, .restart, .equivocate, .silence, .delay, .fireTimer, .toggleMembership: true
     default: actsOnMessage
     }
   }
@@ -129,7 +129,7 @@ package enum UpdateEffect: Hashable, Sendable {
   /// Save a screenshot as SVG and as text.
   case screenshot
   /// Turn mouse capture on or off.
-  case mouse(Bool)
+  case setMouseCapture(Bool)
   /// Replace the current session with the scenario of this name or path.
   case open(String)
   /// Replace the current session with a new cluster of this configuration.

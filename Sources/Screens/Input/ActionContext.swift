@@ -20,21 +20,21 @@ struct ActionContext {
   var history: History { scene.history }
   var layout: BodyLayout { BodyLayout(scene) }
 
-  mutating func refuse(_ reason: String) { notice = Notice(error: reason) }
+  mutating func showError(_ reason: String) { notice = Notice(error: reason) }
   mutating func request(_ followUps: FollowUp...) { self.followUps += followUps }
 
   /// Returns a list index moved by `distance` and clamped to the list; if it cannot move, a notice
   /// explains why.
   mutating func movedIndex(_ index: Int, by distance: Int, of count: Int, _ itemName: String) -> Int
   {
-    let next = min(max(index + distance, 0), count - 1)
-    if next == index {
+    let newIndex = min(max(index + distance, 0), count - 1)
+    if newIndex == index {
       notice = Notice(
         error: count == 1
           ? "there is only one \(itemName)"
           : "this is the \(distance < 0 ? "first" : "last") \(itemName)")
     }
-    return next
+    return newIndex
   }
 }
 
@@ -45,7 +45,7 @@ enum FollowUp {
   /// Performs all of the commands or none, and closes the window if they succeed.
   case applyAndClose([Command], explanation: String? = nil)
   case time(TimeCommand)
-  case work(PendingWork)
+  case beginWork(PendingWork)
   case search(SearchCommand)
   case goToBranch(Int), goToStop(Int), previousStop
   case pause, setSpeed(Speed)
@@ -72,17 +72,18 @@ extension Model {
   mutating func withContext(
     isPlain: Bool = false, _ body: (inout Model, inout ActionContext) -> Void
   ) -> UpdateEffect {
-    let (followUps, scanned): ([FollowUp], Int)
+    let (followUps, scannedStep): ([FollowUp], Int)
     // The `Scene` holds a reference to the history. This scope releases it before the history
     // changes, which avoids a copy-on-write.
     do {
       var context = ActionContext(
-        scene: Scene(isPlain ? plainModel : self), cursor: cursor, display: display, notice: notice)
+        scene: Scene(isPlain ? plainModeModel : self), cursor: cursor, display: display,
+        notice: notice)
       body(&self, &context)
       (cursor, display, notice) = (context.cursor, context.display, context.notice)
-      (followUps, scanned) = (context.followUps, context.scannedStep)
+      (followUps, scannedStep) = (context.followUps, context.scannedStep)
     }
-    lookups.recordProgress(scanned, in: history)
+    lookups.recordProgress(scannedStep, in: history)
     return followUps.map { perform(followUp: $0) }.last ?? .none
   }
 
@@ -93,14 +94,14 @@ extension Model {
     case .applyAndClose(let commands, let explanation):
       if performCommands(commands, explaining: explanation) { overlay = nil }
     case .time(let command): performTimeCommand(command)
-    case .work(let work): begin(work)
+    case .beginWork(let work): begin(work)
     case .search(let command): beginSearch(command)
     case .goToBranch(let branch): go(to: branch)
     case .goToStop(let stop): goTo(stop: stop)
-    case .previousStop: previousStop()
+    case .previousStop: goToPreviousStop()
     case .pause: isRunning = false
     case .setSpeed(let speed): preferences.speed = speed
-    case .open(let opened): window = opened
+    case .open(let newWindow): window = newWindow
     case .closeWindow: overlay = nil
     case .prompt(let text): openPrompt(text)
     case .effect(let effect): return effect

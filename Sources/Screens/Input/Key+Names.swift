@@ -20,16 +20,19 @@ extension Key {
 
   /// Parses a key name such as `x`, `space`, `F5` or `Ctrl-A`; returns nil for any other text.
   package init?(word: String) {
-    let lower = word.lowercased()
+    let lowercasedWord = word.lowercased()
     if word.count == 1, let character = word.first, !character.isWhitespace || word == " ",
       character != "\u{FFFD}"
     {
       self = .character(character)
-    } else if lower == "space" {
+    } else if lowercasedWord == "space" {
       self = .character(" ")
-    } else if lower.first == "f", let number = Int(lower.dropFirst()), (1...12).contains(number) {
+    } else if lowercasedWord.first == "f", let number = Int(lowercasedWord.dropFirst()),
+      (1...12).contains(number)
+    {
       self = .function(number)
-    } else if lower.hasPrefix("ctrl-"), lower.count == 6, let letter = lower.last,
+    } else if lowercasedWord.hasPrefix("ctrl-"), lowercasedWord.count == 6,
+      let letter = lowercasedWord.last,
       ("a"..."z").contains(letter)
     {
       self = .control(letter)

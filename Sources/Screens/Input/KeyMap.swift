@@ -7,7 +7,7 @@ package struct KeyMap: Sendable {
 
   /// All bindings, in the order in which the help lists them.
   package private(set) var table: [KeyBinding]
-  private var actions: [Key: Action] = [:]
+  private var globalActions: [Key: Action] = [:]
   private var tabActions: [Tab: [Key: Action]] = [:]
   /// Maps each key that the user has bound to the default key with the same action.
   private var defaultKeys: [Key: Key] = [:]
@@ -18,13 +18,13 @@ package struct KeyMap: Sendable {
   }
 
   private mutating func rebuildLookupTables() {
-    (actions, tabActions) = ([:], [:])
-    for entry in table {
-      for key in entry.keys {
-        if let tab = entry.group.tab {
-          tabActions[tab, default: [:]][key] = entry.action
+    (globalActions, tabActions) = ([:], [:])
+    for binding in table {
+      for key in binding.keys {
+        if let tab = binding.group.tab {
+          tabActions[tab, default: [:]][key] = binding.action
         } else {
-          actions[key] = entry.action
+          globalActions[key] = binding.action
         }
       }
     }
@@ -33,13 +33,13 @@ package struct KeyMap: Sendable {
   /// Returns the action of a key on a tab.
   package func action(for key: Key, on tab: Tab = .cluster) -> Action? {
     if case .character(let digit) = key, digit.isASCII, let number = digit.wholeNumberValue {
-      return .focus(number)
+      return .selectReplica(number)
     }
-    return tabActions[tab]?[key] ?? actions[key]
+    return tabActions[tab]?[key] ?? globalActions[key]
   }
 
   /// Returns the first binding for an action.
-  func entry(_ action: Action) -> KeyBinding? { table.first { $0.action == action } }
+  func binding(_ action: Action) -> KeyBinding? { table.first { $0.action == action } }
 
   /// Translates a user-bound key to its default equivalent, because windows handle only the default
   /// keys.
@@ -60,14 +60,14 @@ extension KeyMap {
   /// The key then behaves like that action's first default key on every tab. If the action belongs
   /// to one tab, only that tab is affected.
   mutating func bind(_ key: Key, to name: String) {
-    guard let entry = KeyTable.table.first(where: { $0.name == name }),
-      let originalKey = entry.keys.first,
+    guard let binding = KeyTable.table.first(where: { $0.name == name }),
+      let originalKey = binding.keys.first,
       originalKey != key
     else { return }
-    let tab = entry.group.tab
-    for (index, standard) in KeyTable.table.enumerated()
-    where tab == nil || standard.group.tab == tab {
-      if standard.keys.contains(originalKey) {
+    let tab = binding.group.tab
+    for (index, defaultBinding) in KeyTable.table.enumerated()
+    where tab == nil || defaultBinding.group.tab == tab {
+      if defaultBinding.keys.contains(originalKey) {
         table[index].add(key)
       } else {
         table[index].remove(key)
@@ -75,15 +75,17 @@ extension KeyMap {
     }
     // In a window, a key bound to stepping forward or back acts like the right or left arrow.
     defaultKeys[key] =
-      entry.action == .forward ? .right : entry.action == .back ? .left : originalKey
+      binding.action == .forward ? .right : binding.action == .back ? .left : originalKey
     rebuildLookupTables()
   }
 
   /// Returns the bindings that have no key left because the user rebound `key`, except those that
   /// may be unbound.
   func bindingsLeftWithoutKey(of key: Key) -> [KeyBinding] {
-    zip(KeyTable.table, table).filter { !$0.isOptional && $0.keys.contains(key) && $1.keys.isEmpty }
-      .map(\.0)
+    zip(KeyTable.table, table).filter {
+      !$0.mayBeUnbound && $0.keys.contains(key) && $1.keys.isEmpty
+    }
+    .map(\.0)
   }
 
   /// Returns an unbound letter key, preferring the same letter as `key` in the other case.
@@ -92,8 +94,8 @@ extension KeyMap {
     if case .character(let letter) = key {
       letters.insert(contentsOf: letter.uppercased() + letter.lowercased(), at: 0)
     }
-    let used = Set(table.flatMap(\.keys))
-    return letters.map { Key.character($0) }.first { !used.contains($0) }
+    let boundKeys = Set(table.flatMap(\.keys))
+    return letters.map { Key.character($0) }.first { !boundKeys.contains($0) }
   }
 }
 
@@ -104,22 +106,22 @@ extension KeyBinding {
   /// belongs to one tab. It is nil for the digits and for a tab's list navigation keys, which
   /// cannot be rebound separately.
   package var name: String? {
-    if let releasedName { return releasedName }
-    let words = hint.lowercased().replacing("/", with: " ").split(separator: " ")
+    if let explicitSettingsName { return explicitSettingsName }
+    let hyphenatedHint = hint.lowercased().replacing("/", with: " ").split(separator: " ")
       .joined(separator: "-")
     if let tab = group.tab {
       guard case .character = keys.first else { return nil }
-      return "\(tab.word)-\(words)"
+      return "\(tab.stableName)-\(hyphenatedHint)"
     }
     return switch action {
-    case .focus: nil
+    case .selectReplica: nil
     case .up: "up"
     case .down: "down"
-    case .actions: "enter"
+    case .actionsMenu: "enter"
     case .nextPane: "next-pane"
     case .previousPane: "previous-pane"
-    case .showTab(let tab): "page-\(tab.word)"
-    default: words
+    case .showTab(let tab): "page-\(tab.stableName)"
+    default: hyphenatedHint
     }
   }
 
@@ -129,16 +131,17 @@ extension KeyBinding {
   /// Adds a key as the binding's first key.
   fileprivate mutating func add(_ key: Key) {
     remove(key)
-    let names = keys.isEmpty ? [] : [label]
+    let existingLabels = keys.isEmpty ? [] : [label]
     keys.insert(key, at: 0)
-    label = ([key.label] + names).joined(separator: " ")
+    label = ([key.label] + existingLabels).joined(separator: " ")
   }
 
   fileprivate mutating func remove(_ key: Key) {
     guard keys.contains(key) else { return }
     keys.removeAll { $0 == key }
-    let names = label.split(separator: " ").filter { $0 != key.label }.joined(separator: " ")
-    label = names.isEmpty ? keys.first?.label ?? "none" : names
+    let remainingLabel = label.split(separator: " ").filter { $0 != key.label }.joined(
+      separator: " ")
+    label = remainingLabel.isEmpty ? keys.first?.label ?? "none" : remainingLabel
   }
 }
 
@@ -146,13 +149,13 @@ extension KeyBinding {
 extension KeyMap {
   /// Replaces default key names with the user's keys in a text such as `press n to send a new
   /// request`.
-  func translated(_ text: String) -> String {
-    let renamed = self.replacementLabels
-    guard !renamed.isEmpty else { return text }
+  func replacingKeyNames(_ text: String) -> String {
+    let replacements = self.replacementLabels
+    guard !replacements.isEmpty else { return text }
     var words = text.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
     for index in words.indices {
       // A command such as `:hint` starts with the key that opens the prompt.
-      if let name = renamed[":"], words[index].hasPrefix(":"),
+      if let name = replacements[":"], words[index].hasPrefix(":"),
         words[index].dropFirst().first?.isLetter == true
       {
         words[index] = "\(name) \(words[index].dropFirst())"
@@ -169,7 +172,7 @@ extension KeyMap {
         words[index].count > 1 && ",:)".contains(words[index].last ?? " ")
         ? String(words[index].dropLast()) : words[index]
       let nextWordInitial = index + 1 < words.count ? words[index + 1].first : nil
-      guard let name = renamed[key], nextWordInitial?.isLetter != false || key != words[index]
+      guard let name = replacements[key], nextWordInitial?.isLetter != false || key != words[index]
       else {
         continue
       }
@@ -185,14 +188,16 @@ extension KeyMap {
   /// performs that action instead.
   private var replacementLabels: [String: String] {
     guard !isStandard else { return [:] }
-    var renamed: [String: String] = [:]
-    for (standard, custom) in zip(KeyTable.table, table) where standard.group.tab == nil {
-      guard let key = standard.keys.first, !custom.keys.contains(key), !custom.keys.isEmpty,
+    var replacements: [String: String] = [:]
+    for (defaultBinding, userBinding) in zip(KeyTable.table, table)
+    where defaultBinding.group.tab == nil {
+      guard let key = defaultBinding.keys.first, !userBinding.keys.contains(key),
+        !userBinding.keys.isEmpty,
         // Never replace "a", which is also an English word.
-        standard.firstLabel != "a"
+        defaultBinding.firstLabel != "a"
       else { continue }
-      renamed[standard.firstLabel] = custom.firstLabel
+      replacements[defaultBinding.firstLabel] = userBinding.firstLabel
     }
-    return renamed
+    return replacements
   }
 }

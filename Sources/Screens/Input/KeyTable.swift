@@ -39,7 +39,7 @@ package struct KeyBinding: Hashable, Sendable {
   /// A one- or two-word name for the action, shown beside the key in the footer.
   package let hint: String
   /// A description of the action, valid for both the key and its equivalent command.
-  package let effect: String
+  package let actionDescription: String
   /// An extra remark that applies only to the key, not to the command, such as "press again to
   /// stop".
   package let keyRemark: String?
@@ -48,148 +48,154 @@ package struct KeyBinding: Hashable, Sendable {
   package let command: String?
   /// The binding's priority for the limited space in the footer, where a lower number wins; nil if
   /// it is normally not shown there.
-  package let rank: Int?
+  package let footerRank: Int?
   /// Whether the user's settings may leave this binding without any key, with no warning.
   ///
   /// This keeps older settings files valid if they use the binding's default key for something
   /// else.
-  private(set) var isOptional: Bool = false
+  private(set) var mayBeUnbound: Bool = false
 
   /// The binding's name in the settings file, if that must differ from the name derived from `hint`
   /// to keep existing files working.
-  private(set) var releasedName: String?
+  private(set) var explicitSettingsName: String?
 
   func named(_ name: String) -> KeyBinding {
-    var entry: KeyBinding = self
-    entry.releasedName = name
-    return entry
+    var binding: KeyBinding = self
+    binding.explicitSettingsName = name
+    return binding
   }
 
-  var optional: KeyBinding {
-    var entry: KeyBinding = self
-    entry.isOptional = true
-    return entry
+  var allowingUnbound: KeyBinding {
+    var binding: KeyBinding = self
+    binding.mayBeUnbound = true
+    return binding
   }
 
   init(
-    _ keys: [Key], _ label: String, _ action: Action, _ hint: String, _ effect: String,
-    _ keyRemark: String? = nil, in group: Group, command: String? = nil, rank: Int? = nil
+    _ keys: [Key], _ label: String, _ action: Action, _ hint: String, _ actionDescription: String,
+    _ keyRemark: String? = nil, in group: Group, command: String? = nil, footerRank: Int? = nil
   ) {
     self.keys = keys
     self.action = action
     self.label = label
     self.hint = hint
-    self.effect = effect
+    self.actionDescription = actionDescription
     self.keyRemark = keyRemark
     self.group = group
     self.command = command
-    self.rank = rank
+    self.footerRank = footerRank
   }
 
   /// Creates a binding for a single character key, and uses that character as the label.
   init(
-    _ key: Character, _ action: Action, _ hint: String, _ effect: String,
+    _ key: Character, _ action: Action, _ hint: String, _ actionDescription: String,
     _ keyRemark: String? = nil,
-    in group: Group, command: String? = nil, rank: Int? = nil
+    in group: Group, command: String? = nil, footerRank: Int? = nil
   ) {
     self.init(
-      [.character(key)], String(key), action, hint, effect, keyRemark, in: group, command: command,
-      rank: rank)
+      [.character(key)], String(key), action, hint, actionDescription, keyRemark, in: group,
+      command: command,
+      footerRank: footerRank)
   }
 
   /// The sentence that describes this binding in the help window.
-  package var help: String {
-    effect.sentenceCased + (keyRemark.map { " (\($0))" } ?? "")
+  package var helpText: String {
+    actionDescription.sentenceCased + (keyRemark.map { " (\($0))" } ?? "")
   }
 }
 
 /// The default key bindings; a ``KeyMap`` is this table with the user's changes.
 package enum KeyTable {
   package static let table: [KeyBinding] =
-    time + replica + message + display + Tab.allCases.flatMap { $0.definition.keys } + program
+    timeBindings + replicaBindings + messageBindings + displayBindings
+    + Tab.allCases.flatMap { $0.definition.keys } + generalBindings
 
-  private static let replica = [
+  private static let replicaBindings = [
     KeyBinding(
-      "b", .faults, "faults", "open the menu of all faults", "type to search it", in: .replica,
-      rank: 6),
+      "b", .faultMenu, "faults", "open the menu of all faults", "type to search it", in: .replica,
+      footerRank: 6),
     KeyBinding(
-      (0...9).map { .character(Character(String($0))) }, "0-9", .focus(0), "focus",
+      (0...9).map { .character(Character(String($0))) }, "0-9", .selectReplica(0), "focus",
       "select replica R0 to R9", "use Tab for higher numbers", in: .replica),
     KeyBinding(
       "c", .crash, "crash", "crash the replica", "press again to restart it", in: .replica,
-      command: "crash R0", rank: 2),
+      command: "crash R0", footerRank: 2),
     KeyBinding(
       "r", .restart, "restart", "restart the replica from its disk", in: .replica,
       command: "restart R0"),
     KeyBinding(
       "d", .delay, "delay", "delay the replica's outgoing messages by 500 ms",
-      "press again to restore its links", in: .replica, command: "delay R0>* 500ms", rank: 2),
+      "press again to restore its links", in: .replica, command: "delay R0>* 500ms", footerRank: 2),
     KeyBinding(
       "e", .equivocate, "equivocate",
       "make the replica send conflicting messages to two halves of the cluster",
       "press again to stop; for a primary, this also sends two client requests; a second one colludes with the primary",
-      in: .replica, command: "equivocate R0", rank: 2),
+      in: .replica, command: "equivocate R0", footerRank: 2),
     KeyBinding(
       "u", .silence, "silence", "silence the replica, so that it receives but never sends",
-      "press again to stop", in: .replica, command: "silence R0", rank: 11),
+      "press again to stop", in: .replica, command: "silence R0", footerRank: 11),
     KeyBinding(
-      "f", .fire, "fire timer", "make the replica's view-change timer expire now", in: .replica,
+      "f", .fireTimer, "fire timer", "make the replica's view-change timer expire now",
+      in: .replica,
       command: "fire R0 view-change"),
     KeyBinding(
-      "&", .members, "members", "request a reconfiguration that adds or removes the replica",
+      "&", .toggleMembership, "members",
+      "request a reconfiguration that adds or removes the replica",
       in: .replica, command: "request admin members 0: +R0"),
     KeyBinding(
-      "y", .why, "why", "explain the last event, and what the selected replica is waiting for",
-      in: .replica, rank: 3),
+      "y", .explainProgress, "why",
+      "explain the last event, and what the selected replica is waiting for",
+      in: .replica, footerRank: 3),
     KeyBinding(
-      "k", .state, "state",
+      "k", .showReplicaState, "state",
       "show the replica's key-value store, disk, last replies and pending requests", in: .replica,
-      rank: 12),
+      footerRank: 12),
   ]
 
-  private static let message = [
+  private static let messageBindings = [
     KeyBinding(
       [.up], "↑", .up, "select", "select the previous message in flight", in: .message),
     KeyBinding(
       [.down, .character("j")], "↓ j", .down, "select",
-      "select the next message in flight", in: .message, rank: 14),
+      "select the next message in flight", in: .message, footerRank: 14),
     KeyBinding(
-      [.enter], "Enter", .actions, "actions",
+      [.enter], "Enter", .actionsMenu, "actions",
       "list the actions for whatever is selected", "a click on it does the same",
-      in: .message, rank: 9),
+      in: .message, footerRank: 9),
     KeyBinding(
       "g", .deliver, "deliver", "deliver the message now", in: .message, command: "deliver #1",
-      rank: 13),
-    KeyBinding("x", .drop, "drop", "drop the message", in: .message, command: "drop #1", rank: 8),
+      footerRank: 13),
+    KeyBinding(
+      "x", .drop, "drop", "drop the message", in: .message, command: "drop #1", footerRank: 8),
     KeyBinding(
       "w", .hold, "hold", "hold back the message", "press again to release it", in: .message,
-      command: "hold #1", rank: 14),
+      command: "hold #1", footerRank: 14),
     KeyBinding(
       "G", .deliverAll, "deliver all", "deliver all copies of the message that are in flight",
       in: .message, command: "deliver each NEW-VIEW"
-    ).optional,
+    ).allowingUnbound,
     KeyBinding(
       "X", .dropAll, "drop all", "drop all copies of the message that are in flight", in: .message,
-      command: "drop each NEW-VIEW", rank: 15
-    ).optional,
+      command: "drop each NEW-VIEW", footerRank: 15
+    ).allowingUnbound,
     KeyBinding(
-      [.control("x")], "Ctrl-X", .dropResent, "drop resent",
+      [.control("x")], "Ctrl-X", .dropIncludingResends, "drop resent",
       "drop all copies of the message, and any that are sent again",
       in: .message
-    ).optional,
+    ).allowingUnbound,
     KeyBinding(
       "W", .holdAll, "hold all", "hold back all copies of the message",
       "press again to release them", in: .message, command: "hold each NEW-VIEW"
-    ).optional,
+    ).allowingUnbound,
   ]
 
-  private static let display =
+  private static let displayBindings =
     Tab.allCases.map { tab -> KeyBinding in
-      let entry = KeyBinding(
-        [.character(tab.letter)], String(tab.letter), .showTab(tab),
+      let binding = KeyBinding(
+        [.character(tab.shortcutKey)], String(tab.shortcutKey), .showTab(tab),
         tab.title, "open the \(tab.title) tab: \(tab.definition.purpose)", in: .display,
-        rank: tab == .ladder ? 17 : nil)
-      return tab == .network || tab == .diagram ? entry.optional : entry
+        footerRank: tab == .ladder ? 17 : nil)
+      return tab == .network || tab == .diagram ? binding.allowingUnbound : binding
     } + [
       KeyBinding(
         [.tab], "Tab", .nextPane, "pane",
@@ -198,53 +204,59 @@ package enum KeyTable {
       KeyBinding(
         [.backTab], "S-Tab", .previousPane, "pane", "select the previous pane", in: .display),
       KeyBinding(
-        "z", .zoom, "zoom", "zoom in on the selected pane", "Esc to go back", in: .display, rank: 16
+        "z", .zoom, "zoom", "zoom in on the selected pane", "Esc to go back", in: .display,
+        footerRank: 16
       ),
       KeyBinding(
-        [.character("+"), .character("=")], "+", .bigger, "bigger",
-        "switch to big mode, the large display for projectors", in: .display, rank: 21),
-      KeyBinding("-", .smaller, "smaller", "switch back to the normal display", in: .display),
+        [.character("+"), .character("=")], "+", .enterBigMode, "bigger",
+        "switch to big mode, the large display for projectors", in: .display, footerRank: 21),
+      KeyBinding("-", .leaveBigMode, "smaller", "switch back to the normal display", in: .display),
       KeyBinding(
         "!", .invariants, "invariants", "list the invariants, and when and where any was violated",
-        in: .display, rank: 23),
+        in: .display, footerRank: 23),
       KeyBinding(
-        ";", .foldStatus, "STATUS",
+        ";", .toggleStatusCollapsing, "STATUS",
         "collapse or expand STATUS messages and their answers in logs and on the Ladder tab, and repeats in logs",
         in: .display),
       KeyBinding(
-        "#", .details, "details",
+        "#", .toggleDetails, "details",
         "toggle details: the messages in flight, the next event, a checksum of the simulation and its random seed",
-        in: .display, rank: 10
-      ).optional,
+        in: .display, footerRank: 10
+      ).allowingUnbound,
       KeyBinding(
-        "t", .theme, "theme", "switch theme: dark, light, high contrast or no colour", in: .display,
-        rank: 18),
+        "t", .nextTheme, "theme", "switch theme: dark, light, high contrast or no colour",
+        in: .display,
+        footerRank: 18),
       KeyBinding(
-        "i", .glyphs, "ASCII", "toggle between ASCII and line-drawing characters", in: .display),
+        "i", .toggleASCII, "ASCII", "toggle between ASCII and line-drawing characters", in: .display
+      ),
       KeyBinding(
-        "m", .mouse, "mouse", "toggle mouse support", "turn it off to select text in the terminal",
+        "m", .toggleMouse, "mouse", "toggle mouse support",
+        "turn it off to select text in the terminal",
         in: .display),
       KeyBinding("s", .screenshot, "picture", "save a screenshot as SVG and as text", in: .display),
       KeyBinding(
         [.control("l")], "Ctrl-L", .redraw, "redraw", "redraw the screen", in: .display),
     ]
 
-  private static let program = [
+  private static let generalBindings = [
     KeyBinding(
-      "n", .request, "request", "send a new client request", in: .program,
-      command: "request alice append x a", rank: 4),
+      "n", .sendRequest, "request", "send a new client request", in: .program,
+      command: "request alice append x a", footerRank: 4),
     KeyBinding(
-      "a", .load, "auto", "send requests at regular intervals", "press again to stop", in: .program,
-      command: "load 300ms", rank: 19),
-    KeyBinding(":", .palette, "cmd", "open the command prompt", in: .program, rank: 6),
+      "a", .toggleLoad, "auto", "send requests at regular intervals", "press again to stop",
+      in: .program,
+      command: "load 300ms", footerRank: 19),
+    KeyBinding(":", .palette, "cmd", "open the command prompt", in: .program, footerRank: 6),
     KeyBinding(
-      "F", .search, "find attack",
+      "F", .searchForAttack, "find attack",
       "search for faults that violate agreement, starting from this step", "Esc stops the search",
-      in: .program, command: "search violated agreement", rank: 17
-    ).optional,
+      in: .program, command: "search violated agreement", footerRank: 17
+    ).allowingUnbound,
     KeyBinding(
-      "A", .ask, "ask", "get a quiz question about the current step, or answer the open question",
-      in: .program, rank: 9),
+      "A", .askOrAnswer, "ask",
+      "get a quiz question about the current step, or answer the open question",
+      in: .program, footerRank: 9),
     KeyBinding(
       "E", .exercises, "exercises", "list the exercises and select the next unsolved one",
       in: .program),
@@ -273,26 +285,28 @@ package enum KeyTable {
 
 /// The bindings that move forwards and backwards in time.
 extension KeyTable {
-  static let time = [
+  static let timeBindings = [
     KeyBinding(
       [.character(" ")], "space", .advance, "run",
       "run or pause", "in a lesson, go to the next stop",
-      in: .time, rank: 1),
+      in: .time, footerRank: 1),
     KeyBinding(
-      [.backspace], "Bksp", .retreat, "stop back", "go back to the lesson's previous stop",
+      [.backspace], "Bksp", .previousLessonStop, "stop back",
+      "go back to the lesson's previous stop",
       in: .time),
     KeyBinding(
-      [.right], "→", .skip(1), "forward", "step to the next event that changes protocol state",
+      [.right], "→", .stepToSignificantEvent(1), "forward",
+      "step to the next event that changes protocol state",
       "skips replicas' status reports, duplicates and deliveries to crashed replicas", in: .time,
-      rank: 0),
+      footerRank: 0),
     KeyBinding(
-      [.left], "←", .skip(-1), "backward",
-      "step back to the previous event that changed protocol state", in: .time, rank: 5),
+      [.left], "←", .stepToSignificantEvent(-1), "backward",
+      "step back to the previous event that changed protocol state", in: .time, footerRank: 5),
     KeyBinding(
       "l", .forward, "step", "step forward exactly one event", in: .time, command: "step 1"
-    ).optional,
+    ).allowingUnbound,
     KeyBinding("h", .back, "back", "step back exactly one event", in: .time, command: "back")
-      .optional,
+      .allowingUnbound,
     KeyBinding(
       [.pageDown], "PgDn", .pageBy(1), "next page",
       "step forward one event", "in a lesson, go to the next stop",
@@ -302,21 +316,21 @@ extension KeyTable {
       "step back one event", "in a lesson, go to the previous stop", in: .time),
     KeyBinding(
       "]", .next(.phase), "phase", "jump to the next phase of a request", in: .time,
-      command: "next phase", rank: 7),
+      command: "next phase", footerRank: 7),
     KeyBinding(
       "[", .previous(.phase), "phase back", "jump to the previous phase", in: .time,
-      command: "back phase", rank: 15),
+      command: "back phase", footerRank: 15),
     KeyBinding(
       "}", .next(.event), "event",
       "jump to the next major event: a view change, fault, timeout, rejected message, "
         + "stable checkpoint, state transfer or invariant violation", in: .time,
-      command: "next event", rank: 10),
+      command: "next event", footerRank: 10),
     KeyBinding(
       "{", .previous(.event), "event back", "jump to the previous major event", in: .time,
-      command: "back event", rank: 16),
+      command: "back event", footerRank: 16),
     KeyBinding(
       ")", .next(.view), "view", "jump to the start of the next view", in: .time,
-      command: "next view", rank: 20),
+      command: "next view", footerRank: 20),
     KeyBinding(
       "(", .previous(.view), "view back", "jump back to the start of a view", in: .time,
       command: "back view"),
@@ -328,17 +342,17 @@ extension KeyTable {
     KeyBinding(
       "p", .jumpMenu, "places", "open the jump menu, which counts the events of each kind",
       in: .time,
-      rank: 12),
+      footerRank: 12),
     KeyBinding(
       "'", .watchExpressions, "values",
       "list the selected replica's variables, such as its view, to watch one or find its changes",
-      in: .time, command: "watch R1 view", rank: 22),
+      in: .time, command: "watch R1 view", footerRank: 22),
     KeyBinding(
-      [.home], "Home", .first, "start",
+      [.home], "Home", .goToStart, "start",
       "go to the step at which the scenario opened", "press again for step 0", in: .time,
       command: "goto 0"),
     KeyBinding(
-      [.end], "End", .last, "end", "go to the last step simulated so far", in: .time,
+      [.end], "End", .goToEnd, "end", "go to the last step simulated so far", in: .time,
       command: "goto end"
     ),
     KeyBinding(
@@ -352,15 +366,16 @@ extension KeyTable {
       "press twice to restart a lesson", in: .time),
     KeyBinding("*", .faster, "faster", "run faster", in: .time),
     KeyBinding("_", .slower, "slower", "run slower", in: .time),
-    KeyBinding("\"", .note, "note", "add a note to the current step", in: .time),
+    KeyBinding("\"", .addNote, "note", "add a note to the current step", in: .time),
     KeyBinding(
       [.character("U"), .delete], "Del U", .retract, "take back",
       "go on without the command that comes next, or choose an earlier fault to take back",
       "the other commands are replayed on a new branch", in: .time, command: "retract"
-    ).optional,
+    ).allowingUnbound,
     KeyBinding(
-      "v", .compare, "compare", "compare two branches of the history side by side", in: .time,
-      rank: 13),
+      "v", .compareBranches, "compare", "compare two branches of the history side by side",
+      in: .time,
+      footerRank: 13),
     KeyBinding(
       "o", .nextBranch, "other branch", "switch to the next branch",
       "going back and doing something different creates a branch", in: .time),

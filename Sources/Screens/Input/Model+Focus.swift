@@ -13,8 +13,8 @@ extension Model {
 
   mutating func focus(on replicaIndex: Int) {
     guard replicaIndex < machineCount else {
-      let last = machineCount - 1
-      return showError("there is no R\(replicaIndex); the replicas are R0 to R\(last)")
+      let lastIndex = machineCount - 1
+      return showError("there is no R\(replicaIndex); the replicas are R0 to R\(lastIndex)")
     }
     let wasAlreadySelected: Bool = selection == .replica(ReplicaID(replicaIndex))
     showReplica(ReplicaID(replicaIndex))
@@ -30,13 +30,15 @@ extension Model {
 
   /// Cycles the focus through the replicas and, if the tab shows one, the list of messages in
   /// flight.
-  mutating func movePane(by distance: Int) {
-    let hasList: Bool = overlay == nil && tab.definition.listsMessages && !world.inFlight.isEmpty
-    let count: Int = machineCount + (hasList ? 1 : 0)
-    let currentIndex: Int = hasList && cursor.focus == .messages ? machineCount : replica.index
-    let newIndex: Int = (currentIndex + distance + count) % count
+  mutating func moveFocus(by distance: Int) {
+    let hasMessageList: Bool =
+      overlay == nil && tab.definition.listsMessages && !world.inFlight.isEmpty
+    let paneCount: Int = machineCount + (hasMessageList ? 1 : 0)
+    let currentIndex: Int =
+      hasMessageList && cursor.focus == .messages ? machineCount : replica.index
+    let newIndex: Int = (currentIndex + distance + paneCount) % paneCount
     if newIndex == machineCount {
-      cursor.select(copy: cursor.message)
+      cursor.select(messageID: cursor.message)
     } else {
       showReplica(ReplicaID(newIndex))
     }
@@ -49,7 +51,7 @@ extension Model {
     }
     let currentIndex = inFlight.firstIndex { $0.id == cursor.message }
     let newIndex = cursor.focus == .messages ? (currentIndex ?? 0) + distance : currentIndex ?? 0
-    cursor.select(copy: inFlight[min(max(newIndex, 0), inFlight.count - 1)].id)
+    cursor.select(messageID: inFlight[min(max(newIndex, 0), inFlight.count - 1)].id)
   }
 
   /// Opens the Message tab on the message with the given ID, or on the selected message if `id` is

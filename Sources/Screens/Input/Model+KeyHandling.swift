@@ -20,7 +20,9 @@ extension Model {
       display.size = size
       return .redraw
     case .background(let isLight):
-      if preferences.followsTerminal { preferences.theme = isLight ? Themes.light : Themes.dark }
+      if preferences.themeFollowsTerminal {
+        preferences.theme = isLight ? Themes.light : Themes.dark
+      }
       return .none
     case .quit: return .quit
     case .mouse(let mouse):
@@ -45,7 +47,7 @@ extension Model {
     updatePreviousWorld(beforeInput)
     lookups.scannedStep = nil
     if selectedInFlightMessage == nil { cursor.focus = .replicas }
-    refreshMotion()
+    refreshPlaybackAnimation()
     withContext { model, context in
       for tab in Tab.allCases { model.tabs[tab].refresh(&context) }
     }
@@ -96,40 +98,40 @@ extension Model {
     switch action {
     case .forward: stepForward()
     case .back: performTimeCommand(.back(1))
-    case .skip(let direction):
+    case .stepToSignificantEvent(let direction):
       if direction > 0 { skipToNextSignificantStep() } else { skipToPreviousSignificantStep() }
     // A presentation clicker sends only Page Up and Page Down, so in a lesson these keys move
     // between the lesson's pauses.
     case .pageBy(let distance) where lesson != nil:
-      if distance > 0 { nextStop() } else { previousStop() }
+      if distance > 0 { goToNextStop() } else { goToPreviousStop() }
     case .pageBy(let distance):
       if distance > 0 { stepForward() } else { performTimeCommand(.back(1)) }
     case .next(let target): begin(PendingWork(.next(target), in: history))
     case .previous(let target): performTimeCommand(.previous(target))
     case .scrub(let distance): moveOnTimelineBar(by: distance)
-    case .first: goHome()
-    case .last: goToEnd()
+    case .goToStart: goHome()
+    case .goToEnd: goToEnd()
     case .advance where hasSolvedTask:
       if let next = nextExercise { return .open(next.path) }
       showExercises()
-    case .advance where lesson != nil && !isSolving: nextStop()
-    case .advance where classroom.tour != nil: moveTour(by: 1)
-    case .retreat where classroom.tour != nil: moveTour(by: -1)
+    case .advance where lesson != nil && !isSolvingExercise: goToNextStop()
+    case .advance where teachingAids.tour != nil: moveTour(by: 1)
+    case .previousLessonStop where teachingAids.tour != nil: moveTour(by: -1)
     // Space pauses playback, whether it is running forwards or backwards.
     case .advance: if isRunning { isRunning = false } else { runOrPause() }
-    case .retreat: previousStop()
-    case .compare: toggleBranchComparison()
+    case .previousLessonStop: goToPreviousStop()
+    case .compareBranches: toggleBranchComparison()
     case .jumpMenu: toggle(JumpWindow())
     case .invariants: window = InvariantsWindow()
-    case .search: beginSearch(.search(SearchCommand.defaultGoal, [:]))
-    case .watchExpressions: openValues()
-    case .foldStatus:
-      display.foldsStatus.toggle()
+    case .searchForAttack: beginSearch(.search(SearchCommand.defaultGoal, [:]))
+    case .watchExpressions: openValuesWindow()
+    case .toggleStatusCollapsing:
+      display.collapsesStatusMessages.toggle()
       notice = Notice(
-        display.foldsStatus
+        display.collapsesStatusMessages
           ? "STATUS messages, their answers and repeats in logs are collapsed"
           : "STATUS messages, their answers and repeats in logs are expanded")
-    case .note:
+    case .addNote:
       // Pause, so that the step being annotated stays current while the note is typed.
       isRunning = false
       openPrompt("note \"")
@@ -143,12 +145,12 @@ extension Model {
     case .slower: changeSpeed(preferences.speed.previous, "already at the lowest speed")
     case .nextBranch: goToNextBranch()
 
-    case .focus(let replicaIndex): focus(on: replicaIndex)
-    case .ask: askOrAnswer()
+    case .selectReplica(let replicaIndex): focus(on: replicaIndex)
+    case .askOrAnswer: askOrAnswer()
     case .showOfHands: openPrompt("hands ")
     case .exercises: showExercises()
-    case .nextPane: movePane(by: 1)
-    case .previousPane: movePane(by: -1)
+    case .nextPane: moveFocus(by: 1)
+    case .previousPane: moveFocus(by: -1)
     case .up: moveMessageSelection(by: -1)
     case .down: moveMessageSelection(by: 1)
     case .showTab(.rules) where tab == .rules && !tabs[RulesTab.self].isSearchable:
@@ -159,42 +161,43 @@ extension Model {
       withContext { [selection] in $0.tabs[newTab].open(from: selection, &$1) }
       cursor.tab = newTab
     case .tabSpecific(let tabAction): return tabAction.action.perform(on: &self)
-    case .actions: openActionsMenu()
+    case .actionsMenu: openActionsMenu()
     case .inspect(let id): showMessage(id)
-    case .retract: retract()
-    case .zoom: zoom()
-    case .bigger: setLargeDisplay(true)
-    case .smaller: setLargeDisplay(false)
+    case .retract: retractCommandOrListFaults()
+    case .zoom: toggleZoom()
+    case .enterBigMode: setLargeDisplay(true)
+    case .leaveBigMode: setLargeDisplay(false)
     case .screenshot: return .screenshot
-    case .mouse:
-      preferences.hasMouse.toggle()
+    case .toggleMouse:
+      preferences.capturesMouse.toggle()
       notice = Notice(
-        preferences.hasMouse
+        preferences.capturesMouse
           ? "mouse support is on; you can click, scroll and drag the timeline bar"
           : "mouse support is off, so you can select text; press m to turn it on")
-      return .mouse(preferences.hasMouse)
-    case .state:
+      return .setMouseCapture(preferences.capturesMouse)
+    case .showReplicaState:
       selectRecipientOfSelectedMessage()
       toggle(StateWindow())
-    case .why:
+    case .explainProgress:
       selectRecipientOfSelectedMessage()
-      toggleWhy()
-    case .faults:
+      toggleWhyWindow()
+    case .faultMenu:
       if overlay == nil { selectReplica(selection.replica ?? replica) }
       toggle(FaultWindow())
-    case .crash, .restart, .equivocate, .silence, .delay, .fire, .members, .drop, .deliver, .hold,
-      .dropAll, .deliverAll, .holdAll, .dropResent:
+    case .crash, .restart, .equivocate, .silence, .delay, .fireTimer, .toggleMembership, .drop,
+      .deliver, .hold,
+      .dropAll, .deliverAll, .holdAll, .dropIncludingResends:
       actOnSelection(action)
-    case .request: sendNewRequest()
-    case .load: toggleLoad()
-    case .details: display.wantsDetails = !display.showsDetails
-    case .theme: nextTheme()
-    case .glyphs: preferences.glyphs = preferences.glyphs.isASCII ? .unicode : .ascii
+    case .sendRequest: sendNewRequest()
+    case .toggleLoad: toggleLoad()
+    case .toggleDetails: display.wantsDetails = !display.showsDetails
+    case .nextTheme: nextTheme()
+    case .toggleASCII: preferences.glyphs = preferences.glyphs.isASCII ? .unicode : .ascii
     case .palette: openPrompt("")
     case .help: toggle(HelpWindow())
-    case .legend: window = HelpWindow(scroll: HelpDrawing(scene: Scene(self)).legendStart)
+    case .legend: window = HelpWindow(scroll: HelpDrawing(scene: Scene(self)).legendStartRow)
     case .tour: toggleTour()
-    case .close: close()
+    case .close: handleEscape()
     case .redraw: return .redraw
     case .quit: return .quit
     }
@@ -203,16 +206,16 @@ extension Model {
 
   /// Handles the Escape key by leaving the first of these that is active: a window, a quiz, the
   /// zoom, the tour, a search, a selection or the tab.
-  private mutating func close() {
+  private mutating func handleEscape() {
     if overlay != nil {
       overlay = nil
-    } else if let quizSession = classroom.quizSession {
-      classroom.quizSession = nil
+    } else if let quizSession = teachingAids.quizSession {
+      teachingAids.quizSession = nil
       notice = Notice(
         "\(quizSession.correctCount) of \(quizSession.answeredCount) answers were correct")
     } else if display.isZoomed {
       display.isZoomed = false
-    } else if classroom.tour != nil {
+    } else if teachingAids.tour != nil {
       leaveTour()
     } else if activeFilter?.isEmpty == false {
       withContext { $0.tabs[$0.tab].setSearch(TypedFilter(), in: $1.scene) }
@@ -234,7 +237,7 @@ extension Model {
   private mutating func nextTheme() {
     let index = Themes.all.firstIndex { $0.name == preferences.theme.name } ?? -1
     preferences.theme = Themes.all[(index + 1) % Themes.all.count]
-    preferences.followsTerminal = false
+    preferences.themeFollowsTerminal = false
     notice = Notice("theme \(preferences.theme.name)")
   }
 }

@@ -25,9 +25,9 @@ extension Model {
     let part = parts(of: self, display.size).last { $0.region.contains(position) }
     switch part?.target(at: position) {
     case .replica(let id): selectOrOpenActions { $0.selectReplica(id) }
-    case .message(let id): selectOrOpenActions { $0.cursor.select(copy: id) }
+    case .message(let id): selectOrOpenActions { $0.cursor.select(messageID: id) }
     case .item(let action): selectOrOpenActions { _ = $0.perform(action) }
-    case .moment(let step):
+    case .timelineStep(let step):
       playback.isScrubbing = true
       performTimeCommand(.goTo(step: step, branch: nil))
     case .window: return updateWindow { $0.click(at: position, &$1) }
@@ -36,7 +36,7 @@ extension Model {
       cursor.sequence = n
       tabs[.quorums].clearSelection()
       notice = Notice("\(n.label) selected; Q shows its votes, y explains its phase")
-    case .why(let id, let cell):
+    case .phaseExplanation(let id, let cell):
       cursor.select(id)
       (cursor.sequence, window) = (cell.sequence, WhyWindow(cell: cell))
     case .action(.quit) where overlay != nil: overlay = nil
@@ -50,7 +50,7 @@ extension Model {
   private mutating func selectOrOpenActions(_ select: (inout Model) -> Void) {
     let (previousSelection, previousTab): (SelectedItem, Tab) = (selection, tab)
     select(&self)
-    if selection == previousSelection, tab == previousTab { _ = perform(.actions) }
+    if selection == previousSelection, tab == previousTab { _ = perform(.actionsMenu) }
   }
 }
 

@@ -37,25 +37,25 @@ package struct TypedFilter: Hashable, Sendable {
   ///
   /// Items whose name begins with the search text come first, then other matches by name, then
   /// matches by description. Equally good matches keep their order.
-  func ranked<Item>(_ items: [Item], name: (Item) -> String, description: (Item) -> String)
+  func rankedMatches<Item>(_ items: [Item], name: (Item) -> String, description: (Item) -> String)
     -> [Item]
   {
     guard !isEmpty else { return items }
     let query: String = Self.words(text).joined(separator: " ")
-    var ranks: [[Item]] = [[], [], []]
+    var matchesByRank: [[Item]] = [[], [], []]
     for item in items {
       let name: String = name(item)
       if matches(name) {
-        ranks[Self.words(name).joined(separator: " ").hasPrefix(query) ? 0 : 1].append(item)
+        matchesByRank[Self.words(name).joined(separator: " ").hasPrefix(query) ? 0 : 1].append(item)
       } else if matches(name + " " + description(item)) {
-        ranks[2].append(item)
+        matchesByRank[2].append(item)
       }
     }
-    return ranks.flatMap(\.self)
+    return matchesByRank.flatMap(\.self)
   }
 
   /// Returns a colon, the search text and a cursor symbol, for appending to a title.
-  func suffix(_ glyphs: Glyphs) -> String {
+  func titleSuffix(_ glyphs: Glyphs) -> String {
     ": \(text.escapingControls)\(Character(glyphs.cursor))"
   }
 

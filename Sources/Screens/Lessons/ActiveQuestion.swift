@@ -24,21 +24,23 @@ extension Lesson {
   /// Returns the index of the scenario line that causes the lesson's pause with this index.
   ///
   /// The result is nil for the implicit pause at the end of the scenario.
-  func line(of stop: Int) -> Int? {
-    stopLineIndices.indices.contains(stop) ? stopLineIndices[stop] : nil
+  func lineIndex(ofStop stopIndex: Int) -> Int? {
+    stopLineIndices.indices.contains(stopIndex) ? stopLineIndices[stopIndex] : nil
   }
 
   /// Returns the question that is asked or answered at the lesson's pause with this index.
-  func questionBlock(at stop: Int) -> Scenario.QuestionBlock? {
-    line(of: stop).flatMap { scenario.question(askedAt: $0) ?? scenario.question(revealedAt: $0) }
+  func questionBlock(at stopIndex: Int) -> Scenario.QuestionBlock? {
+    lineIndex(ofStop: stopIndex).flatMap {
+      scenario.question(askedAt: $0) ?? scenario.question(revealedAt: $0)
+    }
   }
 
-  func activeQuestion(at stop: Int) -> ActiveQuestion? {
-    guard let block = questionBlock(at: stop) else { return nil }
+  func activeQuestion(at stopIndex: Int) -> ActiveQuestion? {
+    guard let block = questionBlock(at: stopIndex) else { return nil }
     var response = answers[block.askIndex] ?? QuestionResponse()
     // Hide the solution again if the user has gone back to the point in the lesson that asks the
     // question.
-    if line(of: stop) == block.askIndex { response.solution = nil }
+    if lineIndex(ofStop: stopIndex) == block.askIndex { response.solution = nil }
     return ActiveQuestion(question: block.question, response: response)
   }
 }
@@ -46,12 +48,12 @@ extension Lesson {
 extension Model {
   /// Records the user's answer and reveals the solution.
   mutating func answer(_ guess: StudentAnswer) {
-    if classroom.quizSession != nil {
-      classroom.quizSession?.recordAnswer(guess)
+    if teachingAids.quizSession != nil {
+      teachingAids.quizSession?.recordAnswer(guess)
       return
     }
-    guard let activeQuestion, let lesson, let stop = lesson.lastPassedStop(in: history),
-      let block = lesson.questionBlock(at: stop)
+    guard let activeQuestion, let lesson, let stopIndex = lesson.lastPassedStop(in: history),
+      let block = lesson.questionBlock(at: stopIndex)
     else {
       return showError("there is no question to answer here")
     }
@@ -59,7 +61,7 @@ extension Model {
       return showError("the answer has already been shown; \(hint(.nextStop))")
     }
     self.lesson?.answers[block.askIndex, default: QuestionResponse()].guess = guess
-    nextStop()
+    goToNextStop()
   }
 
   /// Handles a key that picks a choice or starts a typed answer; returns false for any other key.
@@ -87,8 +89,10 @@ extension Model {
         showError("there is no question to answer here")
         return .none
       }
-      answer(try activeQuestion.question.guess(parsing: text, in: Vocabulary(world.configuration)))
-    case .hands(let hands): recordShowOfHands(hands)
+      answer(
+        try activeQuestion.question.studentAnswer(
+          parsing: text, in: Vocabulary(world.configuration)))
+    case .hands(let handCounts): recordShowOfHands(handCounts)
     case .hint: giveHint()
     case .solution: showSolution()
     case .reset: return resetExercise()
@@ -97,16 +101,17 @@ extension Model {
     return .none
   }
 
-  private mutating func recordShowOfHands(_ hands: [Int]) {
+  private mutating func recordShowOfHands(_ handCounts: [Int]) {
     guard let activeQuestion, !activeQuestion.question.choices.isEmpty, let lesson,
-      let stop = lesson.lastPassedStop(in: history), let block = lesson.questionBlock(at: stop)
+      let stopIndex = lesson.lastPassedStop(in: history),
+      let block = lesson.questionBlock(at: stopIndex)
     else {
       return showError("there is no multiple-choice question here")
     }
-    guard hands.count <= activeQuestion.question.choices.count else {
+    guard handCounts.count <= activeQuestion.question.choices.count else {
       return showError("the question has only \(activeQuestion.question.choices.count) choices")
     }
-    self.lesson?.answers[block.askIndex, default: QuestionResponse()].handCounts = hands
+    self.lesson?.answers[block.askIndex, default: QuestionResponse()].handCounts = handCounts
   }
 }
 
@@ -116,23 +121,23 @@ extension LessonDrawing {
   ///
   /// Before the answer is revealed they hold the choices or an input prompt; afterwards, the
   /// solution and its reasons.
-  func lines(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
+  func questionLines(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
     let response = activeQuestion.response
     guard let solution = response.solution else {
       return activeQuestion.question.choices.isEmpty
-        ? [answerPrompt(activeQuestion)] : choices(activeQuestion, width: width)
+        ? [answerPrompt(activeQuestion)] : choiceLines(activeQuestion, width: width)
     }
-    var lines = response.handCounts.isEmpty ? [] : choices(activeQuestion, width: width)
+    var lines = response.handCounts.isEmpty ? [] : choiceLines(activeQuestion, width: width)
     var answerSpans = [
       Span(
-        "\(text(glyphs.done)) Answer: \(activeQuestion.question.answer(solution))",
-        Style(.done, .bold))
+        "\(text(glyphs.done)) Answer: \(activeQuestion.question.correctAnswerText(solution))",
+        Style(.success, .bold))
     ]
     if let guess = response.guess, !solution.isRight(guess) {
-      let remark = solution.remark(on: guess).map { ": \($0)" } ?? ""
+      let remark = solution.feedback(on: guess).map { ": \($0)" } ?? ""
       answerSpans.append(
         Span(
-          "  \(text(glyphs.refused)) \(activeQuestion.question.text(of: guess))\(remark)", .fault))
+          "  \(text(glyphs.rejected)) \(activeQuestion.question.text(of: guess))\(remark)", .fault))
     }
     lines += answerSpans.wrapped(width: width)
     lines += [Span(solution.reasons.joined(separator: "; "))].wrapped(width: width)
@@ -142,10 +147,10 @@ extension LessonDrawing {
   private func answerPrompt(_ activeQuestion: ActiveQuestion) -> [Span] {
     let kind = activeQuestion.question.kind ?? .word
     if display.isPlainMode, activeQuestion.response.guess == nil {
-      return [Span("type `answer` followed by \(kind.expected)")]
+      return [Span("type `answer` followed by \(kind.expectedInputText)")]
     }
     guard let guess = activeQuestion.response.guess else {
-      return [Span("type \(kind.expected)", .label)]
+      return [Span("type \(kind.expectedInputText)", .label)]
     }
     return [Span("your answer: ", .label), Span(activeQuestion.question.text(of: guess))]
   }
@@ -154,31 +159,33 @@ extension LessonDrawing {
   ///
   /// If the teacher has entered how many students chose each answer, the choices become a bar
   /// chart.
-  private func choices(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
+  private func choiceLines(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
     let (question, response) = (activeQuestion.question, activeQuestion.response)
     let spans = question.choices.enumerated().map { index, choice in
       let isChosen = response.guess == .choice(index)
       let isRight = response.solution?.correctChoices.contains(index) == true
       return [
-        Span(question.hasLabels ? "\(index + 1)) " : "[", Style(.key)),
-        Span(isRight ? "\(text(glyphs.done)) " : "", .done),
+        Span(question.hasNumberedChoices ? "\(index + 1)) " : "[", Style(.key)),
+        Span(isRight ? "\(text(glyphs.done)) " : "", .success),
         Span(choice, isChosen ? Style(.plain, [.bold, .underline]) : .plain),
-        Span(question.hasLabels ? "" : "]", Style(.key)),
+        Span(question.hasNumberedChoices ? "" : "]", Style(.key)),
       ]
     }
-    guard response.handCounts.isEmpty else { return bars(spans, response.handCounts, width: width) }
+    guard response.handCounts.isEmpty else {
+      return barChartLines(spans, response.handCounts, width: width)
+    }
     let row = spans.flatMap { $0 + [Span("   ")] }.dropLast()
     return row.reduce(0) { $0 + $1.columns } <= width
       ? [Array(row)] : spans.flatMap { $0.wrapped(width: width) }
   }
 
-  private func bars(_ choices: [[Span]], _ hands: [Int], width: Int) -> [[Span]] {
+  private func barChartLines(_ choices: [[Span]], _ handCounts: [Int], width: Int) -> [[Span]] {
     let nameWidth = min(choices.map(\.columns).max() ?? 0, width / 2)
-    let maxCount = max(hands.max() ?? 0, 1)
+    let maxCount = max(handCounts.max() ?? 0, 1)
     let maxBarWidth = max(width - nameWidth - 8, 1)
     return choices.enumerated().map { index, choice in
-      let count = hands.indices.contains(index) ? hands[index] : 0
-      let bar = String(repeating: text(glyphs.full), count: count * maxBarWidth / maxCount)
+      let count = handCounts.indices.contains(index) ? handCounts[index] : 0
+      let bar = String(repeating: text(glyphs.barFilled), count: count * maxBarWidth / maxCount)
       let isTruncated = choice.columns > nameWidth
       let name =
         (choice.wrapped(width: isTruncated ? nameWidth - 1 : nameWidth).first ?? [])

@@ -18,7 +18,7 @@ struct LessonDrawing: Drawing {
   let scene: Scene
 
   private var narration: Narration? {
-    if let quizSession = scene.classroom.quizSession {
+    if let quizSession = scene.teachingAids.quizSession {
       let text = quizSession.activeQuestion.question.text
       return Narration(
         text: text, progressLabel: "\(quizSession.correctCount)/\(quizSession.answeredCount)",
@@ -29,16 +29,17 @@ struct LessonDrawing: Drawing {
       let currentStop = lesson.lastPassedStop(in: history)
       let text =
         currentStop.map { narrationText(at: $0, of: lesson) }
-        ?? Self.sentence(lesson.scenario.title?.onOneLine ?? "A lesson")
-        + (display.isRecorded ? "" : " " + scene.keys.translated("Press space to begin."))
+        ?? Self.endingWithFullStop(lesson.scenario.title?.onOneLine ?? "A lesson")
+        + (display.isForRecording
+          ? "" : " " + scene.keys.replacingKeyNames("Press space to begin."))
       let stopNumber = currentStop.map { min($0 + 1, lesson.stopCount) } ?? 0
       return Narration(
         text: text, progressLabel: "\(stopNumber)/\(lesson.stopCount)", allTexts: lesson.narrations,
         detailLines: stopDetailLines)
     }
-    return scene.classroom.tour.map { tour in
+    return scene.teachingAids.tour.map { tour in
       let texts = Tour.texts.map {
-        scene.ascii(scene.keys.translated($0)) + " Esc leaves the tour."
+        scene.asciiIfNeeded(scene.keys.replacingKeyNames($0)) + " Esc leaves the tour."
       }
       return Narration(
         text: texts[tour.step], progressLabel: "\(tour.step + 1)/\(texts.count)", allTexts: texts)
@@ -50,13 +51,15 @@ struct LessonDrawing: Drawing {
   private func narrationText(at stop: Int, of lesson: Lesson) -> String {
     let narration = lesson.reachedStops[stop].narration
     let stopText = narration.isEmpty ? scene.activeQuestion?.question.text ?? "" : narration
-    return stopText.onOneLine + (glyphs.isASCII ? pointerDescription : "")
+    return stopText.onOneLine + (glyphs.isASCII ? highlightDescription : "")
   }
 
   /// Returns the lines for the question or assignment at the lesson's current pause.
   func stopDetailLines(width: Int) -> [[Span]] {
-    if let activeQuestion = scene.activeQuestion { return lines(activeQuestion, width: width) }
-    return scene.lesson?.attempt.map { lines($0.attempt, width: width) } ?? []
+    if let activeQuestion = scene.activeQuestion {
+      return questionLines(activeQuestion, width: width)
+    }
+    return scene.lesson?.attempt.map { assignmentLines($0.attempt, width: width) } ?? []
   }
 
   /// The number of rows of lesson text that do not fit in the lesson panel.
@@ -64,9 +67,9 @@ struct LessonDrawing: Drawing {
     guard let narration else { return 0 }
     let region = BodyLayout(scene).lesson
     let width = region.columns - 2 - narration.progressLabel.columns - 2
-    let lines =
+    let lineCount =
       [Span(narration.text)].wrapped(width: width).count + narration.detailLines(width).count
-    return max(lines - region.rows, 0)
+    return max(lineCount - region.rows, 0)
   }
 
   func drawLesson(_ buffer: inout CellBuffer, _ region: Region) {
@@ -77,8 +80,8 @@ struct LessonDrawing: Drawing {
     let lines = [Span(narration.text, style)].wrapped(width: width) + narration.detailLines(width)
     for row in 0..<region.rows {
       let y = region.y + row
-      buffer.put(text(glyphs.margin), at: Position(x: region.x, y: y), style: style)
-      if row == 0 { buffer.put(progressText, at: Position(x: region.x + 2, y: y), style: .quiet) }
+      buffer.put(text(glyphs.marginBar), at: Position(x: region.x, y: y), style: style)
+      if row == 0 { buffer.put(progressText, at: Position(x: region.x + 2, y: y), style: .muted) }
       guard row < lines.count else { continue }
       let isTruncated = row == region.rows - 1 && lines.count > region.rows
       let line = isTruncated ? lines[row] + [Span(" " + text(glyphs.ellipsis), style)] : lines[row]
@@ -89,7 +92,7 @@ struct LessonDrawing: Drawing {
   }
 
   /// Appends a full stop to a title unless it already ends in punctuation.
-  private static func sentence(_ title: String) -> String {
+  private static func endingWithFullStop(_ title: String) -> String {
     title.last?.isPunctuation == true ? title : title + "."
   }
 
@@ -97,12 +100,12 @@ struct LessonDrawing: Drawing {
   ///
   /// The height is at most `narrationLimit` rows if there is only the lesson's text, and at most
   /// `totalLimit` with a question or assignment.
-  func lessonRows(_ width: Int, narrationLimit: Int, totalLimit: Int) -> Int {
+  func lessonPanelHeight(_ width: Int, narrationLimit: Int, totalLimit: Int) -> Int {
     guard let narration else { return 0 }
     // Size the panel for the lesson's longest text, so that the layout does not jump as the lesson
     // advances.
-    let lines = narration.allTexts.map { [Span($0)].wrapped(width: max(width - 8, 1)).count }
-    let narrationRows = min(max(lines.max() ?? 0, 2), narrationLimit)
+    let lineCounts = narration.allTexts.map { [Span($0)].wrapped(width: max(width - 8, 1)).count }
+    let narrationRows = min(max(lineCounts.max() ?? 0, 2), narrationLimit)
     let availableWidth = max(width - 3 - narration.progressLabel.columns - 1, 1)
     let detailLines = narration.detailLines(availableWidth)
     if detailLines.isEmpty { return narrationRows }
@@ -114,9 +117,9 @@ struct LessonDrawing: Drawing {
 
   /// A phrase such as ` (look at R1)` that names the items that the lesson highlights, for displays
   /// that cannot show highlights.
-  var pointerDescription: String {
-    let pointers = scene.highlightTargets
-    return pointers.isEmpty
-      ? "" : " (look at \(pointers.map(\.text).joined(separator: ", and at ")))"
+  var highlightDescription: String {
+    let highlights = scene.highlightTargets
+    return highlights.isEmpty
+      ? "" : " (look at \(highlights.map(\.text).joined(separator: ", and at ")))"
   }
 }

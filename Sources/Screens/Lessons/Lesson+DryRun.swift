@@ -9,22 +9,23 @@ extension Model {
   /// reached.
   package mutating func dryRunLesson() -> [(line: Int, text: String)] {
     var problems: [(line: Int, text: String)] = []
-    let total = lesson?.stopCount ?? 0
-    for stop in 0..<total {
+    let stopCount = lesson?.stopCount ?? 0
+    for stopIndex in 0..<stopCount {
       _ = update(.key(.character(" ")))
-      guard let lesson, lesson.reachedStops.count == stop + 1 else {
-        let line = lesson?.line(of: stop).map { lesson?.scenario.lines[$0].number ?? 1 } ?? 1
+      guard let lesson, lesson.reachedStops.count == stopIndex + 1 else {
+        let line =
+          lesson?.lineIndex(ofStop: stopIndex).map { lesson?.scenario.lines[$0].number ?? 1 } ?? 1
         let reason = notice.map { ": \($0.text)" } ?? ""
         problems.append((line, "pressing space does not reach this stop\(reason)"))
         break
       }
-      let lineNumber = lesson.line(of: stop).map { lesson.scenario.lines[$0].number }
-      let rows = LessonDrawing(scene: Scene(self)).overflowRowCount
-      if rows > 0 {
+      let lineNumber = lesson.lineIndex(ofStop: stopIndex).map { lesson.scenario.lines[$0].number }
+      let overflowRowCount = LessonDrawing(scene: Scene(self)).overflowRowCount
+      if overflowRowCount > 0 {
         problems.append(
           (
             lineNumber ?? lesson.scenario.lines.last?.number ?? 1,
-            "the text of this stop is cut off at 80x24; it needs \(pluralised(rows, "more row"))"
+            "the text of this stop is cut off at 80x24; it needs \(pluralised(overflowRowCount, "more row"))"
           ))
       }
     }

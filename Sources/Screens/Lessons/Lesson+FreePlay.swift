@@ -10,44 +10,46 @@ extension Model {
   /// Updates the answer to the lesson's current question and the user's progress on its current
   /// assignment; called after every input.
   mutating func refreshLesson() {
-    guard let lesson, let stop = lesson.lastPassedStop(in: history) else {
+    guard let lesson, let stopIndex = lesson.lastPassedStop(in: history) else {
       self.lesson?.attempt = nil
       return
     }
-    updateSolution(lesson, stop)
-    updateAttempt(lesson, stop)
+    updateSolution(lesson, stopIndex)
+    updateAttempt(lesson, stopIndex)
   }
 
   /// Computes a question's solution from the simulation's state at the step where the lesson
   /// reveals the answer.
   ///
   /// That state is used even if the user has since moved to another step.
-  private mutating func updateSolution(_ lesson: Lesson, _ stop: Int) {
-    guard let line = lesson.line(of: stop), let block = lesson.scenario.question(revealedAt: line),
+  private mutating func updateSolution(_ lesson: Lesson, _ stopIndex: Int) {
+    guard let lineIndex = lesson.lineIndex(ofStop: stopIndex),
+      let block = lesson.scenario.question(revealedAt: lineIndex),
       lesson.answers[block.askIndex]?.solution == nil
     else { return }
     var historyAtStop = history
-    historyAtStop.seek(lesson.reachedStops[stop].step)
+    historyAtStop.seek(lesson.reachedStops[stopIndex].step)
     do throws(CommandError) {
       let solution = try block.solution(in: historyAtStop.world)
       self.lesson?.answers[block.askIndex, default: QuestionResponse()].solution = solution
     } catch {
-      showError("line \(lesson.scenario.lines[line].number): \(error.description)")
+      showError("line \(lesson.scenario.lines[lineIndex].number): \(error.description)")
     }
   }
 
-  private mutating func updateAttempt(_ lesson: Lesson, _ stop: Int) {
-    guard let line = lesson.line(of: stop), let assignment = lesson.scenario.assignment(at: line)
+  private mutating func updateAttempt(_ lesson: Lesson, _ stopIndex: Int) {
+    guard let lineIndex = lesson.lineIndex(ofStop: stopIndex),
+      let assignment = lesson.scenario.assignment(at: lineIndex)
     else {
       self.lesson?.attempt = nil
       return
     }
     var attempt: Attempt
-    if let existing = lesson.attempt, existing.stop == stop {
-      attempt = existing.attempt
+    if let storedAttempt = lesson.attempt, storedAttempt.stop == stopIndex {
+      attempt = storedAttempt.attempt
     } else {
       var historyAtStop = history
-      historyAtStop.seek(lesson.reachedStops[stop].step)
+      historyAtStop.seek(lesson.reachedStops[stopIndex].step)
       attempt = Attempt(assignment, from: historyAtStop)
       self.lesson?.shownHintCount = 0
     }
@@ -55,7 +57,7 @@ extension Model {
     self.lesson?.attempt = nil
     let wasSolved = attempt.isSolved
     attempt.follow(history)
-    self.lesson?.attempt = (stop, attempt)
+    self.lesson?.attempt = (stopIndex, attempt)
     if attempt.isSolved, !wasSolved {
       isRunning = false
       recordSolvedTask(attempt)
@@ -77,7 +79,7 @@ extension Model {
 extension LessonDrawing {
   /// Returns the lines below an assignment: the latest feedback that the user's actions triggered,
   /// the goals, and the status of the attempt.
-  func lines(_ attempt: Attempt, width: Int) -> [[Span]] {
+  func assignmentLines(_ attempt: Attempt, width: Int) -> [[Span]] {
     let assignment = attempt.assignment
     var spans: [Span] = []
     let latestRemark = zip(attempt.remarkSteps, assignment.remarks)
@@ -85,20 +87,20 @@ extension LessonDrawing {
     if let latestRemark { spans.append(Span(latestRemark.1 + "  ", Style(.lesson))) }
     for (index, goal) in assignment.goals.enumerated() {
       let isReached = attempt.isReached(index)
-      let isBroken = goal.isKept && attempt.goalSteps[index] != nil
-      let mark = isReached ? glyphs.done : isBroken ? glyphs.refused : glyphs.empty
+      let isGoalViolated = goal.mustHoldThroughout && attempt.goalSteps[index] != nil
+      let mark = isReached ? glyphs.done : isGoalViolated ? glyphs.rejected : glyphs.empty
       let pointsSuffix = assignment.isTask ? " (\(goal.points))" : ""
       let prefix: String = assignment.isTask ? "" : "Goal: "
       spans.append(
         Span(
           "\(text(mark)) \(prefix)\(goal.text ?? goal.condition.text)\(pointsSuffix)  ",
-          isReached ? .done : isBroken ? .fault : .plain))
+          isReached ? .success : isGoalViolated ? .fault : .plain))
     }
     if let commandLimit = assignment.maxCommands {
       spans.append(Span("\(attempt.commands.count) of \(commandLimit) commands  ", .label))
     }
     spans += statusSpans(attempt)
-    if !attempt.isSolved, attempt.breach == nil, !assignment.hints.isEmpty {
+    if !attempt.isSolved, attempt.taskViolation == nil, !assignment.hints.isEmpty {
       spans.append(Span(withBoundKeys(scene.hint(.hints)), .label))
     }
     return spans.wrapped(width: width)
@@ -114,15 +116,15 @@ extension LessonDrawing {
   /// returns no spans.
   private func statusSpans(_ attempt: Attempt) -> [Span] {
     if attempt.isSolved {
-      let next = scene.lesson?.isOver == false ? "; \(scene.hint(.nextStop))" : ""
-      return [Span(withBoundKeys("solved\(next)"), Style(.done, .bold))]
+      let nextStopHint = scene.lesson?.isOver == false ? "; \(scene.hint(.nextStop))" : ""
+      return [Span(withBoundKeys("solved\(nextStopHint)"), Style(.success, .bold))]
     }
-    if let breach = attempt.breach {
+    if let breach = attempt.taskViolation {
       return [Span(withBoundKeys("\(breach.text); \(scene.hint(.goBack))"), .fault)]
     }
     guard history.step == history.end, !attempt.commands.isEmpty else { return [] }
     let unreachedGoals = attempt.assignment.goals.indices.filter { !attempt.isReached($0) }
-      .map { attempt.assignment.goals[$0] }.filter { !$0.isKept }
+      .map { attempt.assignment.goals[$0] }.filter { !$0.mustHoldThroughout }
     return obstacle(to: unreachedGoals.map(\.condition)).map { [Span(withBoundKeys($0), .fault)] }
       ?? []
   }
@@ -135,13 +137,13 @@ extension LessonDrawing {
         return "`\(condition.text)` was missed (\(reason)); \(scene.hint(.goBack))"
       }
     }
-    guard let missed = conditions.first else { return nil }
-    let brief = formatter.briefly(whyNot: missed, in: world)
-    let reason = brief.isEmpty ? "" : " (\(brief))"
-    if world.next == nil { return "nothing more will happen until you act\(reason)" }
+    guard let unmetCondition = conditions.first else { return nil }
+    let briefReason = formatter.briefly(whyNot: unmetCondition, in: world)
+    let reason = briefReason.isEmpty ? "" : " (\(briefReason))"
+    if world.nextEvent == nil { return "nothing more will happen until you act\(reason)" }
     let crashedReplicas = world.members.replicas.filter(world.isCrashed)
     let (runningCount, quorum) = (
-      world.cluster.replicaCount - crashedReplicas.count, settings.needs.quorum
+      world.cluster.replicaCount - crashedReplicas.count, settings.voteThresholds.quorum
     )
     // Messages still in flight from the crashed replicas may complete a quorum.
     guard runningCount < quorum,
@@ -154,6 +156,6 @@ extension LessonDrawing {
 
   /// Rewrites the key names in `text` to match the user's key bindings.
   private func withBoundKeys(_ text: String) -> String {
-    display.isPlainMode ? text : scene.ascii(scene.keys.translated(text))
+    display.isPlainMode ? text : scene.asciiIfNeeded(scene.keys.replacingKeyNames(text))
   }
 }

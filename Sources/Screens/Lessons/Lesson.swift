@@ -20,7 +20,7 @@ package struct Lesson: Sendable {
   /// The points at which the lesson has paused so far, in order.
   var reachedStops: [Stop] = []
   /// The index in `reachedStops` of the pause that the user visited most recently.
-  var lastVisitedStop: Int?
+  var lastVisitedStopIndex: Int?
   /// The index of the next scenario line to run.
   var nextLineIndex = 0
 
@@ -31,7 +31,7 @@ package struct Lesson: Sendable {
   package init(_ scenario: Scenario, reachedStops: [Moment] = []) {
     self.scenario = scenario
     narrations = Self.narrations(scenario)
-    stopLineIndices = scenario.stops
+    stopLineIndices = scenario.pauseLineIndices
     let restoredMoments = reachedStops.prefix(narrations.count)
     self.reachedStops = zip(restoredMoments, narrations).map { moment, narration in
       Stop(step: moment.step, branch: moment.branch, narration: narration)
@@ -64,10 +64,10 @@ package struct Lesson: Sendable {
 
   /// Records that the lesson has reached a new pause; `lineIndex` is the index of the next scenario
   /// line to run.
-  mutating func reach(_ stop: Stop, before position: Int) {
+  mutating func recordReachedStop(_ stop: Stop, before lineIndex: Int) {
     reachedStops.append(stop)
-    lastVisitedStop = reachedStops.count - 1
-    self.nextLineIndex = position
+    lastVisitedStopIndex = reachedStops.count - 1
+    self.nextLineIndex = lineIndex
     skipStopDetailLines()
   }
 
@@ -94,7 +94,7 @@ package struct Lesson: Sendable {
   var attempt: (stop: Int, attempt: Attempt)?
   /// The index of the pause that the user is jumping ahead to; non-nil while the lesson is being
   /// played up to that pause.
-  var targetStop: Int?
+  var targetStopIndex: Int?
   /// Whether the restart key was just pressed, so that a second press restarts the lesson.
   var awaitsRestartConfirmation = false
   /// The number of hints shown for the current assignment.
@@ -111,7 +111,7 @@ package struct Lesson: Sendable {
       case .stop(let caption):
         narrations[narrations.count - 1] += caption ?? ""
         narrations.append("")
-      case .lesson(let line) where line.isStop:
+      case .lesson(let line) where line.pausesLesson:
         narrations[narrations.count - 1] += line.caption ?? ""
         narrations.append("")
       case .command, .time, .expect, .control, .lesson: break
@@ -141,11 +141,11 @@ package struct Lesson: Sendable {
   package func lastPassedStop(in history: History) -> Int? {
     // If the lesson pauses several times at the current step, prefer the pause that was visited
     // last.
-    if let lastVisitedStop, reachedStops.indices.contains(lastVisitedStop),
-      reachedStops[lastVisitedStop].step == history.step,
-      isPassed(reachedStops[lastVisitedStop], in: history)
+    if let lastVisitedStopIndex, reachedStops.indices.contains(lastVisitedStopIndex),
+      reachedStops[lastVisitedStopIndex].step == history.step,
+      isPassed(reachedStops[lastVisitedStopIndex], in: history)
     {
-      return lastVisitedStop
+      return lastVisitedStopIndex
     }
     let passedStops = reachedStops.indices.filter { isPassed(reachedStops[$0], in: history) }
     return passedStops.max { (reachedStops[$0].step, $0) < (reachedStops[$1].step, $1) }
@@ -169,13 +169,13 @@ extension Lesson.Stop {
 extension Model {
   /// Moves to the lesson's next pause, playing more of the scenario if that pause has not been
   /// reached yet.
-  mutating func nextStop() {
+  mutating func goToNextStop() {
     isRunning = false
-    classroom.quizSession = nil
+    teachingAids.quizSession = nil
     guard let lesson else { return }
-    let next = lesson.lastPassedStop(in: history).map { $0 + 1 } ?? 0
-    if next < lesson.reachedStops.count {
-      visit(next)
+    let nextStopIndex = lesson.lastPassedStop(in: history).map { $0 + 1 } ?? 0
+    if nextStopIndex < lesson.reachedStops.count {
+      visitStop(nextStopIndex)
     } else if lesson.isOver, let attempt = lesson.attempt?.attempt, !attempt.isSolved,
       !attempt.assignment.goals.isEmpty
     {
@@ -191,8 +191,8 @@ extension Model {
   /// Goes back to the furthest pause that the lesson has reached, or to the lesson's start if it
   /// has reached none.
   mutating func returnToLesson() {
-    if let last = lesson?.reachedStops.indices.last {
-      visit(last)
+    if let lastStopIndex = lesson?.reachedStops.indices.last {
+      visitStop(lastStopIndex)
     } else if history.step > 0, lesson?.nextLineIndex == 0 {
       history.go(to: 0, step: 0)
     }
@@ -202,25 +202,25 @@ extension Model {
   mutating func goTo(stop: Int) {
     isRunning = false
     guard let lesson else { return }
-    guard stop >= lesson.reachedStops.count else { return visit(stop) }
+    guard stop >= lesson.reachedStops.count else { return visitStop(stop) }
     returnToLesson()
-    self.lesson?.targetStop = stop
+    self.lesson?.targetStopIndex = stop
     playToStop()
   }
 
   /// Moves back to the lesson's previous pause, or to the start if there is none.
-  mutating func previousStop() {
+  mutating func goToPreviousStop() {
     isRunning = false
-    classroom.quizSession = nil
+    teachingAids.quizSession = nil
     guard let lesson else { return showError("no lesson is open; \(hint(.demos))") }
-    guard let currentStop = lesson.lastPassedStop(in: history) else {
+    guard let currentStopIndex = lesson.lastPassedStop(in: history) else {
       goToStart()
       return
     }
-    if lesson.reachedStops[currentStop].step < history.step {
-      visit(currentStop)
-    } else if currentStop > 0 {
-      visit(currentStop - 1)
+    if lesson.reachedStops[currentStopIndex].step < history.step {
+      visitStop(currentStopIndex)
+    } else if currentStopIndex > 0 {
+      visitStop(currentStopIndex - 1)
     } else {
       goToStart()
     }
@@ -235,18 +235,19 @@ extension Model {
     else { return }
     // A single added step does not count as a change by the user: the `search` command adds one
     // such step here, and puts the attack that it finds on another branch.
-    let added: [RecordedAction] = history.recordedActions(
+    let addedActions: [RecordedAction] = history.recordedActions(
       of: branch, after: end, upTo: history.branches[branch].end)
-    let hasChanges: Bool = added != [.steps(1)] && added != [.wait(BranchBuilder.idleStep)]
+    let hasChanges: Bool =
+      addedActions != [.steps(1)] && addedActions != [.wait(BranchBuilder.idleWaitDuration)]
     notice = Notice(
       "the lesson continues on branch \(history.branches[history.branch].name)"
         + (hasChanges ? "; your changes are on \(history.branches[branch].name)" : "")
         + " (\(otherBranchesHint))")
   }
 
-  mutating func visit(_ index: Int) {
+  mutating func visitStop(_ index: Int) {
     guard let stop = lesson?.reachedStops[index] else { return }
-    lesson?.lastVisitedStop = index
+    lesson?.lastVisitedStopIndex = index
     guard let branch = stop.branch, history.branches.indices.contains(branch) else {
       return showError("the branch with this stop was deleted; \(hint(.restartLesson))")
     }
@@ -271,25 +272,26 @@ extension Model {
     // While an assignment is unsolved, the user controls the cluster, so playback must not advance
     // the lesson. Only the key for the next pause skips the assignment.
     if let attempt = lesson.attempt?.attempt, !attempt.isSolved { return false }
-    let currentStop = lesson.lastPassedStop(in: history)
-    let next = currentStop.map { $0 + 1 } ?? 0
-    if lesson.reachedStops.indices.contains(next) {
-      let stop = lesson.reachedStops[next]
+    let currentStopIndex = lesson.lastPassedStop(in: history)
+    let nextStopIndex = currentStopIndex.map { $0 + 1 } ?? 0
+    if lesson.reachedStops.indices.contains(nextStopIndex) {
+      let stop = lesson.reachedStops[nextStopIndex]
       guard stop.step > history.step, stop.isOnCurrentBranch(of: history) else {
         // Playback cannot reach the next pause. Jump to it, but only if the user has not moved
         // since the previous pause.
-        guard let currentStop, lesson.reachedStops[currentStop].step == history.step else {
+        guard let currentStopIndex, lesson.reachedStops[currentStopIndex].step == history.step
+        else {
           return false
         }
-        visit(next)
+        visitStop(nextStopIndex)
         return true
       }
       isRunning = true
       return true
     }
     guard !lesson.isOver else { return false }
-    let start = lesson.reachedStops.last?.step ?? 0
-    guard history.step == start else { return false }
+    let lastStopStep = lesson.reachedStops.last?.step ?? 0
+    guard history.step == lastStopStep else { return false }
     playToStop(running: true)
     return true
   }
@@ -302,17 +304,18 @@ extension Model {
 
   /// Starts the lesson; restarting a lesson in progress takes a second key press as confirmation.
   mutating func beginLesson() {
-    guard let lesson, let currentStop = lesson.lastPassedStop(in: history) else {
-      return nextStop()
+    guard let lesson, let currentStopIndex = lesson.lastPassedStop(in: history) else {
+      return goToNextStop()
     }
     guard lesson.awaitsRestartConfirmation else {
       self.lesson?.awaitsRestartConfirmation = true
       notice = Notice(
-        "this is stop \(currentStop + 1) of \(lesson.stopCount); press again to restart the lesson")
+        "this is stop \(currentStopIndex + 1) of \(lesson.stopCount); press again to restart the lesson"
+      )
       return
     }
     performTimeCommand(.goTo(step: 0, branch: nil))
-    nextStop()
+    goToNextStop()
   }
 }
 
@@ -323,9 +326,9 @@ extension Model {
   mutating func showLessonTab() {
     guard let lesson, let stop = lesson.lastPassedStop(in: history) else { return }
     let stopDisplay = lesson.scenario.display(
-      at: lesson.line(of: stop) ?? lesson.scenario.lines.count - 1)
-    if let replica = stopDisplay.replica { cursor.select(replica) }
-    if let isBig = stopDisplay.isBig { display.isLarge = isBig }
+      at: lesson.lineIndex(ofStop: stop) ?? lesson.scenario.lines.count - 1)
+    if let replica = stopDisplay.selectedReplica { cursor.select(replica) }
+    if let isBig = stopDisplay.usesLargeLayout { display.wantsLargeDisplay = isBig }
     if let tabSelection = stopDisplay.tabSelection { show(tabSelection) }
     // Scroll the Rules tab to any rule that the lesson highlights.
     for case .rule(let rule) in stopDisplay.highlights { show(rule) }
@@ -336,7 +339,7 @@ extension Model {
     switch tabSelection {
     case .cluster: cursor.tab = .cluster
     case .network: cursor.tab = .network
-    case .diagram: (cursor.tab, tabs[DiagramTab.self].subject) = (.diagram, nil)
+    case .diagram: (cursor.tab, tabs[DiagramTab.self].selectedSubject) = (.diagram, nil)
     case .ladder: cursor.tab = .ladder
     case .timeline: cursor.tab = .timeline
     case .compare: cursor.tab = .compare

@@ -21,7 +21,7 @@ struct LessonSegment: Sendable {
   /// branch.
   fileprivate let hasUserSteps: Bool
   /// Whether the segment is shown event by event, instead of jumping straight to its end.
-  fileprivate var playsBack = false
+  fileprivate var isAnimated = false
   /// The index of the next scenario line to run.
   fileprivate var nextLineIndex: Int
   fileprivate var narrationParts: [String] = []
@@ -31,16 +31,16 @@ struct LessonSegment: Sendable {
 
 extension Model {
   /// Starts playing the scenario up to the lesson's next pause.
-  mutating func playToStop(running playsBack: Bool = false) {
+  mutating func playToStop(running isAnimated: Bool = false) {
     guard let lesson else { return }
-    let breakpoints = lesson.breakpoints(upTo: lesson.nextLineIndex)
+    let scenarioBreakpoints = lesson.breakpoints(upTo: lesson.nextLineIndex)
     continueSegment(
       LessonSegment(
         start: moment(history.step), startBranchID: history.branches[history.branch].id,
-        userBreakpoints: history.breakpoints.filter { !breakpoints.contains($0) },
+        userBreakpoints: history.breakpoints.filter { !scenarioBreakpoints.contains($0) },
         initialBreakpoints: history.breakpoints,
         hasUserSteps: history.end > lesson.reachedStops.last.map { $0.branchEnd ?? $0.step } ?? 0,
-        playsBack: playsBack, nextLineIndex: lesson.nextLineIndex))
+        isAnimated: isAnimated, nextLineIndex: lesson.nextLineIndex))
     beginWork()
   }
 
@@ -62,7 +62,7 @@ extension Model {
         if let caption { segment.narrationParts.append(caption) }
         return finishSegment(segment)
       case .lesson(let line):
-        guard line.isStop else { continue }
+        guard line.pausesLesson else { continue }
         if let caption = line.caption { segment.narrationParts.append(caption) }
         return finishSegment(segment)
       // `control` lines are checked only in a separate run with all rules enabled, so a lesson
@@ -96,10 +96,12 @@ extension Model {
   ///
   /// If the lesson has run no step since its previous pause, any steps that the user added after
   /// that pause are excluded.
-  private var endOfLesson: Int {
-    guard let last = lesson?.reachedStops.last else { return history.step == 0 ? 0 : history.end }
-    return last.branch == history.branch && last.step == history.step
-      ? last.branchEnd ?? last.step : history.end
+  private var lastLessonStep: Int {
+    guard let lastStop = lesson?.reachedStops.last else {
+      return history.step == 0 ? 0 : history.end
+    }
+    return lastStop.branch == history.branch && lastStop.step == history.step
+      ? lastStop.branchEnd ?? lastStop.step : history.end
   }
 
   /// Returns text that explains why the current `run until` line did not reach its condition, and
@@ -130,22 +132,22 @@ extension Model {
   /// user's breakpoint.
   private mutating func finishSegment(_ segment: LessonSegment) {
     if let firstProblem = segment.firstProblem { showError(firstProblem) }
-    let end = endOfLesson
-    classroom.lesson?.reach(
+    let end = lastLessonStep
+    teachingAids.lesson?.recordReachedStop(
       Lesson.Stop(
         step: history.step, branch: history.branch, branchEnd: end,
         narration: segment.narrationParts.joined(separator: " ")), before: segment.nextLineIndex)
     showLessonTab()
     // Restore the user's breakpoints, which the scenario may have cleared along with its own.
     for condition in segment.userBreakpoints { _ = try? history.perform(.breakAt(condition)) }
-    if let targetStop = lesson?.targetStop {
+    if let targetStop = lesson?.targetStopIndex {
       if let lesson, lesson.reachedStops.count <= targetStop, !lesson.isOver, notice == nil {
         return playToStop()
       }
-      lesson?.targetStop = nil
+      lesson?.targetStopIndex = nil
     }
     let stopStep = history.step
-    if segment.playsBack, notice == nil {
+    if segment.isAnimated, notice == nil {
       if stopStep > segment.start.step, moment(segment.start.step) == segment.start {
         history.seek(segment.start.step)
         isRunning = true
@@ -166,7 +168,7 @@ extension Model {
   /// Cancels the segment and restores its starting step and breakpoints; steps already simulated
   /// stay in the history.
   mutating func cancelSegment(_ segment: LessonSegment) {
-    lesson?.targetStop = nil
+    lesson?.targetStopIndex = nil
     _ = try? history.perform(.breakOff(nil))
     for condition in segment.initialBreakpoints { _ = try? history.perform(.breakAt(condition)) }
     guard let branch = history.branches.firstIndex(where: { $0.id == segment.startBranchID }) else {

@@ -46,13 +46,15 @@ extension Model {
       if !display.isPlainMode { openPrompt("answer ") }
       return
     }
-    if let obstacle = Quiz.unavailableReason(in: world) { return showError(obstacle) }
+    if let unavailableReason = Quiz.unavailableReason(in: world) {
+      return showError(unavailableReason)
+    }
     // Seed with the step number, so that a given step always produces the same questions.
-    var session = classroom.quizSession ?? QuizSession(seed: UInt64(history.step), about: world)
+    var session = teachingAids.quizSession ?? QuizSession(seed: UInt64(history.step), about: world)
     let hasQuestion =
-      classroom.quizSession == nil
+      teachingAids.quizSession == nil
       ? session != nil : session?.moveToNextQuestion(about: world) == true
-    classroom.quizSession = session
+    teachingAids.quizSession = session
     if !hasQuestion {
       showError("there are no quiz questions about this step; \(hint(.continueStepping))")
     }

@@ -36,7 +36,7 @@ extension Model {
   /// Whether an exercise is open that the user has never solved, regardless of the current step.
   var isExerciseUnsolved: Bool {
     lesson?.scenario.exercise != nil && !hasSolvedTask
-      && openExercise.flatMap { library.solved.fewestCommands(for: $0) } == nil
+      && openExercise.flatMap { library.solvedExercises.fewestCommands(for: $0) } == nil
   }
 
   private var exercises: [DemoFile] { library.demos.filter { $0.kind == .exercise } }
@@ -58,7 +58,7 @@ extension Model {
 
   /// The first unsolved exercise after the open one, wrapping around to the start of the list.
   var nextExercise: DemoFile? {
-    let unsolved = exercises.filter { library.solved.fewestCommands(for: $0) == nil }
+    let unsolved = exercises.filter { library.solvedExercises.fewestCommands(for: $0) == nil }
     let currentIndex = openExercise.flatMap { library.demos.firstIndex(of: $0) } ?? -1
     return unsolved.first { (library.demos.firstIndex(of: $0) ?? 0) > currentIndex }
       ?? unsolved.first
@@ -68,20 +68,22 @@ extension Model {
   mutating func recordSolvedTask(_ attempt: Attempt) {
     guard attempt.assignment.isTask else { return }
     if let openExercise {
-      library.solved.recordSolution(openExercise.name, commands: attempt.commands.count)
+      library.solvedExercises.recordSolution(openExercise.name, commands: attempt.commands.count)
     }
     notice = Notice(
       "solved with \(pluralised(attempt.commands.count, "command")) (\(shortestSolutionText(attempt.assignment)))"
-        + overallProgress)
+        + overallProgressSuffix)
   }
 
   /// The notice suffix that reports how many exercises are solved; empty until the exercise list is
   /// loaded.
-  private var overallProgress: String {
+  private var overallProgressSuffix: String {
     if exercises.isEmpty { return "" }
     if nextExercise == nil { return "; you have solved every exercise" }
-    let count: Int = exercises.count { library.solved.fewestCommands(for: $0) != nil }
-    return "; \(count) of \(exercises.count) exercises solved; \(hint(.nextExercise))"
+    let solvedCount: Int = exercises.count {
+      library.solvedExercises.fewestCommands(for: $0) != nil
+    }
+    return "; \(solvedCount) of \(exercises.count) exercises solved; \(hint(.nextExercise))"
   }
 
   private func shortestSolutionText(_ assignment: Assignment) -> String {
@@ -108,7 +110,7 @@ extension Model {
       showError("no exercise is open; \(hint(.demos))")
       return .none
     }
-    library.solved.markUnsolved(exercise.name)
+    library.solvedExercises.markUnsolved(exercise.name)
     // If the user resets an exercise from the list on the Start tab, mark it as unsolved without
     // opening it.
     if tab == .start {

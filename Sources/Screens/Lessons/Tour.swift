@@ -19,7 +19,7 @@ package struct Tour: Hashable, Sendable {
   struct Counters: Hashable, Sendable {
     var step = 0
 
-    var requests = 0
+    var requestCount = 0
   }
 
   /// The instruction shown at each tour step.
@@ -35,7 +35,7 @@ package struct Tour: Hashable, Sendable {
 extension Model {
   /// Begins the tour, or leaves it.
   package mutating func toggleTour() {
-    guard classroom.tour == nil else {
+    guard teachingAids.tour == nil else {
       leaveTour()
       return
     }
@@ -44,20 +44,20 @@ extension Model {
         "the tour cannot run while a lesson is open; press S and start a new cluster first"
       )
     }
-    (classroom.tour, cursor.tab, overlay) = (
+    (teachingAids.tour, cursor.tab, overlay) = (
       Tour(initialCounters: currentTourCounters), .cluster, nil
     )
   }
 
   mutating func leaveTour() {
-    classroom.tour = nil
+    teachingAids.tour = nil
     notice = Notice("you left the tour; press F2 to restart it, ? for help, S for the demos")
   }
 
   /// Moves the tour forwards or backwards by `distance` steps, whether or not the current step is
   /// complete.
   mutating func moveTour(by distance: Int) {
-    guard let step = classroom.tour?.step else { return }
+    guard let step = teachingAids.tour?.step else { return }
     guard step + distance >= 0 else {
       return showError("this is the first step of the tour; press Esc to leave")
     }
@@ -65,13 +65,13 @@ extension Model {
       endTour()
       return
     }
-    classroom.tour = Tour(step: step + distance, initialCounters: currentTourCounters)
+    teachingAids.tour = Tour(step: step + distance, initialCounters: currentTourCounters)
     let isDone = isTourStepDone
-    classroom.tour?.requiresManualAdvance = distance < 0 && isDone
+    teachingAids.tour?.requiresManualAdvance = distance < 0 && isDone
   }
 
   private mutating func endTour() {
-    classroom.tour = nil
+    teachingAids.tour = nil
     notice = Notice(
       "end of the tour; press S for demos, b for more faults, y for explanations, ? for help")
   }
@@ -79,17 +79,17 @@ extension Model {
   private var currentTourCounters: Tour.Counters {
     Tour.Counters(
       step: history.step,
-      requests: world.clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count })
+      requestCount: world.clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count })
   }
 
   private var isTourStepDone: Bool {
-    guard let tour = classroom.tour else { return false }
+    guard let tour = teachingAids.tour else { return false }
     return switch tour.step {
     case 0: history.step > tour.initialCounters.step
     case 1: tab == .network && history.step > tour.initialCounters.step
     case 2: tab == .diagram && history.step > tour.initialCounters.step
     case 3:
-      currentTourCounters.requests > tour.initialCounters.requests
+      currentTourCounters.requestCount > tour.initialCounters.requestCount
         && cluster.replicas.contains(where: world.isCrashed)
 
     default: world.hasChangedView
@@ -99,11 +99,11 @@ extension Model {
   /// Advances the tour if the current step is complete; called after every input.
   mutating func refreshTour() {
     // Do not advance while an error is shown, so that the user can read it; Space still advances.
-    guard classroom.tour != nil, notice?.isError != true, !isWorking else { return }
+    guard teachingAids.tour != nil, notice?.isError != true, !isWorking else { return }
     guard isTourStepDone else {
-      classroom.tour?.requiresManualAdvance = false
+      teachingAids.tour?.requiresManualAdvance = false
       return
     }
-    if classroom.tour?.requiresManualAdvance == false { moveTour(by: 1) }
+    if teachingAids.tour?.requiresManualAdvance == false { moveTour(by: 1) }
   }
 }

@@ -21,16 +21,17 @@ struct PlaybackAnimation: Hashable, Sendable {
 
   var end: Instant { eventTimes.last ?? start }
 
-  var instant: Instant { start.interpolated(to: end, by: progress) }
+  var currentTime: Instant { start.interpolated(to: end, by: progress) }
 
   /// Returns the animation's length in microseconds of real time.
   ///
   /// 20 ms of simulated time take one `speed.interval`, which is also the minimum length. The
   /// maximum is 10 intervals when waiting for a message, so that a slow message still looks slow,
   /// and 4 intervals otherwise.
-  func length(at speed: Speed) -> Double {
-    let intervals: Double = Double(end.microseconds - start.microseconds) / 20_000
-    return min(max(intervals, 1), endsWithDelivery ? 10 : 4) * Double(speed.interval.microseconds)
+  func lengthInMicroseconds(at speed: Speed) -> Double {
+    let intervalCount: Double = Double(end.microseconds - start.microseconds) / 20_000
+    return min(max(intervalCount, 1), endsWithDelivery ? 10 : 4)
+      * Double(speed.interval.microseconds)
   }
 }
 
@@ -59,49 +60,55 @@ extension Instant {
 
 extension Model {
   /// The real time until the next playback tick.
-  var motionInterval: Duration {
-    guard let motion = playback.motion else { return preferences.speed.interval }
-    let remaining: Duration = Duration(
-      microseconds: Int((motion.length(at: preferences.speed) * (1 - motion.progress)).rounded(.up))
+  var playbackTickInterval: Duration {
+    guard let motion = playback.animation else { return preferences.speed.interval }
+    let remainingTime: Duration = Duration(
+      microseconds: Int(
+        (motion.lengthInMicroseconds(at: preferences.speed) * (1 - motion.progress)).rounded(.up))
     )
-    return isAnimated ? min(remaining, PlaybackAnimation.frameDuration) : remaining
+    return isAnimated ? min(remainingTime, PlaybackAnimation.frameDuration) : remainingTime
   }
 
   /// Advances the playback animation by one tick, and returns the number of events that are now
   /// due.
   mutating func advanceFrame() -> Int {
-    guard var next = playback.motion else { return preferences.speed.stepsPerTick }
-    next.progress += Double(motionInterval.microseconds) / next.length(at: preferences.speed)
-    let isOver: Bool = next.progress > 0.9999
-    playback.motion = isOver ? nil : next
+    guard var animation = playback.animation else { return preferences.speed.stepsPerTick }
+    animation.progress +=
+      Double(playbackTickInterval.microseconds)
+      / animation.lengthInMicroseconds(at: preferences.speed)
+    let isOver: Bool = animation.progress > 0.9999
+    playback.animation = isOver ? nil : animation
     let dueCount: Int =
-      isOver ? next.eventTimes.count : next.eventTimes.dropLast().count { $0 <= next.instant }
-    return next.firstStep + dueCount - history.step
+      isOver
+      ? animation.eventTimes.count
+      : animation.eventTimes.dropLast().count { $0 <= animation.currentTime }
+    return animation.firstStep + dueCount - history.step
   }
 
   /// Discards a stale playback animation and plans the next one; called after every input.
-  mutating func refreshMotion() {
-    if playback.motion?.currentMoment != moment(history.step) || playback.direction == .backwards
+  mutating func refreshPlaybackAnimation() {
+    if playback.animation?.currentMoment != moment(history.step) || playback.direction == .backwards
       || preferences.speed.stepsPerTick > 1
     {
-      playback.motion = nil
+      playback.animation = nil
     }
-    guard playback.direction == .forwards, playback.motion == nil,
+    guard playback.direction == .forwards, playback.animation == nil,
       preferences.speed.stepsPerTick == 1
     else { return }
-    var lookahead: Model = self
-    let times: [Instant] = lookahead.advanceOverHousekeeping()
+    var lookaheadModel: Model = self
+    let times: [Instant] = lookaheadModel.advancePastRoutineEvents()
     guard !times.isEmpty else { return }
-    playback.motion = PlaybackAnimation(
+    playback.animation = PlaybackAnimation(
       firstStep: history.step, start: world.now, eventTimes: times,
-      endsWithDelivery: lookahead.history.recentEvents.last?.first?.kind.messageWithID != nil,
+      endsWithDelivery: lookaheadModel.history.recentEvents.last?.first?.kind.messageWithID != nil,
       currentMoment: moment(history.step))
   }
 
   mutating func animate(_ animation: StepAnimation) {
     let showsMessages: Bool =
       tab == .network || tab == .diagram || tab == .cluster && display.fitsNetworkOrDiagram
-    guard preferences.hasMotion, showsMessages, !display.isPlainMode, animation.start != world.now
+    guard preferences.showsAnimations, showsMessages, !display.isPlainMode,
+      animation.start != world.now
     else { return }
     playback.stepAnimation = animation
   }
@@ -120,10 +127,10 @@ extension SharedState {
       return stepAnimation.start.interpolated(
         to: world.now, by: Double(stepAnimation.frame) / Double(StepAnimation.frameCount))
     }
-    return isAnimated ? playback.motion?.instant : nil
+    return isAnimated ? playback.animation?.currentTime : nil
   }
 
   fileprivate var isAnimated: Bool {
-    preferences.hasMotion && [.cluster, .network, .diagram, .ladder].contains(tab)
+    preferences.showsAnimations && [.cluster, .network, .diagram, .ladder].contains(tab)
   }
 }

@@ -32,6 +32,6 @@ extension Model {
 
   /// Finishes all the history scans that the current tab needs.
   package mutating func finishHistoryScans() {
-    while isLookingUp, !isRunning { _ = update(.tick) }
+    while isScanningHistory, !isRunning { _ = update(.tick) }
   }
 }

@@ -12,7 +12,7 @@ extension Model {
   mutating func runOrPause() {
     if playback.direction == .forwards {
       playback.direction = nil
-    } else if history.step == history.end, world.next == nil {
+    } else if history.step == history.end, world.nextEvent == nil {
       playback.direction = nil
       showError(noPendingEventsMessage)
     } else {
@@ -46,10 +46,10 @@ extension Model {
       let step = history.step
       guard advance() else { return }
       let currentMoment = moment(history.step)
-      playback.motion?.currentMoment = currentMoment
+      playback.animation?.currentMoment = currentMoment
       showPassedNote(from: step, to: history.step)
       if history.stoppedAt != nil {
-        (playback.direction, playback.motion) = (nil, nil)
+        (playback.direction, playback.animation) = (nil, nil)
         reportBreakpoint()
       }
       // Pause at an invariant violation, so that the user sees it before any further event.
@@ -70,11 +70,12 @@ extension Model {
   /// Shows the last note attached to a step that playback has just passed.
   ///
   /// The note stays on screen until the next key press.
-  private mutating func showPassedNote(from step: Int, to next: Int) {
+  private mutating func showPassedNote(from step: Int, to nextStep: Int) {
     let notes = history.notes(along: history.path(of: history.branch))
     let passedNote =
-      next > step
-      ? notes.last { step..<next ~= $0.step } : notes.first { (next + 1)..<(step + 1) ~= $0.step }
+      nextStep > step
+      ? notes.last { step..<nextStep ~= $0.step }
+      : notes.first { (nextStep + 1)..<(step + 1) ~= $0.step }
     if let passedNote { notice = Notice("step \(passedNote.step): \"\(passedNote.text)\"") }
   }
 

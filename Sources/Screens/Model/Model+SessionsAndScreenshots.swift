@@ -45,8 +45,9 @@ extension Model {
     )
     model.library.openFile = nil
     model.pending = WorkQueue(
-      runsWorkInSlices: pending.runsWorkInSlices, isStopped: pending.isStopped,
-      pasted: pending.pasted, completedSteps: pending.completedSteps)
+      runsWorkInSlices: pending.runsWorkInSlices,
+      isInterruptRequested: pending.isInterruptRequested,
+      pastedLines: pending.pastedLines, completedStepCount: pending.completedStepCount)
     self = model
   }
 
@@ -84,7 +85,7 @@ extension Model {
 extension Model {
   /// Shows a tab at the given size, with no window, notice or animation.
   package mutating func show(_ newTab: Tab, at size: Size) {
-    (overlay, preferences.hasMotion) = (nil, false)
+    (overlay, preferences.showsAnimations) = (nil, false)
     _ = perform(.showTab(newTab))
     notice = nil
     _ = update(.resize(size))
@@ -114,9 +115,9 @@ extension Model {
 
   /// Moves to a step of the current branch.
   package mutating func goTo(step: Int) {
-    let start = stateSnapshot
+    let stateBeforeMove = stateSnapshot
     performTimeCommand(.goTo(step: step, branch: nil))
-    updatePreviousWorld(start)
+    updatePreviousWorld(stateBeforeMove)
   }
 
   /// The title of a screenshot, for screen readers.
@@ -127,7 +128,7 @@ extension Model {
 
   /// A description of a screenshot in full sentences, for screen readers.
   package var screenshotDescription: String {
-    commentary.whereLines.map { $0.sentenceCased + ($0.hasSuffix(".") ? "" : ".") }.joined(
+    commentary.statusReportLines.map { $0.sentenceCased + ($0.hasSuffix(".") ? "" : ".") }.joined(
       separator: " ")
   }
 

@@ -30,8 +30,8 @@ extension Model {
 
   /// Shows a notice that names the commands performed, and says whether they created or reused a
   /// branch.
-  mutating func report(_ commands: String, _ explanation: String?, _ work: PendingWork) {
-    var text: String = commands
+  mutating func report(_ commandsText: String, _ explanation: String?, _ work: PendingWork) {
+    var text: String = commandsText
     if history.branches.count > work.initialBranchCount {
       text += " (on a new branch, keeping the old one; \(otherBranchesHint))"
     } else if work.startedInPast, history.stepCount == work.initialStepCount {
@@ -49,8 +49,8 @@ extension Model {
     guard let first = clients.first else { return }
     let client =
       clients.min { lhs, rhs in
-        (lhs.queue.count, lhs.outstanding == nil ? 0 : 1, lhs.lastTimestamp.number)
-          < (rhs.queue.count, rhs.outstanding == nil ? 0 : 1, rhs.lastTimestamp.number)
+        (lhs.queue.count, lhs.outstandingRequest == nil ? 0 : 1, lhs.lastTimestamp.number)
+          < (rhs.queue.count, rhs.outstandingRequest == nil ? 0 : 1, rhs.lastTimestamp.number)
       } ?? first
     performCommands(world.newRequests(of: [client.id]))
   }
@@ -66,14 +66,16 @@ extension World {
   ///
   /// Each appends the request's running number to the key `x`.
   func newRequests(of senders: [ClientID]) -> [Command] {
-    let count: Int = clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count }
-    return senders.enumerated().map { .request($1, .append(key: "x", value: "\(count + $0 + 1)")) }
+    let requestCount: Int = clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count }
+    return senders.enumerated().map {
+      .request($1, .append(key: "x", value: "\(requestCount + $0 + 1)"))
+    }
   }
 
   /// Returns a remark for the notice if the command acts on only one of several matching messages.
-  func remarkOnOtherCopies(_ command: Command) -> String? {
-    guard case (let action, .described(let pattern))? = command.copyAction else { return nil }
-    let copies: [Envelope] = copies(matching: pattern, for: action)
+  func remarkOnOtherMatchingMessages(_ command: Command) -> String? {
+    guard case (let action, .described(let pattern))? = command.messageAction else { return nil }
+    let copies: [Envelope] = inFlightMessages(matching: pattern, for: action)
     guard copies.count > 1 else { return nil }
     return
       "took 1 of \(copies.count) copies, the one to \(copies[0].to); `\(Command.each(action, pattern).text)` takes all"

@@ -20,7 +20,7 @@ extension Model {
   /// are updated.
   mutating func reportTimeCommand(_ command: TimeCommand, _ work: PendingWork) {
     if case .forget = command {
-      classroom.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
+      teachingAids.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
       tabs[TimelineTab.self].updateBranchIndices(work.initialBranchNames, toMatch: history)
     }
     if case .note(let text) = command, let note = work.initialNote, !text.isEmpty {
@@ -60,7 +60,7 @@ extension Model {
   /// Returns false, with the reason as the notice, if that is not possible.
   @discardableResult
   mutating func advance() -> Bool {
-    guard history.step < history.end || world.next != nil else {
+    guard history.step < history.end || world.nextEvent != nil else {
       showError(noPendingEventsMessage)
       isRunning = false
       return false
@@ -135,14 +135,14 @@ extension Model {
       guard history.step < history.end else {
         return showError("this is the last step simulated so far; \(hint(.continueStepping))")
       }
-      var next = cell + 1
-      while bar.steps(of: next) == nil, next < bar.columns - 1 { next += 1 }
-      history.seek(max(history.step + 1, bar.steps(of: next)?.lowerBound ?? history.end))
+      var nextCell = cell + 1
+      while bar.steps(of: nextCell) == nil, nextCell < bar.columns - 1 { nextCell += 1 }
+      history.seek(max(history.step + 1, bar.steps(of: nextCell)?.lowerBound ?? history.end))
     } else {
       guard history.step > 0 else { return showError("already at the first step") }
-      var next = cell - 1
-      while bar.steps(of: next) == nil, next > 0 { next -= 1 }
-      history.seek(min(history.step - 1, bar.steps(of: next)?.lowerBound ?? 0))
+      var previousCell = cell - 1
+      while bar.steps(of: previousCell) == nil, previousCell > 0 { previousCell -= 1 }
+      history.seek(min(history.step - 1, bar.steps(of: previousCell)?.lowerBound ?? 0))
     }
   }
 
@@ -181,7 +181,7 @@ extension Model {
   mutating func skipToNextSignificantStep() {
     isRunning = false
     let animation: StepAnimation = StepAnimation(from: self)
-    playback.skippedEventCount = max(advanceOverHousekeeping().count - 1, 0)
+    playback.skippedEventCount = max(advancePastRoutineEvents().count - 1, 0)
     if notice == nil { reportBreakpoint() }
     animate(animation)
   }
@@ -189,22 +189,22 @@ extension Model {
   mutating func skipToPreviousSignificantStep() {
     let animation: StepAnimation = StepAnimation(from: self)
     let previousStep: Int = max(history.step - 1, 0)
-    let target: Int = history.lastSignificantStep(
+    let targetStep: Int = history.lastSignificantStep(
       in: max(previousStep - Self.skipLimit.events, 0)...previousStep, isStop: mustStopSkipping)
-    guard performTimeCommand(.back(previousStep - target + 1)) else { return }
-    playback.skippedEventCount = previousStep - target
+    guard performTimeCommand(.back(previousStep - targetStep + 1)) else { return }
+    playback.skippedEventCount = previousStep - targetStep
     animate(animation)
   }
 
   /// Advances to the next event that is not routine, and returns the time of each event that ran.
-  mutating func advanceOverHousekeeping() -> [Instant] {
+  mutating func advancePastRoutineEvents() -> [Instant] {
     let deadline: Instant = world.now + Self.skipLimit.time
     var times: [Instant] = []
     while advance() {
       times.append(world.now)
       guard history.isAfterHousekeeping, history.stoppedAt == nil, !mustStopSkipping(history.step),
         times.count <= Self.skipLimit.events, world.now < deadline,
-        history.step < history.end || world.next != nil
+        history.step < history.end || world.nextEvent != nil
       else { break }
     }
     return times

@@ -45,7 +45,7 @@ extension Model {
 
   mutating func openActionsMenu() {
     let menu: ActionsMenu = ActionsMenu(self)
-    guard !menu.menu(in: world).isEmpty else {
+    guard !menu.availableActions(in: world).isEmpty else {
       return showError(
         selection.copies.first.map(whyNotInFlight)
           ?? "\(selection.name) is selected, and has no actions")
@@ -57,7 +57,7 @@ extension Model {
   ///
   /// If there is no such command, opens a list of the earlier faults, from which the user can pick
   /// one to remove.
-  mutating func retract() {
+  mutating func retractCommandOrListFaults() {
     guard upcomingCommand == nil else { return beginSearch(.retract(step: nil)) }
     let faults: [PastFault] = history.faults.reversed()
     guard !faults.isEmpty else {
@@ -70,7 +70,7 @@ extension Model {
   ///
   /// There is little to explain about a crashed replica, so a running one is selected instead. The
   /// user can select the crashed replica again by pressing its number.
-  mutating func toggleWhy() {
+  mutating func toggleWhyWindow() {
     if window is WhyWindow { return overlay = nil }
     if world.isCrashed(replica),
       let runningReplica = world.machines.first(where: { !world.isCrashed($0) })
@@ -94,7 +94,7 @@ extension Model {
 
   /// Opens the Values window on the sequence number that the Why window explains or, failing that,
   /// on the selected one.
-  mutating func openValues() {
+  mutating func openValuesWindow() {
     let n: SequenceNumber? = (window as? WhyWindow)?.cell.sequence ?? cursor.sequence
     let expressions: [WatchExpression] = ValuesWindow.expressions(of: replica, in: world)
     window = ValuesWindow(

@@ -3,7 +3,7 @@ internal import Cells
 /// Controls zooming and the large display mode, which shows fewer but bigger items.
 extension Model {
   /// Toggles between showing only the focused pane and showing all panes.
-  mutating func zoom() {
+  mutating func toggleZoom() {
     guard overlay == nil else {
       return showError("a window is open; press Esc to close it, then z to zoom")
     }
@@ -19,7 +19,7 @@ extension Model {
 
   /// Switches the large display, which shows fewer but bigger items, on or off.
   mutating func setLargeDisplay(_ isLarge: Bool) {
-    guard display.isLarge != isLarge else {
+    guard display.wantsLargeDisplay != isLarge else {
       return showError(
         isLarge
           ? "the display is already large; press - for the normal display"
@@ -27,7 +27,8 @@ extension Model {
             ? "the normal display needs a terminal of at least \(Screens.minimumScreenSize.columns)x\(Screens.minimumScreenSize.rows)"
             : "the display is already at normal size; press + for the large display")
     }
-    display.isLarge = isLarge
-    notice = Notice(display.isLarge ? "large display; press - to go back" : "normal display")
+    display.wantsLargeDisplay = isLarge
+    notice = Notice(
+      display.wantsLargeDisplay ? "large display; press - to go back" : "normal display")
   }
 }

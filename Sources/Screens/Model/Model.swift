@@ -11,7 +11,7 @@ package struct Model: SharedState, Sendable {
   @CopyOnWrite package var preferences: Preferences
   package var display: Display = Display()
   package internal(set) var cursor: Cursor = Cursor()
-  package internal(set) var classroom: Classroom
+  package internal(set) var teachingAids: TeachingAids
   package var library: Library = Library()
   @CopyOnWrite package internal(set) var lookups: Lookups = Lookups()
   package var pending: WorkQueue = WorkQueue()
@@ -28,7 +28,7 @@ package struct Model: SharedState, Sendable {
     playback = Playback(
       openedAt: (history.branches[history.owner(of: history.step)].id, history.step))
     preferences = Preferences(theme: theme, glyphs: glyphs)
-    classroom = Classroom(lesson: lesson)
+    teachingAids = TeachingAids(lesson: lesson)
     lookups.previousWorld = history.previousWorld
     if comparesProtocols { cursor.tab = .compare }
   }
@@ -36,19 +36,19 @@ package struct Model: SharedState, Sendable {
   package var world: World { history.world }
 
   package internal(set) var lesson: Lesson? {
-    get { classroom.lesson }
-    _modify { yield &classroom.lesson }
+    get { teachingAids.lesson }
+    _modify { yield &teachingAids.lesson }
   }
 
   /// The time to wait for the next ``Input/tick``; nil if no work, playback, animation or scan is
   /// in progress.
   package var tickInterval: Duration? {
     if isWorking { return .seconds(0) }
-    if isRunning { return motionInterval }
+    if isRunning { return playbackTickInterval }
     if playback.stepAnimation != nil { return PlaybackAnimation.frameDuration }
-    return isLookingUp ? .milliseconds(1) : nil
+    return isScanningHistory ? .milliseconds(1) : nil
   }
 
   /// Whether the screen still waits for a scan of the history.
-  package var isLookingUp: Bool { lookups.scannedStep != nil || tabs[tab].isLookingUp }
+  package var isScanningHistory: Bool { lookups.scannedStep != nil || tabs[tab].isScanningHistory }
 }

@@ -22,7 +22,7 @@ struct PendingWork: Sendable {
   let origin: Origin
   var resumableOperation: ResumableOperation
   /// Whether the command was typed at the `:` prompt, where any error is then shown.
-  var isTyped = false
+  var wasTypedAtPrompt = false
   /// The history's branch count and step count when the work began, and whether it began before the
   /// end of the branch.
   let (initialBranchCount, initialStepCount, startedInPast): (Int, Int, Bool)
@@ -41,7 +41,7 @@ struct PendingWork: Sendable {
   }
 
   init(_ command: Command, explaining explanation: String? = nil, in history: History) {
-    let remark: String? = explanation ?? history.world.remarkOnOtherCopies(command)
+    let remark: String? = explanation ?? history.world.remarkOnOtherMatchingMessages(command)
     self.init(.command(command, explanation: remark), ResumableOperation(command), in: history)
   }
 
@@ -65,7 +65,7 @@ extension Model {
 
   /// Whether a long operation is in progress; ``proceed(until:clock:)`` continues it.
   package var isWorking: Bool {
-    pending.work != nil || pending.search != nil || pending.pasted != nil
+    pending.work != nil || pending.search != nil || pending.pastedLines != nil
   }
 
   /// Starts the work; returns false if it fails before this call returns.
@@ -80,11 +80,11 @@ extension Model {
   @discardableResult
   mutating func beginWork() -> Bool {
     isRunning = false
-    if pending.pasted == nil { pending.completedSteps = 0 }
+    if pending.pastedLines == nil { pending.completedStepCount = 0 }
     repeat {
       if !continueWork(for: Self.stepsInFirstSlice) { return false }
       if pending.runsWorkInSlices { return true }
-      if pending.work != nil, pending.isStopped() { stopWorking() }
+      if pending.work != nil, pending.isInterruptRequested() { stopWorking() }
     } while pending.work != nil
     return true
   }
@@ -92,7 +92,7 @@ extension Model {
   /// Starts a command typed at the `:` prompt, where any error is then shown.
   mutating func begin(typed work: PendingWork) {
     var work = work
-    work.isTyped = true
+    work.wasTypedAtPrompt = true
     begin(work)
   }
 
@@ -113,7 +113,7 @@ extension Model {
       let remainingBefore = remainingSteps
       do throws(CommandError) {
         let isDone = try work.resumableOperation.proceed(in: &history, for: &remainingSteps)
-        pending.completedSteps += remainingBefore - remainingSteps
+        pending.completedStepCount += remainingBefore - remainingSteps
         guard isDone else {
           pending.work = work
           return true
@@ -140,14 +140,14 @@ extension Model {
     case .breakpoint: reportBreakpoint()
     case .lesson(let segment):
       if history.branches.count < work.initialBranchCount {
-        classroom.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
+        teachingAids.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
       }
       continueSegment(segment)
     case .userBreakpoint:
       reportBreakpoint()
       reportLessonBranch()
     }
-    if work.isTyped { overlay = nil }
+    if work.wasTypedAtPrompt { overlay = nil }
   }
 
   /// Reports an error from the work; returns true if the work continues anyway, as a lesson does.
@@ -158,7 +158,7 @@ extension Model {
       return true
     }
     showError(error.description)
-    if work.isTyped {
+    if work.wasTypedAtPrompt {
       overlay = .prompt
       prompt.rejection = error.description
     }
@@ -173,29 +173,29 @@ extension Model {
   /// effect before calling again.
   package mutating func proceed(until limit: Duration, clock: () -> Duration) -> UpdateEffect {
     guard isWorking else { return .none }
-    var start = stateSnapshot
+    var previousState = stateSnapshot
     if pending.search != nil {
       repeat { continueSearch(at: clock()) } while pending.search != nil && clock() < limit
       showSearchProgress()
-      refreshDerivedState(start)
+      refreshDerivedState(previousState)
       return .none
     }
     var effect = UpdateEffect.none
     repeat {
-      effect = pending.work == nil ? enterPasted() : .none
+      effect = pending.work == nil ? runPastedLines() : .none
       if effect == .none { _ = continueWork(for: Self.stepsPerSlice) }
     } while isWorking && pending.search == nil && effect == .none && clock() < limit
     if isWorking, effect == .none {
       // The screen highlights what the last step changed, so capture the state just before that
       // step.
-      start = self.stateSnapshot
+      previousState = self.stateSnapshot
       _ = continueWork(for: 1)
     }
     pending.progress = isWorking && effect == .none ? Notice(progressText(after: clock())) : nil
     // Close the prompt only while a command runs, so that a pasted line's error stays visible until
     // the next line is due.
     if pending.progress != nil, pending.work != nil { overlay = nil }
-    refreshDerivedState(start)
+    refreshDerivedState(previousState)
     return effect
   }
 
@@ -237,7 +237,7 @@ extension Model {
       default: break
       }
       return "stopped at \(stepAndTimeText)"
-        + (work.isTyped ? "; type `\(resumeCommand(for: work))` to continue" : "")
+        + (work.wasTypedAtPrompt ? "; type `\(resumeCommand(for: work))` to continue" : "")
     }
   }
 
@@ -246,7 +246,8 @@ extension Model {
     switch (work.origin, work.resumableOperation.goal) {
     case (.command(.run, _), .time(let end)):
       return Command.run(Duration(microseconds: end.microseconds - world.now.microseconds)).text
-    case (.time(.forward), .step(let last)): return TimeCommand.forward(last - history.step).text
+    case (.time(.forward), .step(let lastStep)):
+      return TimeCommand.forward(lastStep - history.step).text
     case (.command(let command, _), _): return command.text
     case (.time(let command), _): return command.text
     default: return "step"
@@ -254,7 +255,9 @@ extension Model {
   }
 
   /// The current step and simulated time, such as `step 4,312, 12.30 s`.
-  private var stepAndTimeText: String { "step \(history.step.grouped), \(world.now.rounded) s" }
+  private var stepAndTimeText: String {
+    "step \(history.step.withThousandsSeparators), \(world.now.roundedSecondsText) s"
+  }
 
   // MARK: Progress
 
@@ -262,17 +265,18 @@ extension Model {
   ///
   /// `running: step 120,344, 31.20 of 99,999 s, 21,000 steps/s; Esc stops`
   private func progressText(after time: Duration) -> String {
-    var text = pending.pasted.map { "line \($0.enteredCount) of \($0.count): " } ?? ""
+    var text = pending.pastedLines.map { "line \($0.enteredCount) of \($0.count): " } ?? ""
     switch pending.work?.resumableOperation.goal {
-    case .past(let step): text += "searching backwards: step \(step.grouped)"
-    case .future(let step): text += "searching forwards: step \(step.grouped)"
+    case .past(let step): text += "searching backwards: step \(step.withThousandsSeparators)"
+    case .future(let step): text += "searching forwards: step \(step.withThousandsSeparators)"
     case .time(let end):
       text +=
-        "running: \(stepAndTimeText.dropLast(2)) of \((end.microseconds / 1_000_000).grouped) s"
-    case .step(let last): text += "running: \(stepAndTimeText), up to step \(last.grouped)"
+        "running: \(stepAndTimeText.dropLast(2)) of \((end.microseconds / 1_000_000).withThousandsSeparators) s"
+    case .step(let lastStep):
+      text += "running: \(stepAndTimeText), up to step \(lastStep.withThousandsSeparators)"
     case nil: text += "running: \(stepAndTimeText)"
     }
-    let rate = pending.completedSteps * 1_000 / max(time.microseconds / 1_000, 1)
-    return text + ", \(rate.grouped) steps/s; Esc stops"
+    let stepsPerSecond = pending.completedStepCount * 1_000 / max(time.microseconds / 1_000, 1)
+    return text + ", \(stepsPerSecond.withThousandsSeparators) steps/s; Esc stops"
   }
 }

@@ -12,7 +12,7 @@ package protocol SharedState {
   var preferences: Preferences { get }
   var display: Display { get }
   var cursor: Cursor { get }
-  var classroom: Classroom { get }
+  var teachingAids: TeachingAids { get }
   var library: Library { get }
   var lookups: Lookups { get }
 }
@@ -22,7 +22,7 @@ extension SharedState {
   package var replica: ReplicaID { cursor.replica }
   package var keys: KeyMap { preferences.keys }
   package var cluster: Cluster { world.cluster }
-  var lesson: Lesson? { classroom.lesson }
+  var lesson: Lesson? { teachingAids.lesson }
   var isRunning: Bool { playback.direction != nil }
   /// The number of replicas, including any that are not members of the current configuration.
   var machineCount: Int { world.settings.machineCount }
@@ -34,7 +34,7 @@ extension SharedState {
   ///
   /// It is nil if the next step is an event, or a command from the lesson.
   var upcomingCommand: Command? {
-    guard let command = history.nextCommand, !display.isRecorded else { return nil }
+    guard let command = history.nextCommand, !display.isForRecording else { return nil }
     // Ignore the first request of a new cluster, which is sent by the program and not by the user.
     if history.step == 0, case .request = command { return nil }
     let isScripted: Bool =
@@ -51,7 +51,7 @@ extension SharedState {
   /// Whether the user is working on an unsolved exercise, during which Space toggles playback.
   ///
   /// It is always false in the line-based `--plain` mode, which has no playback.
-  var isSolving: Bool { !display.isPlainMode && hasOpenTask }
+  var isSolvingExercise: Bool { !display.isPlainMode && hasOpenTask }
 
   /// Whether an unsolved task is on the screen, in which case no hint may suggest a command.
   var hasOpenTask: Bool {
@@ -60,7 +60,7 @@ extension SharedState {
 
   /// The quiz or lesson question on the screen, if there is one.
   package var activeQuestion: ActiveQuestion? {
-    if let quizSession = classroom.quizSession { return quizSession.activeQuestion }
+    if let quizSession = teachingAids.quizSession { return quizSession.activeQuestion }
     guard let lesson, let stop = lesson.lastPassedStop(in: history) else { return nil }
     return lesson.activeQuestion(at: stop)
   }
@@ -68,7 +68,7 @@ extension SharedState {
   /// The items that the lesson highlights at its current pause.
   var highlightTargets: [HighlightTarget] {
     guard let lesson, let stop = lesson.lastPassedStop(in: history),
-      let line = lesson.line(of: stop)
+      let line = lesson.lineIndex(ofStop: stop)
     else { return [] }
     return lesson.scenario.display(at: line).highlights
   }
@@ -77,8 +77,8 @@ extension SharedState {
 
   /// The IDs of the in-flight messages that the lesson highlights.
   var highlightedMessageIDs: [Int] {
-    highlightTargets.compactMap { pointer in
-      if case .message(let reference) = pointer { try? world.envelope(reference).id } else { nil }
+    highlightTargets.compactMap { target in
+      if case .message(let reference) = target { try? world.envelope(reference).id } else { nil }
     }
   }
 }

@@ -6,8 +6,10 @@ extension World {
     switch action {
     case .showTab(let tab): isAvailable(tab)
     case .tour: supports(.generatedLessons)
-    case .watchExpressions, .compare, .why, .state, .zoom, .bigger: supports(.inspection)
-    case .faults, .equivocate, .silence: supports(.faultInjection)
+    case .watchExpressions, .compareBranches, .explainProgress, .showReplicaState, .zoom,
+      .enterBigMode:
+      supports(.inspection)
+    case .faultMenu, .equivocate, .silence: supports(.faultInjection)
     default: true
     }
   }

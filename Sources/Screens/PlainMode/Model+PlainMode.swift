@@ -25,13 +25,13 @@ extension Model {
     // An empty line advances the lesson, but a comment or a Markdown code fence does nothing.
     guard !TextLines.isBlank(line) || line.allSatisfy(\.isWhitespace) else { return .none }
     var line = Typography.tidied(line).replacing("\t", with: " ").escapingControls.trimmed
-    if isBareAnswer(line) { line = "answer \(line)" }
-    let start: Moment = moment(history.step)
+    if isAnswerWithoutKeyword(line) { line = "answer \(line)" }
+    let startMoment: Moment = moment(history.step)
     let effect: UpdateEffect = respond(to: line, printLine)
     overlay = nil
     printNotice(output)
-    if moment(history.step) != start, upcomingCommand != nil {
-      plainModel.commentary.upcomingCommandOffer.forEach(printLine)
+    if moment(history.step) != startMoment, upcomingCommand != nil {
+      plainModeModel.commentary.upcomingCommandTexts.forEach(printLine)
     }
     return effect
   }
@@ -42,7 +42,7 @@ extension Model {
     let arguments: [String] = line.split(separator: " ").dropFirst().map(String.init)
     // If the argument is not a tab name, as in `tab 2` or `tab next`, let the prompt interpret the
     // line.
-    if PlainModeCommand(words) == .tab, let name = arguments.first, Tab(word: name) == nil,
+    if PlainModeCommand(words) == .tab, let name = arguments.first, Tab(stableName: name) == nil,
       let commands = interpretation(of: line)
     {
       return executeAndPrint(interpreted: commands, printLine)
@@ -59,12 +59,13 @@ extension Model {
       return executeAndPrint(interpreted: commands, printLine)
     } else {
       printLine(
-        "expected \(query.pattern)" + (query.pattern.contains("R1") ? "; \(validNames)" : ""))
+        "expected \(query.usagePattern)"
+          + (query.usagePattern.contains("R1") ? "; \(validNamesText)" : ""))
     }
     return .none
   }
 
-  private var validNames: String {
+  private var validNamesText: String {
     let clients: String = world.clients.map(\.id.description).joined(separator: ", ")
     return "valid names are R0 to R\(machineCount - 1), \(clients)"
   }
@@ -73,12 +74,13 @@ extension Model {
   ///
   /// A question that expects a word or a digest needs the keyword, because such an answer could be
   /// a command.
-  func isBareAnswer(_ line: String) -> Bool {
+  func isAnswerWithoutKeyword(_ line: String) -> Bool {
     guard let activeQuestion, !activeQuestion.isRevealed, !line.isEmpty else { return false }
     if Int(line) != nil { return true }
     return activeQuestion.question.kind != .word && activeQuestion.question.kind != .digest
       && PlainModeCommand([line]) == nil
-      && (try? activeQuestion.question.guess(parsing: line, in: Vocabulary(world.configuration)))
+      && (try? activeQuestion.question.studentAnswer(
+        parsing: line, in: Vocabulary(world.configuration)))
         != nil
   }
 
@@ -104,7 +106,7 @@ extension Model {
       output("press Enter to run the next event")
     }
     output("type `help` to list the commands or `quit` to quit")
-    for line in plainModel.commentary.whereLines { output(line) }
+    for line in plainModeModel.commentary.statusReportLines { output(line) }
   }
 
   /// The input prompt shown on a terminal, such as `step 12 main> `.
@@ -114,7 +116,7 @@ extension Model {
 
   /// A copy of the model in plain mode with ASCII glyphs, so that a screen reader can speak all of
   /// its output.
-  var plainModel: Model {
+  var plainModeModel: Model {
     var model = self
     (model.preferences.glyphs, model.display.isPlainMode) = (.ascii, true)
     return model
@@ -130,7 +132,7 @@ extension Model {
       case .milestone(let replica, let milestone, let n) = query,
       replica.index < world.machines.count, world.hasReached(milestone, n, at: replica)
     else { return lines }
-    var model = plainModel
+    var model = plainModeModel
     model.cursor.replica = replica
     let reasons = WhyDrawing(scene: Scene(model)).computeAnswer(WhyCell(n, milestone)).lines
     return reasons == lines ? lines : lines + reasons.map { "  " + $0 }
@@ -143,19 +145,19 @@ extension Model {
   mutating func printingSteps(
     _ printLine: (String) -> Void, _ body: (inout Model) -> UpdateEffect
   ) -> UpdateEffect {
-    let (start, branchCount) = (moment(history.step), history.branches.count)
+    let (startMoment, branchCount) = (moment(history.step), history.branches.count)
     let effect = body(&self)
     guard history.branches.count >= branchCount else {
       printLine(positionText)
       return effect
     }
-    let commonStep = lastCommonStep(with: start)
-    if commonStep < start.step, commonStep < history.step {
+    let commonStep = lastCommonStep(with: startMoment)
+    if commonStep < startMoment.step, commonStep < history.step {
       printLine("going back to step \(commonStep) and continuing from there:")
     }
     if history.step > commonStep {
       printSteps((commonStep + 1)...history.step, printLine)
-    } else if commonStep < start.step {
+    } else if commonStep < startMoment.step {
       printLine(positionText)
     }
     return effect
@@ -164,25 +166,25 @@ extension Model {
   /// Prints the events of the given steps, unless the user interrupts.
   private func printSteps(_ steps: ClosedRange<Int>, _ printLine: (String) -> Void) {
     let formatter: EventFormatter = plainFormatter
-    var next = steps.lowerBound
-    while next <= steps.upperBound {
-      if pending.isStopped() {
-        printLine("steps \(next) to \(steps.upperBound) were not printed")
+    var nextStep = steps.lowerBound
+    while nextStep <= steps.upperBound {
+      if pending.isInterruptRequested() {
+        printLine("steps \(nextStep) to \(steps.upperBound) were not printed")
         return
       }
       // End each batch at the history's next snapshot, so that no step is replayed twice.
-      let last = min(
-        steps.upperBound, (next / History.snapshotInterval + 1) * History.snapshotInterval)
-      history.visit(next...last) { events in
+      let lastStep = min(
+        steps.upperBound, (nextStep / History.snapshotInterval + 1) * History.snapshotInterval)
+      history.visit(nextStep...lastStep) { events in
         if !preferences.printsBriefly {
-          for traceEvent in events { printLine(formatter.plain(traceEvent)) }
+          for traceEvent in events { printLine(formatter.traceLine(traceEvent)) }
         } else if let first = events.first {
           printLine(
-            "step \(first.step), \(first.time.rounded) s: \(Narrator(world).sentences(events)[0])"
+            "step \(first.step), \(first.time.roundedSecondsText) s: \(Narrator(world).sentences(events)[0])"
           )
         }
       }
-      next = last + 1
+      nextStep = lastStep + 1
     }
   }
 
@@ -202,7 +204,8 @@ extension Model {
       if earlierBranch == history.owner(of: step) { break }
       // The branches differ at this step, so skip back to the later of their two fork points.
       step = max(
-        history.branches[earlierBranch].fork, history.branches[history.owner(of: step)].fork)
+        history.branches[earlierBranch].forkStep, history.branches[history.owner(of: step)].forkStep
+      )
     }
     return step
   }
@@ -210,6 +213,6 @@ extension Model {
   /// The current step, branch and simulated time, as one line.
   private var positionText: String {
     "step \(history.step) of \(history.end) on branch \(history.branches[history.branch].name), "
-      + "\(world.now.rounded) s"
+      + "\(world.now.roundedSecondsText) s"
   }
 }

@@ -9,10 +9,10 @@ extension Model {
   /// line is neither.
   mutating func executeAndPrint(_ line: String, _ printLine: (String) -> Void) -> UpdateEffect {
     let vocabulary: Vocabulary = Vocabulary(world.configuration)
-    let rejection: LanguageError
+    let parseError: LanguageError
     do throws(LanguageError) {
       return executeAndPrint(try PromptCommand(parsing: line, in: vocabulary), printLine)
-    } catch { rejection = error }
+    } catch { parseError = error }
     if let condition = try? Condition(parsing: line, in: vocabulary) {
       answer(condition, printLine)
       return .none
@@ -20,7 +20,7 @@ extension Model {
     do throws(LanguageError) {
       return executeAndPrint(
         interpreted: try PromptCommand.interpreting(
-          line, rejectedWith: rejection, in: promptContext),
+          line, rejectedWith: parseError, in: promptContext),
         printLine)
     } catch {
       printError(error, in: line, printLine)
@@ -50,8 +50,8 @@ extension Model {
   }
 
   private mutating func performAndRefresh(_ commands: [PromptCommand]) -> UpdateEffect {
-    let start: (moment: Moment, world: World) = stateSnapshot
-    defer { refreshDerivedState(start) }
+    let previousState: (moment: Moment, world: World) = stateSnapshot
+    defer { refreshDerivedState(previousState) }
     return execute(commands)
   }
 
@@ -66,11 +66,12 @@ extension Model {
     case .file, .search: return submitToPrompt(line, printLine)
     case .screen(let command): return executeAndPrint(command, printLine)
     case .classroom(.continueLesson, _) where lesson == nil:
-      return executeAndPrint(ScreenCommand.word(.play), printLine)
+      return executeAndPrint(ScreenCommand.simple(.play), printLine)
     case .classroom:
-      let stopBefore: Int? = lesson?.lastPassedStop(in: history)
+      let previousStopIndex: Int? = lesson?.lastPassedStop(in: history)
       let effect: UpdateEffect = printingSteps(printLine) { $0.submitToPrompt(line, printLine) }
-      if effect == .none, notice == nil || lesson?.lastPassedStop(in: history) != stopBefore {
+      if effect == .none, notice == nil || lesson?.lastPassedStop(in: history) != previousStopIndex
+      {
         printQuestion(printLine)
       }
       return effect
@@ -78,13 +79,13 @@ extension Model {
     case .statement(.lesson(.show(let tabSelection))):
       let effect: UpdateEffect = submitToPrompt(line, printLine)
       guard notice?.isError != true, let shownTab = Tab(tabSelection) else { return effect }
-      return perform(.tab, [shownTab.word], printLine)
+      return perform(.tab, [shownTab.stableName], printLine)
     case .statement:
-      let oldStatus: String = LessonDrawing(scene: Scene(plainModel)).assignmentStatusText
+      let oldStatus: String = LessonDrawing(scene: Scene(plainModeModel)).assignmentStatusText
       let effect: UpdateEffect = printingSteps(printLine) { $0.submitToPrompt(line, printLine) }
       // Drop a notice that only echoes the command; the printed events already confirm it.
       if notice?.text == line { notice = nil }
-      let newStatus: String = LessonDrawing(scene: Scene(plainModel)).assignmentStatusText
+      let newStatus: String = LessonDrawing(scene: Scene(plainModeModel)).assignmentStatusText
       if notice == nil, newStatus != oldStatus, !newStatus.isEmpty { printLine("# \(newStatus)") }
       return effect
     }
@@ -95,22 +96,24 @@ extension Model {
   {
     switch command {
     // Plain mode has its own versions of these commands.
-    case .help, .state, .log, .word(.whereAmI), .word(.faults), .word(.invariants):
+    case .help, .state, .log, .simple(.whereAmI), .simple(.faults), .simple(.invariants):
       return respond(to: command.text, printLine)
-    case .word(.play):
+    case .simple(.play):
       printLine("plain mode does not run by itself; running `run 1s`")
       return executeAndPrint("run 1s", printLine)
-    case .word(.demos), .word(.exercises):
-      let kind: DemoFile.Kind = command == .word(.demos) ? .lesson : .exercise
+    case .simple(.demos), .simple(.exercises):
+      let kind: DemoFile.Kind = command == .simple(.demos) ? .lesson : .exercise
       for demo in library.demos where demo.kind == kind {
         printLine("open \(demo.name)  # \(demo.title)")
       }
       return .none
-    case .word(.replay): return jump("goto 0", printLine)
-    case .word(.faster), .word(.slower), .word(.zoom), .word(.redraw), .word(.legend), .word(.tour):
+    case .simple(.replay): return jump("goto 0", printLine)
+    case .simple(.faster), .simple(.slower), .simple(.zoom), .simple(.redraw), .simple(.legend),
+      .simple(.tour):
       printLine("`\(command.text)` works only in the full-screen display; try `help`")
       return .none
-    case .theme, .pace, .turn, .word(.pause), .word(.picture), .word(.quit), .word(.saveAndQuit):
+    case .theme, .pace, .setOption, .simple(.pause), .simple(.picture), .simple(.quit),
+      .simple(.saveAndQuit):
       return submitToPrompt(command.text, printLine)
     }
   }
@@ -137,10 +140,12 @@ extension Model {
 
   private func printError(_ error: LanguageError, in line: String, _ printLine: (String) -> Void) {
     // Print at most 60 columns of the line on each side of the error.
-    let before: String = String(line.unicodeScalars.prefix(error.column - 1)).suffix(columns: 60)
-    let after: String = String(line.unicodeScalars.dropFirst(error.column - 1)).prefix(columns: 60)
-    printLine(before + after)
-    printLine(String(repeating: " ", count: before.columns) + "^")
+    let textBeforeError: String = String(line.unicodeScalars.prefix(error.column - 1)).suffix(
+      columns: 60)
+    let textFromError: String = String(line.unicodeScalars.dropFirst(error.column - 1)).prefix(
+      columns: 60)
+    printLine(textBeforeError + textFromError)
+    printLine(String(repeating: " ", count: textBeforeError.columns) + "^")
     printLine("column \(error.column): \(error.message)")
     if error.column == 1, error.suggestions.isEmpty {
       printLine("type `help` to list the commands")

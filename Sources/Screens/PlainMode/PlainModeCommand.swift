@@ -28,7 +28,7 @@ enum PlainModeCommand: String, CaseIterable {
   case quit
 
   /// The usage pattern shown in help.
-  var pattern: String {
+  var usagePattern: String {
     switch self {
     case .tab: "tab ladder [100x28]"
     case .open: "open FILE"
@@ -104,17 +104,17 @@ extension Model {
       return effect
     case .forward, .backward:
       playback.skippedEventCount = 0
-      _ = performAndRefresh(.skip(command == .forward ? 1 : -1))
+      _ = performAndRefresh(.stepToSignificantEvent(command == .forward ? 1 : -1))
       guard notice?.isError != true else { break }
       printLine(
-        "step \(history.step), \(world.now.rounded) s: \(plainModel.commentary.lastEvent[0])"
+        "step \(history.step), \(world.now.roundedSecondsText) s: \(plainModeModel.commentary.lastEventTexts[0])"
           + (playback.skippedEventCount > 0 ? " (\(playback.skippedText))" : ""))
       playback.skippedEventCount = 0
     case .phase: return printingSteps(printLine) { $0.perform(.next(.phase)) }
     case .event: return printingSteps(printLine) { $0.perform(.next(.event)) }
     case .start: return jump("goto 0", printLine)
     case .end: return jump("goto end", printLine)
-    case .whereAmI: plainModel.commentary.whereLines.forEach(printLine)
+    case .whereAmI: plainModeModel.commentary.statusReportLines.forEach(printLine)
     case .tab: printTab(arguments, printLine)
     case .picture: return .screenshot
     case .open:
@@ -135,8 +135,8 @@ extension Model {
   }
 
   private mutating func performAndRefresh(_ action: Action) -> UpdateEffect {
-    let start = stateSnapshot
-    defer { refreshDerivedState(start) }
+    let previousState = stateSnapshot
+    defer { refreshDerivedState(previousState) }
     return perform(action)
   }
 
@@ -155,7 +155,7 @@ extension Model {
     guard let lesson, let stop = lesson.lastPassedStop(in: history) else { return }
     let narration =
       lesson.reachedStops[stop].narration
-      + LessonDrawing(scene: Scene(plainModel)).pointerDescription
+      + LessonDrawing(scene: Scene(plainModeModel)).highlightDescription
     printLine(
       "# stop \(stop + 1) of \(lesson.stopCount): \(narration.isEmpty ? activeQuestion?.question.text ?? "" : narration)"
     )
@@ -164,18 +164,18 @@ extension Model {
 
   /// Prints the current question's choices or solution, or the current assignment's goals.
   func printQuestion(_ printLine: (String) -> Void) {
-    if let quizSession = classroom.quizSession, !quizSession.activeQuestion.isRevealed {
+    if let quizSession = teachingAids.quizSession, !quizSession.activeQuestion.isRevealed {
       printLine("# " + quizSession.activeQuestion.question.text)
     }
     // Use a width at which nothing wraps, because a screen reader needs no line breaks.
-    for line in LessonDrawing(scene: Scene(plainModel)).stopDetailLines(width: 2_000) {
+    for line in LessonDrawing(scene: Scene(plainModeModel)).stopDetailLines(width: 2_000) {
       printLine("# " + line.text)
     }
   }
 
   private func printTab(_ arguments: [String], _ printLine: (String) -> Void) {
-    guard let name = arguments.first, let requestedTab = Tab(word: name) else {
-      printLine("expected \(PlainModeCommand.tab.pattern); the tabs are \(Tab.nameList)")
+    guard let name = arguments.first, let requestedTab = Tab(stableName: name) else {
+      printLine("expected \(PlainModeCommand.tab.usagePattern); the tabs are \(Tab.nameList)")
       return
     }
     let dimensions = arguments.dropFirst().first?.lowercased().split(separator: "x").compactMap {
@@ -196,7 +196,7 @@ extension Model {
       printLine(world.pbftOnlyMessage)
       return
     }
-    var model = plainModel
+    var model = plainModeModel
     model.show(requestedTab, at: size)
     model.finishHistoryScans()
     for row in draw(model, size).text.split(separator: "\n", omittingEmptySubsequences: false) {
@@ -208,8 +208,10 @@ extension Model {
 
   /// All plain-mode commands and tab queries, in the order in which help lists them.
   private var plainModeHelpEntries: [(name: String, pattern: String, explanation: String)] {
-    let commandEntries = PlainModeCommand.allCases.map { ($0.rawValue, $0.pattern, $0.explanation) }
-    let queryEntries = TabQuery.all.map { ($0.name, $0.pattern, $0.explanation) }
+    let commandEntries = PlainModeCommand.allCases.map {
+      ($0.rawValue, $0.usagePattern, $0.explanation)
+    }
+    let queryEntries = TabQuery.all.map { ($0.name, $0.usagePattern, $0.explanation) }
     let insertionIndex = PlainModeCommand.allCases.firstIndex(of: .tab) ?? 0
     return commandEntries[..<insertionIndex] + queryEntries + commandEntries[insertionIndex...]
   }
@@ -232,18 +234,19 @@ extension Model {
         ]
     }
     let line = words.joined(separator: " ")
-    let first: String = words[0].lowercased()
-    let name: String = PlainModeCommand([first])?.rawValue ?? first
+    let firstWord: String = words[0].lowercased()
+    let name: String = PlainModeCommand([firstWord])?.rawValue ?? firstWord
     let plainModeLines = plainModeHelpEntries.filter { $0.name == name }
       .map { "\($0.pattern): \($0.explanation)" }
     // Help for a `:` prompt command applies to the plain-mode command of the same name only for the
     // names listed here.
     let isPlainModeOnly: Bool =
       !plainModeLines.isEmpty && !["next", "rule", "open", "help", "state", "log"].contains(name)
-    let guide: [String] = isPlainModeOnly ? ["example: \(example(of: name))"] : help(on: line) ?? []
+    let guideLines: [String] =
+      isPlainModeOnly ? ["example: \(example(of: name))"] : help(on: line) ?? []
     let argumentLines = isPlainModeOnly ? [] : languageHelp(line + " ")
     let lines =
-      plainModeLines + guide + (argumentLines.isEmpty ? [] : ["arguments:"] + argumentLines)
+      plainModeLines + guideLines + (argumentLines.isEmpty ? [] : ["arguments:"] + argumentLines)
     if !lines.isEmpty { return lines }
     let completions = languageHelp(line)
     return completions.isEmpty ? [noHelpMessage(on: line)] : completions
@@ -259,7 +262,7 @@ extension Model {
   private func languageHelp(_ line: String) -> [String] {
     var model = self
     model.prompt.replace(with: line)
-    let candidates = model.candidates
+    let candidates = model.promptCompletions
     let width = min(candidates.map(\.text.columns).max() ?? 0, 24)
     return candidates.map { "  \($0.text.leftAligned(width))  \($0.explanation)" }
   }

@@ -2,7 +2,7 @@
 struct TabQuery: Sendable {
   let name: String
   /// The usage pattern shown in help.
-  let pattern: String
+  let usagePattern: String
   /// The description shown in help.
   let explanation: String
   /// Whether the query reports state that only PBFT has.
@@ -43,12 +43,13 @@ extension TabDefinition {
     answer: @escaping @Sendable (inout Self, inout ActionContext, [String]) -> [String]?
   ) -> TabQuery {
     TabQuery(
-      name: name, pattern: pattern ?? name, explanation: explanation, requiresPBFT: requiresPBFT,
+      name: name, usagePattern: pattern ?? name, explanation: explanation,
+      requiresPBFT: requiresPBFT,
       argumentCount: count
     ) { model, words in
       for lookup in needs { model.lookups.continueScan(lookup, in: model.history, atMost: nil) }
-      var (copy, lines): (Self, [String]?) = (model.tabs[Self.self], nil)
-      model.withContext(isPlain: true) { lines = answer(&copy, &$1, words) }
+      var (tabCopy, lines): (Self, [String]?) = (model.tabs[Self.self], nil)
+      model.withContext(isPlain: true) { lines = answer(&tabCopy, &$1, words) }
       return lines
     }
   }

@@ -22,10 +22,10 @@ extension Model {
     guard !pending.runsWorkInSlices, !display.isPlainMode else { return showSearchProgress() }
     // No real clock is available here (when taking a screenshot, for example), so assume that each
     // iteration takes 20 ms.
-    var increments: Int = 0
+    var iterationCount: Int = 0
     while pending.search != nil {
-      continueSearch(at: .milliseconds(20 * increments))
-      increments += 1
+      continueSearch(at: .milliseconds(20 * iterationCount))
+      iterationCount += 1
     }
   }
 
@@ -44,7 +44,7 @@ extension Model {
   }
 
   mutating func showSearchProgress() {
-    pending.progress = pending.search.map { Notice("\($0.progress); Esc stops") }
+    pending.progress = pending.search.map { Notice("\($0.progressText); Esc stops") }
   }
 
   mutating func stopSearch() {
@@ -55,27 +55,27 @@ extension Model {
   private mutating func show(
     _ report: SearchWork.Report, of command: SearchCommand, on newHistory: History?
   ) {
-    if let newHistory, let fork = report.fork {
+    if let newHistory, let fork = report.forkStep {
       return show(retraction: report.summary, after: fork, on: newHistory)
     }
     var lines: [String] = report.lines
-    let scope: String = comparesProtocols ? " (in \(world.protocolName) only)" : ""
-    notice = Notice(report.summary + scope)
+    let protocolSuffix: String = comparesProtocols ? " (in \(world.protocolName) only)" : ""
+    notice = Notice(report.summary + protocolSuffix)
     if let newHistory {
-      let (start, count): (Int, Int) = (history.step, history.branches.count)
+      let (startStep, previousBranchCount): (Int, Int) = (history.step, history.branches.count)
       history = newHistory
-      let location: String =
+      let locationText: String =
         "step \(history.step) of the branch \(history.branches[history.branch].name)"
       if report.isAttack {
-        playback.undoLog.record(from: start, in: history)
+        playback.undoLog.record(from: startStep, in: history)
         cursor.tab = .diagram
         lines += [
-          "This is \(location). To step through the attack, type `goto \(start)` and then `next note`."
+          "This is \(locationText). To step through the attack, type `goto \(startStep)` and then `next note`."
         ]
       } else {
-        let isNew: Bool = history.branches.count > count
+        let isNewBranch: Bool = history.branches.count > previousBranchCount
         lines += [
-          "This is \(location), \(isNew ? "a new run with" : "reached with") only the needed faults."
+          "This is \(locationText), \(isNewBranch ? "a new run with" : "reached with") only the needed faults."
         ]
       }
     }
@@ -104,15 +104,15 @@ extension Model {
     clock: () -> Duration, showProgress: (String) -> Void = { _ in }, output: (String) -> Void
   ) {
     guard pending.search != nil else { return }
-    let (start, originalTab): ((moment: Moment, world: World), Tab) = (stateSnapshot, tab)
+    let (previousState, originalTab): ((moment: Moment, world: World), Tab) = (stateSnapshot, tab)
     while let work = pending.search {
-      showProgress(work.progress)
-      if pending.isStopped() { stopSearch() } else { continueSearch(at: clock()) }
+      showProgress(work.progressText)
+      if pending.isInterruptRequested() { stopSearch() } else { continueSearch(at: clock()) }
     }
     printNotice(output)
     for line in (window as? TextWindow)?.lines ?? [] { output(line.escapingControls) }
     (overlay, pending.progress, cursor.tab) = (nil, nil, originalTab)
-    refreshDerivedState(start)
+    refreshDerivedState(previousState)
     printNotice(output)
   }
 }

@@ -14,9 +14,9 @@ struct SearchWork: Sendable {
   /// enlarge every copy of the model.
   private indirect enum Stage: Sendable {
     case searching(AttackSearch, SearchLimits)
-    case reducing(NeededFaults)
+    case findingNeededFaults(NeededFaults)
     case retracting(Retraction)
-    case building(BranchBuilder, Report)
+    case buildingBranch(BranchBuilder, Report)
   }
 
   /// The result that is shown when the command finishes.
@@ -28,18 +28,18 @@ struct SearchWork: Sendable {
     /// The attack's branch carries the same description as notes.
     var isAttack: Bool = false
     /// For `retract`, the last step before the removed command, where the new branch forks.
-    var fork: Int?
+    var forkStep: Int?
   }
 
   let command: SearchCommand
   private var stage: Stage
   /// The clock's latest reading, used to accumulate `elapsed`.
-  private var lastReading: Duration?
+  private var lastClockReading: Duration?
   private var elapsed: Duration = .seconds(0)
 
   /// The number of steps per call of `proceed` when replaying a run and when recording a branch;
   /// each takes a few milliseconds.
-  private static let (trialSteps, recordedSteps): (Int, Int) = (1_000, 16)
+  private static let (replayStepsPerCall, recordedStepsPerCall): (Int, Int) = (1_000, 16)
 
   init(_ command: SearchCommand, in history: History) throws(CommandError) {
     self.command = command
@@ -48,7 +48,7 @@ struct SearchWork: Sendable {
       let limits: SearchLimits = SearchLimits(options)
       stage = .searching(try AttackSearch(for: goal, from: history.world, limits: limits), limits)
     case .needed(let condition):
-      stage = .reducing(try NeededFaults(for: condition, in: history))
+      stage = .findingNeededFaults(try NeededFaults(for: condition, in: history))
     case .retract(let step): stage = .retracting(try Retraction(of: step, in: history))
     }
   }
@@ -60,71 +60,72 @@ struct SearchWork: Sendable {
   mutating func proceed(in history: History, at time: Duration) throws(CommandError)
     -> (report: Report, history: History?)?
   {
-    let deltaMicroseconds: Int = time.microseconds - (lastReading ?? time).microseconds
-    (lastReading, elapsed) = (
+    let deltaMicroseconds: Int = time.microseconds - (lastClockReading ?? time).microseconds
+    (lastClockReading, elapsed) = (
       time, Duration(microseconds: elapsed.microseconds + max(deltaMicroseconds, 0))
     )
     switch stage {
     case .searching(var search, let limits):
-      if let seconds = limits.seconds, elapsed >= .seconds(seconds) { search.stopTryingPlans() }
+      if let seconds = limits.maxSeconds, elapsed >= .seconds(seconds) { search.stopTryingPlans() }
       search.proceed()
       stage = .searching(search, limits)
       guard search.isOver else { return nil }
       let summary: String = search.summary(from: history.world, limits: limits)
       guard let attack = search.attack else { return (Report(summary: summary), nil) }
       let explanation: AttackExplanation = AttackExplanation(attack, from: history.world)
-      stage = .building(
+      stage = .buildingBranch(
         BranchBuilder(
           attack.commands, notes: explanation.sentences, named: "attack", from: history.step,
           of: history), Report(summary: summary, lines: explanation.lines, isAttack: true))
-    case .reducing(var needed):
-      try needed.proceed(for: Self.trialSteps)
-      stage = .reducing(needed)
-      guard needed.isOver else { return nil }
-      let report: Report = Report(summary: needed.summary, lines: needed.lines)
-      guard needed.faults.contains(where: { !$0.isNeeded }) else { return (report, nil) }
-      stage = .building(
-        BranchBuilder(needed.commands, named: "needed", from: 0, of: history), report)
+    case .findingNeededFaults(var neededFaults):
+      try neededFaults.proceed(for: Self.replayStepsPerCall)
+      stage = .findingNeededFaults(neededFaults)
+      guard neededFaults.isOver else { return nil }
+      let report: Report = Report(summary: neededFaults.summary, lines: neededFaults.lines)
+      guard neededFaults.faults.contains(where: { !$0.isNeeded }) else { return (report, nil) }
+      stage = .buildingBranch(
+        BranchBuilder(neededFaults.commands, named: "needed", from: 0, of: history), report)
     case .retracting(var retraction):
-      let isOver: Bool = retraction.proceed(for: Self.trialSteps)
+      let isOver: Bool = retraction.proceed(for: Self.replayStepsPerCall)
       stage = .retracting(retraction)
       guard isOver else { return nil }
-      let skipped: String =
+      let skippedCommandsText: String =
         retraction.skippedCommands.isEmpty
         ? "" : "; no longer applicable: \(retraction.skippedCommands.summary)"
-      stage = .building(
+      stage = .buildingBranch(
         BranchBuilder(
           retraction.commands, named: "no-\(retraction.omittedCommands[0].branchName)",
           from: retraction.forkStep,
           of: history),
         Report(
-          summary: "took back `\(retraction.omittedCommands.summary)`" + skipped,
-          fork: retraction.forkStep))
-    case .building(var builder, let report):
+          summary: "took back `\(retraction.omittedCommands.summary)`" + skippedCommandsText,
+          forkStep: retraction.forkStep))
+    case .buildingBranch(var builder, let report):
       do throws(CommandError) {
-        if try builder.proceed(for: Self.recordedSteps) { return (report, builder.history) }
+        if try builder.proceed(for: Self.recordedStepsPerCall) { return (report, builder.history) }
       } catch {
         throw CommandError(
           "\(report.summary), but the branch does not fit: \(error.reason)", help: error.help)
       }
-      stage = .building(builder, report)
+      stage = .buildingBranch(builder, report)
     }
     return nil
   }
 
   /// The progress message, such as `searching: 12,400 plans tried, 3 of 10 s`.
-  var progress: String {
+  var progressText: String {
     switch stage {
     case .searching(let search, _) where search.isMinimising:
-      "found an attack after \(search.planCount.grouped) plans; shortening it"
+      "found an attack after \(search.planCount.withThousandsSeparators) plans; shortening it"
     case .searching(let search, let limits):
-      "searching: \(search.planCount.grouped)\(limits.plans.map { " of \($0.grouped)" } ?? "") "
-        + "plans tried, \(elapsed.microseconds / 1_000_000)\(limits.seconds.map { " of \($0)" } ?? "") s"
-    case .reducing(let needed):
-      "replaying the branch with fewer faults: \(pluralised(needed.replayCount, "replay")) so far"
+      "searching: \(search.planCount.withThousandsSeparators)\(limits.planLimit.map { " of \($0.withThousandsSeparators)" } ?? "") "
+        + "plans tried, \(elapsed.microseconds / 1_000_000)\(limits.maxSeconds.map { " of \($0)" } ?? "") s"
+    case .findingNeededFaults(let neededFaults):
+      "replaying the branch with fewer faults: \(pluralised(neededFaults.replayCount, "replay")) so far"
     case .retracting(let retraction):
       "replaying the branch without `\(retraction.omittedCommands.summary)`"
-    case .building(let builder, _): "recording the branch: step \(builder.history.step.grouped)"
+    case .buildingBranch(let builder, _):
+      "recording the branch: step \(builder.history.step.withThousandsSeparators)"
     }
   }
 }

@@ -15,18 +15,19 @@ struct EquivocationPlan {
   ///
   /// If `countsCommands` is true, as in an exercise, the plan is a single command. The user must
   /// then send the requests, and `requestHint` says how.
-  init(for id: ReplicaID, in world: World, isCounted: Bool, _ requestHint: String) {
+  init(for id: ReplicaID, in world: World, countsCommands: Bool, _ requestHint: String) {
     let equivocators: [ReplicaID] = world.machines.filter {
       !world.isCrashed($0) && world.equivocation(of: $0) != nil
     }
-    let colludes: Bool = world.supports(.certificates) && !isCounted
-    guard !world.leads(id) else {
+    let allowsCollusion: Bool = world.supports(.certificates) && !countsCommands
+    guard !world.isLeading(id) else {
       planForPrimary(
-        id, with: colludes ? equivocators.filter { $0 != id } : [], in: world, isCounted: isCounted,
+        id, with: allowsCollusion ? equivocators.filter { $0 != id } : [], in: world,
+        countsCommands: countsCommands,
         requestHint)
       return
     }
-    guard colludes, let primary = equivocators.first(where: world.leads) else {
+    guard allowsCollusion, let primary = equivocators.first(where: world.isLeading) else {
       commands = [.equivocate(id, Equivocation())]
       explanation = "\(id) sends conflicting votes to two halves of the cluster"
       return
@@ -34,12 +35,15 @@ struct EquivocationPlan {
     let accomplices: [ReplicaID] = equivocators.filter { $0 != primary && $0 != id } + [id]
     // The primary's equivocation lists its recipients. Split them again, so that each request still
     // reaches a correct backup.
-    if world.conflictingProposals(of: primary) == nil, let old = world.equivocation(of: primary),
-      old.shares.count == 2
+    if world.conflictingProposals(of: primary) == nil,
+      let oldEquivocation = world.equivocation(of: primary),
+      oldEquivocation.shares.count == 2
     {
       commands = [
         .equivocate(
-          primary, Self.split(old.shares.map(\.request), by: primary, with: accomplices, in: world))
+          primary,
+          Self.split(
+            oldEquivocation.shares.map(\.request), by: primary, with: accomplices, in: world))
       ]
     }
     commands.append(.equivocate(id, Equivocation(with: primary)))
@@ -47,33 +51,36 @@ struct EquivocationPlan {
   }
 
   private mutating func planForPrimary(
-    _ id: ReplicaID, with accomplices: [ReplicaID], in world: World, isCounted: Bool,
+    _ id: ReplicaID, with accomplices: [ReplicaID], in world: World, countsCommands: Bool,
     _ requestHint: String
   ) {
     let clients: [Client] = Array(world.clients.filter { !$0.id.isAdministrator }.prefix(2))
-    guard clients.count == 2, !isCounted else {
+    guard clients.count == 2, !countsCommands else {
       commands = [.equivocate(id, Equivocation())]
       explanation =
         "\(id) needs requests from two clients; "
         + (clients.count == 2 ? requestHint : "`world clients=2` starts a cluster with two")
       return
     }
-    let waiting: [Request?] = clients.map {
-      $0.outstanding.flatMap { world.proposal(of: $0) == nil ? $0 : nil }
+    let unproposedRequests: [Request?] = clients.map {
+      $0.outstandingRequest.flatMap { world.proposedDigest(of: $0) == nil ? $0 : nil }
     }
-    let names: [RequestName] = zip(clients, waiting).map {
+    let requestNames: [RequestName] = zip(clients, unproposedRequests).map {
       RequestName($0.id, $1?.timestamp ?? $0.lastTimestamp.next)
     }
     // Without arguments, `equivocate` uses the first two waiting requests; if one has been proposed
     // already, the plan names the requests explicitly.
-    let isBusy: Bool = world.summary(of: id).lastLoggedSequence > world.lastExecuted(of: id)
+    let hasUnexecutedProposal: Bool =
+      world.summary(of: id).lastLoggedSequence > world.lastExecuted(of: id)
     commands = [
       .equivocate(
-        id, isBusy ? Self.split(names, by: id, with: accomplices, in: world) : Equivocation())
+        id,
+        hasUnexecutedProposal
+          ? Self.split(requestNames, by: id, with: accomplices, in: world) : Equivocation())
     ]
     commands += accomplices.map { .equivocate($0, Equivocation(with: id)) }
     commands += world.newRequests(
-      of: zip(clients, waiting).filter { $1 == nil && $0.queue.isEmpty }.map(\.0.id))
+      of: zip(clients, unproposedRequests).filter { $1 == nil && $0.queue.isEmpty }.map(\.0.id))
   }
 
   /// Returns an equivocation that sends a different request to each half of the correct backups.
@@ -88,9 +95,11 @@ struct EquivocationPlan {
       $0 != primary && !accomplices.contains($0)
     }
     guard backups.count > 1 else { return Equivocation() }
-    let half: Int = (backups.count + 1) / 2
+    let firstHalfCount: Int = (backups.count + 1) / 2
     return Equivocation(
-      shares: zip(requests, [backups[..<half] + accomplices, Array(backups[half...])]).map(
-        Equivocation.Share.init))
+      shares: zip(
+        requests, [backups[..<firstHalfCount] + accomplices, Array(backups[firstHalfCount...])]
+      ).map(
+        Equivocation.GroupProposal.init))
   }
 }

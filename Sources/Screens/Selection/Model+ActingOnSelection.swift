@@ -13,9 +13,9 @@ extension Model {
     guard performCommands(offer.commands, explaining: offer.explanation), let selectedEnvelope
     else { return }
     // In the list of messages, the selection moves on to the next one that is still in flight.
-    let remaining: [Int] = world.inFlight.map(\.id)
+    let remainingIDs: [Int] = world.inFlight.map(\.id)
     cursor.message = inFlightBefore.map(\.id).drop { $0 != selectedEnvelope.id }.first(
-      where: remaining.contains)
+      where: remainingIDs.contains)
   }
 
   /// Selects the recipient of the selected message, so that a window that is about to open
@@ -30,7 +30,7 @@ extension Model {
   private func whyNotOffered(_ action: Action) -> String {
     let selection: SelectedItem = selection
     switch selection {
-    case .replica where action == .members:
+    case .replica where action == .toggleMembership:
       return
         "this cluster cannot be reconfigured; `world spare=2` starts one with two spare replicas"
     case .copy(let copy) where action.actsOnMessage: return whyNotInFlight(copy)

@@ -24,7 +24,7 @@ extension Model {
   /// The actions available for the selected item, starting with those specific to the current tab.
   var offeredActions: [OfferedAction] {
     let selection: SelectedItem = selection
-    let common: [OfferedAction] =
+    let commonActions: [OfferedAction] =
       switch selection {
       case .replica(let id): actions(on: id)
       case .link(let pair): actions(on: pair)
@@ -32,7 +32,9 @@ extension Model {
         inspectionActions(for: selection) + actions(on: envelopes(of: selection))
       case .other: []
       }
-    return (tabs[tab].actions(in: Scene(self)) + common).filter { world.isAvailable($0.action) }
+    return (tabs[tab].actions(in: Scene(self)) + commonActions).filter {
+      world.isAvailable($0.action)
+    }
   }
 
   // MARK: Replica actions
@@ -42,7 +44,7 @@ extension Model {
       action: .restart, title: "Restart", commands: [.restart(id)],
       explanation: "\(id) reloads its disk and catches up from the other replicas")
     var actions: [OfferedAction] = [
-      OfferedAction(action: .why, title: "Explain what it waits for"),
+      OfferedAction(action: .explainProgress, title: "Explain what it waits for"),
       world.isCrashed(id)
         ? OfferedAction(
           action: .crash, title: restart.title, hint: "crash", commands: restart.commands,
@@ -54,7 +56,7 @@ extension Model {
     ]
     if world.firstActiveFault(of: id) == nil {
       let plan: EquivocationPlan = EquivocationPlan(
-        for: id, in: world, isCounted: countsCommands, hint(.request))
+        for: id, in: world, countsCommands: countsCommands, hint(.request))
       actions += [
         OfferedAction(
           action: .equivocate, title: "Equivocate", hint: "equivocate", commands: plan.commands,
@@ -70,18 +72,18 @@ extension Model {
     }
     actions.append(
       OfferedAction(
-        action: .fire, title: "Time out now", commands: [.fire(.replica(id), .viewChange)]))
+        action: .fireTimer, title: "Time out now", commands: [.fire(.replica(id), .viewChange)]))
     if let administrator = world.administrator {
-      let change: MembershipChange = world.likelyChange(of: id)
+      let change: MembershipChange = world.suggestedChange(of: id)
       actions.append(
         OfferedAction(
-          action: .members, title: "Join or leave the cluster",
+          action: .toggleMembership, title: "Join or leave the cluster",
           commands: [.request(administrator, .members(change))],
           explanation: world.describeEffect(of: change)))
     }
     return actions + [
-      OfferedAction(action: .faults, title: "Other faults"),
-      OfferedAction(action: .state, title: "Show its state"),
+      OfferedAction(action: .faultMenu, title: "Other faults"),
+      OfferedAction(action: .showReplicaState, title: "Show its state"),
     ]
   }
 
@@ -128,23 +130,24 @@ extension Model {
       ? [.inspection] : []
   }
 
-  private func actions(on selected: [Envelope]) -> [OfferedAction] {
-    guard let first = selected.first else { return [] }
+  private func actions(on selectedEnvelopes: [Envelope]) -> [OfferedAction] {
+    guard let first = selectedEnvelopes.first else { return [] }
     let allCopiesPattern: LinkPattern = LinkPattern(
       from: first.from, to: nil, only: MessageFilter(like: first.message))
-    let allCopies: [Envelope] = world.copies(matching: allCopiesPattern, for: .drop)
+    let allCopies: [Envelope] = world.inFlightMessages(matching: allCopiesPattern, for: .drop)
     func offer(
       _ action: Action, _ verb: CopyAction, _ title: String, on envelopes: [Envelope], hint: String?
     ) -> OfferedAction {
-      let affected: [Envelope] = envelopes.filter { verb != .hold || !$0.isHeld }
+      let affectedEnvelopes: [Envelope] = envelopes.filter { verb != .hold || !$0.isHeld }
       let affectsAllCopies: Bool =
-        affected.count > 1 && envelopes.count == allCopies.count && !countsCommands
+        affectedEnvelopes.count > 1 && envelopes.count == allCopies.count && !countsCommands
       return OfferedAction(
         action: action, title: title, hint: hint,
         commands: affectsAllCopies
-          ? [.each(verb, allCopiesPattern)] : affected.map { verb.command(on: .number($0.id)) })
+          ? [.each(verb, allCopiesPattern)]
+          : affectedEnvelopes.map { verb.command(on: .number($0.id)) })
     }
-    let isSelectionHeld: Bool = selected.allSatisfy(\.isHeld)
+    let isSelectionHeld: Bool = selectedEnvelopes.allSatisfy(\.isHeld)
     let areAllCopiesHeld: Bool = allCopies.allSatisfy(\.isHeld)
     let copiesPhrase: String =
       allCopies.count == 1
@@ -157,18 +160,18 @@ extension Model {
     let canBeForwarded: Bool = [.prePrepare, .newView].contains(first.message.kind)
     let resentPattern: LinkPattern =
       canBeForwarded
-      ? LinkPattern(from: nil, to: nil, only: allCopiesPattern.only) : allCopiesPattern
+      ? LinkPattern(from: nil, to: nil, only: allCopiesPattern.filter) : allCopiesPattern
     return [
-      offer(.deliver, .deliver, "Deliver now", on: selected, hint: "deliver"),
-      offer(.drop, .drop, "Drop", on: selected, hint: "drop"),
+      offer(.deliver, .deliver, "Deliver now", on: selectedEnvelopes, hint: "deliver"),
+      offer(.drop, .drop, "Drop", on: selectedEnvelopes, hint: "drop"),
       offer(
         .hold, isSelectionHeld ? .release : .hold, isSelectionHeld ? "Release" : "Hold back",
-        on: selected,
+        on: selectedEnvelopes,
         hint: isSelectionHeld ? "release" : "hold"),
       offer(.deliverAll, .deliver, "Deliver \(copiesPhrase)", on: allCopies, hint: nil),
       dropAll,
       OfferedAction(
-        action: .dropResent, title: "Drop \(copiesPhrase) and any resent",
+        action: .dropIncludingResends, title: "Drop \(copiesPhrase) and any resent",
         commands: [.cut(resentPattern)]
           + (countsCommands ? dropAll.commands : [.each(.drop, allCopiesPattern)])),
       offer(

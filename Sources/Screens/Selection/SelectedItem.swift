@@ -33,14 +33,14 @@ enum SelectedItem: Hashable, Sendable {
   /// The first replica that the item involves: a message's sender, otherwise its recipient, or an
   /// end of a link.
   var replica: ReplicaID? {
-    let ends: [Principal] =
+    let endpoints: [Principal] =
       switch self {
       case .replica(let id): [.replica(id)]
       case .link(let pair): [pair.first, pair.second]
       case .copy, .message: copies.flatMap { [$0.from, $0.to] }
       case .other: []
       }
-    for case .replica(let id) in ends { return id }
+    for case .replica(let id) in endpoints { return id }
     return nil
   }
 
@@ -89,11 +89,13 @@ extension SharedState {
 
   func whyNotInFlight(_ copy: MessageCopy) -> String {
     guard let id = copy.id else { return "\(SelectedItem.copy(copy).name) is not in flight" }
-    guard let sent = history.sentMessage(of: id)?.copy(id) else {
+    guard let sentCopy = history.sentMessage(of: id)?.copy(id) else {
       return "#\(id) has not been sent yet"
     }
-    guard let time = sent.finalStatusTime?.rounded else { return "#\(id) is no longer in flight" }
-    guard case .lost(let loss) = sent.status else {
+    guard let time = sentCopy.finalStatusTime?.roundedSecondsText else {
+      return "#\(id) is no longer in flight"
+    }
+    guard case .lost(let loss) = sentCopy.status else {
       return "#\(id) already arrived at \(time) s; ← steps back"
     }
     return

@@ -48,13 +48,13 @@ extension Model {
   /// pause is drawn.
   package mutating func screenshot(at moment: Moment, stop: Int?, size: Size) -> CellBuffer {
     seek(Moment(branch: moment.branch, step: max(moment.step - 1, 0)))
-    let previous: World = world
+    let previousWorld: World = world
     seek(moment)
-    (lookups.previousWorld, preferences.hasMotion, display.isRecorded) = (
-      moment.step > 0 ? previous : nil, false, true
+    (lookups.previousWorld, preferences.showsAnimations, display.isForRecording) = (
+      moment.step > 0 ? previousWorld : nil, false, true
     )
     if let stop {
-      lesson?.lastVisitedStop = stop
+      lesson?.lastVisitedStopIndex = stop
       showLessonTab()
     }
     _ = update(.resize(size))
@@ -69,7 +69,7 @@ extension Model {
   /// content themselves.
   package func tabScreenshot(ofStop stop: Int, size: Size) -> (title: String, cells: CellBuffer)? {
     var model: Model = self
-    model.lesson?.lastVisitedStop = stop
+    model.lesson?.lastVisitedStopIndex = stop
     model.showLessonTab()
     guard ![.cluster, .network, .diagram, .compare].contains(model.tab) else { return nil }
     _ = model.update(.resize(size))

@@ -10,10 +10,10 @@ package struct ClusterSummary: Sendable {
     package let title: Span
     package let isCrashed: Bool
     /// The view, the watermarks, the timer and the state of the links.
-    package let status: [[Span]]
-    package let sequences: [[Span]]
+    package let statusLines: [[Span]]
+    package let sequenceLines: [[Span]]
     /// The latest events, the oldest first.
-    package let log: [[Span]]
+    package let logLines: [[Span]]
   }
 
   /// The heading line, which gives the protocol, the cluster size, the view, the faults and whether
@@ -21,39 +21,42 @@ package struct ClusterSummary: Sendable {
   package let heading: [Span]
   package let cards: [Card]
   /// A line for each client that has sent a request.
-  package let clients: [[Span]]
-  package let violation: String?
+  package let clientLines: [[Span]]
+  package let violationText: String?
 }
 
 extension ClusterDrawing {
   private static let summaryCardSize: Size = Size(columns: 30, rows: 14)
-  private static let summaryLogLines: Int = 3
+  private static let maxSummaryLogLines: Int = 3
 
   fileprivate var clusterSummary: ClusterSummary {
     let size: Size = Self.summaryCardSize
     let width: Int = size.columns - 2
     let regions: [Region] = world.machines.map { _ in Region(size: size) }
     let cards: [ClusterSummary.Card] = cards(in: regions).map { card in
-      let links: [Span] = scene.linkLabel(card.id, width: width)
+      let linkLabel: [Span] = scene.linkLabel(card.id, width: width)
       let log: [LogLine] = logLines(
-        of: .replica(card.id), width: width, atMost: Self.summaryLogLines)
+        of: .replica(card.id), width: width, atMost: Self.maxSummaryLogLines)
       return ClusterSummary.Card(
         title: scene.title(card.id, width: width), isCrashed: world.isCrashed(card.id),
-        status: statusLines(card.id, width: width - 10) + (links.isEmpty ? [] : [links]),
-        sequences: card.lines.map(\.spans), log: log.reversed().map(\.spans))
+        statusLines: statusLines(card.id, width: width - 10)
+          + (linkLabel.isEmpty ? [] : [linkLabel]),
+        sequenceLines: card.lines.map(\.spans), logLines: log.reversed().map(\.spans))
     }
     let header: HeaderDrawing = HeaderDrawing(scene: scene)
     let labels: ViewLabels = world.viewLabels(arrow: text(glyphs.arrowRight), namesProtocol: false)
     return ClusterSummary(
       heading: [
         Span("\(world.protocolName): ", .plain.bold),
-        Span("\(header.sizeLabels[0]), \(labels.viewLabel), \(labels.leader), "),
-      ] + header.health(100),
+        Span("\(header.sizeLabels[0]), \(labels.viewLabel), \(labels.primaryLabel), "),
+      ] + header.faultStatusSpans(100),
       cards: cards,
-      clients: world.clients.filter { $0.outstanding != nil || $0.accepted != nil }.map {
+      clientLines: world.clients.filter {
+        $0.outstandingRequest != nil || $0.lastAcceptedReply != nil
+      }.map {
         [Span("\($0.id) ", Style(.client, .bold))] + clientState($0, isLong: true)
       },
-      violation: world.gravestViolation.map { formatter.sentence($0) })
+      violationText: world.gravestViolation.map { formatter.sentence($0) })
   }
 }
 
@@ -61,14 +64,15 @@ extension ClusterDrawing {
 package struct StepSummary: Sendable {
   /// One cluster summary for each of ``Model/comparedHistories``.
   package let clusters: [ClusterSummary]
-  package let lastEvent: String
+  package let lastEventText: String
   package let waitingText: String?
 
   package init(_ model: Model) {
     let scenes: [Scene] = model.exportedScenes
     clusters = scenes.map { ClusterDrawing(scene: $0).clusterSummary }
-    let sentences: [String] = CommentaryDrawing(scene: scenes[0], notice: model.notice).lastEvent
-    lastEvent = sentences[model.history.step == 0 ? sentences.count - 1 : 0]
+    let sentences: [String] = CommentaryDrawing(scene: scenes[0], notice: model.notice)
+      .lastEventTexts
+    lastEventText = sentences[model.history.step == 0 ? sentences.count - 1 : 0]
     let wordings: [String] = Narrator(model.world, suggestsCommands: false).awaitedDescriptions
     waitingText = (wordings.first { $0.count <= 100 } ?? wordings.last).map { "Waiting for \($0)" }
   }

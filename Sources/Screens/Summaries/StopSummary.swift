@@ -41,9 +41,9 @@ extension Lesson {
       let question: Scenario.QuestionBlock? = questionBlock(at: stop)
       return StopSummary(
         text: reachedStops[stop].narration, question: question,
-        revealsAnswer: question.map { $0.askIndex != line(of: stop) } ?? false,
+        revealsAnswer: question.map { $0.askIndex != lineIndex(ofStop: stop) } ?? false,
         solution: question.flatMap(solution),
-        assignment: line(of: stop).flatMap(scenario.assignment))
+        assignment: lineIndex(ofStop: stop).flatMap(scenario.assignment))
     }
   }
 }

@@ -26,12 +26,12 @@ package struct Tab: Sendable, CaseIterable {
   package var title: String { definition.title }
 
   /// The key that opens the tab.
-  package var letter: Character { Self.letters[self] ?? "?" }
+  package var shortcutKey: Character { Self.shortcutKeys[self] ?? "?" }
 
   /// The keyboard shortcut of each tab, computed once because the tab bar needs it several times in
   /// every frame.
-  private static let letters: [Tab: Character] = allCases.reduce(into: [:]) {
-    $0[$1] = $1.word.uppercased().first
+  private static let shortcutKeys: [Tab: Character] = allCases.reduce(into: [:]) {
+    $0[$1] = $1.stableName.uppercased().first
   }
 }
 
@@ -47,12 +47,12 @@ extension Tab: CustomStringConvertible {
   /// The tab's identifier, such as `view-change`.
   ///
   /// It stays the same between releases even if the title changes.
-  package var word: String { definition.word }
+  package var stableName: String { definition.stableName }
 
   /// The title in lower case with hyphens, as the user types it, such as `view-change`.
   package var typedTitle: String { Self.typedForm(title) }
 
-  package var description: String { word }
+  package var description: String { stableName }
 
   static func typedForm(_ title: String) -> String { title.lowercased().replacing(" ", with: "-") }
 
@@ -60,9 +60,9 @@ extension Tab: CustomStringConvertible {
   ///
   /// Titles are tried only if no stable name matches. So `c` finds Cluster, because Compare's
   /// stable name is `beside`.
-  package init?(word: String) {
-    let word = word.lowercased()
-    let nameMatches: [Tab] = Tab.allCases.filter { $0.word.hasPrefix(word) }
+  package init?(stableName: String) {
+    let word = stableName.lowercased()
+    let nameMatches: [Tab] = Tab.allCases.filter { $0.stableName.hasPrefix(word) }
     let matches: [Tab] =
       nameMatches.isEmpty ? Tab.allCases.filter { $0.typedTitle.hasPrefix(word) } : nameMatches
     guard let tab = matches.first, matches.count == 1 else { return nil }

@@ -17,7 +17,7 @@ protocol TabDefinition: Sendable {
   ///
   /// It is derived from the title by default; a tab overrides it to keep a name from an earlier
   /// release.
-  static var word: String { get }
+  static var stableName: String { get }
 
   /// A short description of what the tab shows.
   static var purpose: String { get }
@@ -53,13 +53,13 @@ protocol TabDefinition: Sendable {
   static var queries: [TabQuery] { get }
 
   /// The legend for the symbols that this tab introduces.
-  static func legend(_ scene: Scene) -> [LegendChapter]
+  static func legend(_ scene: Scene) -> [LegendSection]
 
   /// Returns the history scans, such as the message log, that must be kept up to date while the tab
   /// is shown.
   func lookups(on display: Display) -> [Lookup]
   /// Whether the tab needs more ticks to finish loading its content from the history.
-  var isLookingUp: Bool { get }
+  var isScanningHistory: Bool { get }
   /// Returns the region in which the tab shows the message with this ID, so that a lesson can
   /// highlight it.
   func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region?
@@ -85,7 +85,7 @@ protocol TabDefinition: Sendable {
 }
 
 extension TabDefinition {
-  static var word: String { Tab.typedForm(title) }
+  static var stableName: String { Tab.typedForm(title) }
 
   static var requiresPBFT: Bool { false }
 
@@ -95,11 +95,11 @@ extension TabDefinition {
   static var messageHint: String { "press N for the Network tab, then ↓" }
   var search: TypedFilter? { nil }
   mutating func setSearch(_ filter: TypedFilter, in scene: Scene) {}
-  static func legend(_ scene: Scene) -> [LegendChapter] { [] }
+  static func legend(_ scene: Scene) -> [LegendSection] { [] }
 
   mutating func open(from selection: SelectedItem, _ context: inout ActionContext) {}
   func lookups(on display: Display) -> [Lookup] { [] }
-  var isLookingUp: Bool { false }
+  var isScanningHistory: Bool { false }
   func rejection(of action: Action) -> String? { nil }
   func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region? { nil }
   func region(of cell: WhyCell, at replica: ReplicaID, in tabRegion: Region, _ scene: Scene)
@@ -123,7 +123,7 @@ extension TabDefinition {
   ) -> KeyBinding {
     KeyBinding(
       keys, label, .onTab(action), hint, help, in: .tab(Tab(self)), command: command,
-      rank: rank)
+      footerRank: rank)
   }
 }
 

@@ -10,44 +10,48 @@ struct ActionsMenu: ListWindow {
   /// The search text; nil until `/` starts a search, so that the listed shortcut keys work
   /// directly.
   private var filter: TypedFilter?
-  private var subject: String
-  private var offers: [OfferedAction]
+  private var selectedItemName: String
+  private var offeredActions: [OfferedAction]
   let receivesRawKeys: Bool = true
 
-  init(_ model: Model) { (subject, offers) = (model.selection.name, model.offeredActions) }
+  init(_ model: Model) {
+    (selectedItemName, offeredActions) = (model.selection.name, model.offeredActions)
+  }
 
   mutating func refresh(from model: Model) -> Bool {
-    (subject, offers) = (model.selection.name, model.offeredActions)
+    (selectedItemName, offeredActions) = (model.selection.name, model.offeredActions)
     return true
   }
 
   /// Returns the actions that are currently possible and match the search, without duplicate
   /// titles.
-  func menu(in world: World) -> [OfferedAction] {
-    var menu: [OfferedAction] = []
-    for offer in offers where offer.commands.first.flatMap(world.validationError) == nil {
-      if !menu.contains(where: { $0.title == offer.title }) { menu.append(offer) }
+  func availableActions(in world: World) -> [OfferedAction] {
+    var actions: [OfferedAction] = []
+    for offer in offeredActions where offer.commands.first.flatMap(world.validationError) == nil {
+      if !actions.contains(where: { $0.title == offer.title }) { actions.append(offer) }
     }
-    return filter?.ranked(menu, name: \.title) { $0.commands.map(\.text).joined(separator: " ") }
-      ?? menu
+    return filter?.rankedMatches(actions, name: \.title) {
+      $0.commands.map(\.text).joined(separator: " ")
+    }
+      ?? actions
   }
 
   mutating func click(line: Int, _ context: inout ActionContext) {
-    let menu: [OfferedAction] = menu(in: context.world)
+    let menu: [OfferedAction] = availableActions(in: context.world)
     if menu.indices.contains(line) { context.request(.closeWindow, .action(menu[line].action)) }
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let keys: KeyMap = context.scene.keys
-    if let typed = filter?.applying(key)
+    if let newFilter = filter?.applying(key)
       ?? (filter == nil && key == .character("/") ? TypedFilter() : nil)
     {
-      (choice, filter) = (0, typed)
+      (choice, filter) = (0, newFilter)
     } else if keys.defaultKey(key) == .enter {
       click(line: choice, &context)
-    } else if !move(keys.defaultKey(key), among: menu(in: context.world).count) {
+    } else if !move(keys.defaultKey(key), among: availableActions(in: context.world).count) {
       guard let action = keys.action(for: key, on: context.cursor.tab),
-        offers.contains(where: { $0.action == action })
+        offeredActions.contains(where: { $0.action == action })
       else { return false }
       context.request(.closeWindow, .action(action))
     }
@@ -55,23 +59,23 @@ struct ActionsMenu: ListWindow {
   }
 
   func chooser(in scene: Scene) -> Chooser {
-    let menu: [OfferedAction] = menu(in: scene.world)
+    let menu: [OfferedAction] = availableActions(in: scene.world)
     let labels: [String] = menu.enumerated().map { index, offer in
       // The first action is selected when the menu opens, so show Enter as its shortcut if it has
       // none of its own.
-      scene.keys.entry(offer.action)?.keys.isEmpty == false
-        ? scene.key(offer.action) : index == 0 ? scene.key(.actions) : ""
+      scene.keys.binding(offer.action)?.keys.isEmpty == false
+        ? scene.keyLabel(offer.action) : index == 0 ? scene.keyLabel(.actionsMenu) : ""
     }
     let width: Int = (labels.map(\.columns).max() ?? 0) + 2
     let commands: [Command] = menu.indices.contains(choice) ? menu[choice].commands : []
     return Chooser(
-      title: subject.sentenceCased + (filter?.suffix(scene.glyphs) ?? ""),
+      title: selectedItemName.sentenceCased + (filter?.titleSuffix(scene.glyphs) ?? ""),
       lines: menu.indices.map {
         Chooser.Line(
           spans: [Span(labels[$0].leftAligned(width), Style(.key)), Span(menu[$0].title)],
           choice: $0)
       }, selectedIndex: choice, detail: commands.isEmpty ? [] : [commandLine(commands)],
-      keyHints: "Enter: apply  /: search  Esc: close", detailRows: 1, minimumWidth: 44)
+      keyHints: "Enter: apply  /: search  Esc: close", maxDetailRows: 1, minimumWidth: 44)
   }
 }
 

@@ -47,7 +47,8 @@ struct BranchComparisonDrawing: Drawing {
   }
 
   /// Returns the regions for the heading and the replicas, and the width of each side.
-  private func comparisonLayout(_ region: Region) -> (above: Region, below: Region, half: Int) {
+  private func comparisonLayout(_ region: Region) -> (heading: Region, body: Region, sideWidth: Int)
+  {
     let inside = region.inset(by: 1).inset(horizontally: 1)
     let (above, below) = inside.split(top: 3)
     return (above, below, max((inside.columns - 8 - 3) / 2, 1))
@@ -69,11 +70,11 @@ struct BranchComparisonDrawing: Drawing {
     ]
   }
 
-  private var divider: Span { Span(" \(text(glyphs.light.vertical)) ", Style(.frame)) }
+  private var divider: Span { Span(" \(text(glyphs.lightLines.vertical)) ", Style(.frame)) }
 
   private func headingFacts(_ comparison: Comparison) -> [(name: String, facts: [ComparedFact])] {
     func positionText(_ moment: Simulation.Moment, _ summary: BranchSummary) -> String {
-      "step \(moment.step) (+\(moment.step - comparison.lastCommonStep)) \(summary.time.rounded) s"
+      "step \(moment.step) (+\(moment.step - comparison.lastCommonStep)) \(summary.time.roundedSecondsText) s"
     }
     let (left, right) = (comparison.summaries.left, comparison.summaries.right)
     return [
@@ -89,8 +90,8 @@ struct BranchComparisonDrawing: Drawing {
         "all",
         [
           ComparedFact(highestView(left), highestView(right)),
-          ComparedFact("exec \(left.executed.number)", "exec \(right.executed.number)"),
-          ComparedFact(verdict(left), verdict(right)),
+          ComparedFact("exec \(left.lastExecuted.number)", "exec \(right.lastExecuted.number)"),
+          ComparedFact(safetyText(left), safetyText(right)),
         ]
       ),
     ]
@@ -100,37 +101,37 @@ struct BranchComparisonDrawing: Drawing {
     summary.view.map { "\(formatter.terms.view) \($0.name)" } ?? "no views"
   }
 
-  private func verdict(_ summary: BranchSummary) -> String {
-    summary.violations == 0
+  private func safetyText(_ summary: BranchSummary) -> String {
+    summary.violationCount == 0
       ? "safe \(text(glyphs.done))"
-      : pluralised(summary.violations, "violation")
+      : pluralised(summary.violationCount, "violation")
   }
 
   /// Returns the comparison lines for each replica, followed by those for each client.
   private func replicaLines(_ comparison: Comparison, _ sideWidth: Int) -> [[Span]] {
-    let replicas = comparison.replicas.flatMap { side in
+    let replicas = comparison.replicas.flatMap { pair in
       line(
-        (side.left.id.description, stateFacts(side)), sideWidth, isHead: true,
-        side.left != side.right)
-        + line(("log", sequenceFacts(side, comparison)), sideWidth)
-        + line(("keys", valueFacts(side)), sideWidth)
+        (pair.left.id.description, stateFacts(pair)), sideWidth, isHeading: true,
+        pair.left != pair.right)
+        + line(("log", sequenceFacts(pair, comparison)), sideWidth)
+        + line(("keys", valueFacts(pair)), sideWidth)
     }
-    let clients = comparison.clients.flatMap { side in
+    let clients = comparison.clients.flatMap { pair in
       line(
         (
-          side.left.id.description,
+          pair.left.id.description,
           [
             ComparedFact(
-              comparedLabel(side.left), comparedLabel(side.right), differs: side.left != side.right)
+              comparedLabel(pair.left), comparedLabel(pair.right), differs: pair.left != pair.right)
           ]
         ),
-        sideWidth, isHead: true, side.left != side.right)
+        sideWidth, isHeading: true, pair.left != pair.right)
     }
     return replicas + clients
   }
 
-  private func stateFacts(_ side: Comparison.Pair<ReplicaFacts>) -> [ComparedFact] {
-    let (left, right) = (side.left, side.right)
+  private func stateFacts(_ pair: Comparison.Pair<ReplicaFacts>) -> [ComparedFact] {
+    let (left, right) = (pair.left, pair.right)
     func roleLabel(_ facts: ReplicaFacts) -> Span {
       if facts.isCrashed { return Span("\(text(glyphs.crashed)) crashed", .fault) }
       if facts.isFaulty { return Span("\(text(glyphs.faulty)) faulty", .fault) }
@@ -146,23 +147,30 @@ struct BranchComparisonDrawing: Drawing {
       ComparedFact(
         roleLabel(left), roleLabel(right), differs: roleLabel(left).text != roleLabel(right).text),
       ComparedFact(view(left), view(right)),
-      ComparedFact("exec \(left.executed.number)", "exec \(right.executed.number)"),
+      ComparedFact("exec \(left.lastExecuted.number)", "exec \(right.lastExecuted.number)"),
     ]
     if world.supports(.checkpoints) {
       facts.append(
         ComparedFact(
-          "h\(left.low.number)-\(left.high.number)", "h\(right.low.number)-\(right.high.number)"))
+          "h\(left.lowWatermark.number)-\(left.highWatermark.number)",
+          "h\(right.lowWatermark.number)-\(right.highWatermark.number)"))
     }
     // The state also includes the last replies to clients, which this window omits. If the states
     // differ but the values shown do not, show the state digests.
-    if left.state != right.state, left.executed == right.executed, left.values == right.values {
-      func name(_ facts: ReplicaFacts) -> String { "state \(facts.state.description.prefix(4))" }
+    if left.stateDigest != right.stateDigest, left.lastExecuted == right.lastExecuted,
+      left.storeEntries == right.storeEntries
+    {
+      func name(_ facts: ReplicaFacts) -> String {
+        "state \(facts.stateDigest.description.prefix(4))"
+      }
       facts.append(ComparedFact(name(left), name(right), differs: true))
     }
     // Show the stable checkpoint only if it differs from the low watermark, which happens when a
     // protocol rule is disabled.
-    if left.stable != left.low || right.stable != right.low {
-      facts.append(ComparedFact("stable \(left.stable.number)", "stable \(right.stable.number)"))
+    if left.stableSequence != left.lowWatermark || right.stableSequence != right.lowWatermark {
+      facts.append(
+        ComparedFact(
+          "stable \(left.stableSequence.number)", "stable \(right.stableSequence.number)"))
     }
     return facts
   }
@@ -171,20 +179,20 @@ struct BranchComparisonDrawing: Drawing {
   ///
   /// Consecutive numbers that both branches executed identically are shown as one range.
   private func sequenceFacts(
-    _ side: Comparison.Pair<ReplicaFacts>, _ comparison: Comparison
+    _ pair: Comparison.Pair<ReplicaFacts>, _ comparison: Comparison
   ) -> [ComparedFact] {
-    let sequences = Set((side.left.slots + side.right.slots).map(\.sequence)).sorted()
+    let sequences = Set((pair.left.slots + pair.right.slots).map(\.sequence)).sorted()
     var facts: [ComparedFact] = []
     var identicalRun: [Int] = []
     func flushIdenticalRun() {
       guard let first = identicalRun.first, let last = identicalRun.last else { return }
-      let name = (first == last ? "\(first)" : "\(first)-\(last)") + " X"
-      facts.append(ComparedFact(name, name))
+      let rangeText = (first == last ? "\(first)" : "\(first)-\(last)") + " X"
+      facts.append(ComparedFact(rangeText, rangeText))
       identicalRun = []
     }
     for n in sequences {
-      let left = side.left.slots.first { $0.sequence == n }
-      let right = side.right.slots.first { $0.sequence == n }
+      let left = pair.left.slots.first { $0.sequence == n }
+      let right = pair.right.slots.first { $0.sequence == n }
       if let left, left == right, left.isExecuted {
         identicalRun.append(n.number)
         continue
@@ -207,24 +215,25 @@ struct BranchComparisonDrawing: Drawing {
   ) -> String {
     guard let slot else { return "\(n.number) -" }
     var branchFormatter = formatter
-    branchFormatter.digests = requestLabels
+    branchFormatter.labelledDigests = requestLabels
     let name = slot.digest == Batch.null.digest ? "-" : branchFormatter.name(of: slot.digest)
     guard world.supports(.certificates) else {
-      return "\(n.number)\(name) \(slot.isExecuted ? "executed" : slot.phase.word)"
+      return "\(n.number)\(name) \(slot.isExecuted ? "executed" : slot.phase.name)"
     }
-    let missing = text(glyphs.empty)
+    let notReachedSymbol = text(glyphs.empty)
     let isPrepared = slot.phase == .prepared || slot.phase == .committed
-    return "\(n.number)\(name) " + (isPrepared ? "P" : missing)
-      + (slot.phase == .committed ? "C" : missing) + (slot.isExecuted ? "X" : missing)
+    return "\(n.number)\(name) " + (isPrepared ? "P" : notReachedSymbol)
+      + (slot.phase == .committed ? "C" : notReachedSymbol)
+      + (slot.isExecuted ? "X" : notReachedSymbol)
   }
 
-  private func valueFacts(_ side: Comparison.Pair<ReplicaFacts>) -> [ComparedFact] {
+  private func valueFacts(_ pair: Comparison.Pair<ReplicaFacts>) -> [ComparedFact] {
     func value(_ key: String, _ facts: ReplicaFacts) -> String? {
-      facts.values.first { $0.key == key }?.value
+      facts.storeEntries.first { $0.key == key }?.value
     }
-    let keys = Set((side.left.values + side.right.values).map(\.key)).sorted()
+    let keys = Set((pair.left.storeEntries + pair.right.storeEntries).map(\.key)).sorted()
     return keys.map { key in
-      let (left, right) = (value(key, side.left), value(key, side.right))
+      let (left, right) = (value(key, pair.left), value(key, pair.right))
       return ComparedFact(
         left.map { "\(key)=\($0)" } ?? "\(key) unset",
         right.map { "\(key)=\($0)" } ?? "\(key) unset",
@@ -233,11 +242,14 @@ struct BranchComparisonDrawing: Drawing {
   }
 
   private func comparedLabel(_ client: ClientFacts) -> String {
-    if let request = client.outstanding {
-      let retrySuffix = client.retries > 0 ? ", sent \(client.retries + 1)x" : ""
-      return "\(request) waiting\(retrySuffix)" + (client.queued > 0 ? " +\(client.queued)" : "")
+    if let request = client.outstandingRequest {
+      let retrySuffix = client.retryCount > 0 ? ", sent \(client.retryCount + 1)x" : ""
+      return "\(request) waiting\(retrySuffix)"
+        + (client.queuedCount > 0 ? " +\(client.queuedCount)" : "")
     }
-    guard let accepted = client.accepted, let result = client.result else { return "idle" }
+    guard let accepted = client.acceptedTimestamp, let result = client.acceptedResult else {
+      return "idle"
+    }
     return "\(client.id)/\(accepted.number) accepted \(result)"
   }
 }
@@ -247,31 +259,31 @@ extension BranchComparisonDrawing {
   /// Lays out an entry's left and right values side by side, on as many rows as needed; returns no
   /// rows if it has no values.
   func line(
-    _ entry: (name: String, facts: [ComparedFact]), _ sideWidth: Int, isHead: Bool = false,
+    _ entry: (name: String, facts: [ComparedFact]), _ sideWidth: Int, isHeading: Bool = false,
     _ differs: Bool? = nil
   ) -> [[Span]] {
     guard !entry.facts.isEmpty else { return [] }
-    let left = packed(entry.facts, sideWidth) { $0.left }
-    let right = packed(entry.facts, sideWidth) { $0.right }
+    let left = wrappedRows(entry.facts, sideWidth) { $0.left }
+    let right = wrappedRows(entry.facts, sideWidth) { $0.right }
     let differs = differs ?? entry.facts.contains(where: \.differs)
     return (0..<max(left.count, right.count)).map { row in
       let mark = Span(
         (row == 0 && differs ? text(glyphs.differs) : " ") + " ", Style(.notice, .bold))
       let name = Span(
         (row == 0 ? String(entry.name.prefix(6)) : "").leftAligned(6),
-        isHead ? Style(.plain, .bold) : .label)
+        isHeading ? Style(.plain, .bold) : .label)
       let leftSpans = row < left.count ? left[row] : []
       let rightSpans = row < right.count ? right[row] : []
       return [mark, name] + leftSpans + [
         Span("".leftAligned(sideWidth - leftSpans.columns)),
-        Span(" \(text(glyphs.light.vertical)) ", Style(.frame)),
+        Span(" \(text(glyphs.lightLines.vertical)) ", Style(.frame)),
       ] + rightSpans
     }
   }
 
   /// Wraps one branch's values into rows of `width` columns, marking those that differ from the
   /// other branch.
-  private func packed(
+  private func wrappedRows(
     _ facts: [ComparedFact], _ width: Int, _ side: (ComparedFact) -> Span
   ) -> [[Span]] {
     var rows: [[Span]] = [[]]

@@ -6,9 +6,9 @@ struct BranchComparisonWindow: Window {
   var otherBranch: Int
   /// The point at which the branches are compared, in steps after their fork; nil compares their
   /// ends.
-  var steps: Int?
+  var stepsAfterFork: Int?
   var scroll: Int = 0
-  var cached: Comparison?
+  var cachedComparison: Comparison?
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
     BranchComparisonDrawing(scene: scene).drawBranchComparison(
@@ -16,30 +16,30 @@ struct BranchComparisonWindow: Window {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    let (history, current): (History, Comparison) = (
+    let (history, currentComparison): (History, Comparison) = (
       context.history, comparison(in: context.history)
     )
-    let ends = [current.left, current.right].map {
-      history.branches[$0.branch].end - current.lastCommonStep
+    let lengthsAfterFork = [currentComparison.left, currentComparison.right].map {
+      history.branches[$0.branch].end - currentComparison.lastCommonStep
     }
-    let longest = ends.max() ?? 0
+    let maxStepsAfterFork = lengthsAfterFork.max() ?? 0
     switch key {
     case .up: otherBranch = adjacentBranch(in: history, by: -1)
     case .down, .character("j"): otherBranch = adjacentBranch(in: history, by: 1)
     case .left:
-      let steps = steps ?? longest
-      if steps == 0 { context.refuse("the two branches split at this step") }
-      self.steps = max(steps - 1, 0)
+      let steps = stepsAfterFork ?? maxStepsAfterFork
+      if steps == 0 { context.showError("the two branches split at this step") }
+      self.stepsAfterFork = max(steps - 1, 0)
     case .right:
-      let steps = (steps ?? longest) + 1
-      if steps > longest { context.refuse("neither branch has a later step") }
-      self.steps = steps >= longest ? nil : steps
-    case .home: self.steps = 0
-    case .end: self.steps = nil
+      let steps = (stepsAfterFork ?? maxStepsAfterFork) + 1
+      if steps > maxStepsAfterFork { context.showError("neither branch has a later step") }
+      self.stepsAfterFork = steps >= maxStepsAfterFork ? nil : steps
+    case .home: self.stepsAfterFork = 0
+    case .end: self.stepsAfterFork = nil
     case .pageUp: scroll = max(scroll - 5, 0)
     case .pageDown: scroll += 5
     case .enter:
-      let destination = current.right
+      let destination = currentComparison.right
       context.request(
         .closeWindow,
         .time(.goTo(step: destination.step, branch: history.branches[destination.branch].name)))
@@ -58,13 +58,13 @@ struct BranchComparisonWindow: Window {
     guard history.branches.count > 1 else { return false }
     if !history.branches.indices.contains(otherBranch) { otherBranch = 0 }
     if otherBranch == history.branch { otherBranch = adjacentBranch(in: history, by: 1) }
-    let current: Comparison = comparison(in: history)
-    cached = current
+    let currentComparison: Comparison = comparison(in: history)
+    cachedComparison = currentComparison
     if model.display.meetsMinimumSize {
       scroll = min(
         scroll,
         BranchComparisonDrawing(scene: scene).maxScrollOffset(
-          current, in: BodyLayout(scene).tabArea)
+          currentComparison, in: BodyLayout(scene).tabArea)
       )
     }
     return true
@@ -78,8 +78,11 @@ struct BranchComparisonWindow: Window {
   }
 
   private func comparison(in history: History) -> Comparison {
-    let moments = Comparison.moments(history, branches: history.branch, otherBranch, after: steps)
-    if let cached, (cached.left, cached.right) == moments { return cached }
+    let moments = Comparison.moments(
+      history, branches: history.branch, otherBranch, after: stepsAfterFork)
+    if let cachedComparison, (cachedComparison.left, cachedComparison.right) == moments {
+      return cachedComparison
+    }
     return Comparison(history, moments.left, moments.right)
   }
 }

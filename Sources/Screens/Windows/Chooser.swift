@@ -16,7 +16,7 @@ struct Chooser {
   let detail: [[Span]]
   let keyHints: String
   /// The maximum number of rows for the explanation.
-  var detailRows: Int = 5
+  var maxDetailRows: Int = 5
   /// The window's minimum inner width, if the screen allows.
   var minimumWidth: Int = 64
   /// Whether the window uses the full height, so that it keeps its size while a search shortens the
@@ -34,12 +34,12 @@ struct ChooserLayout {
 
   /// Centres the window in `region`, sized to fit its lines.
   init(_ chooser: Chooser, in region: Region) {
-    let widest = chooser.lines.map(\.spans.columns).max() ?? 0
+    let maxLineWidth = chooser.lines.map(\.spans.columns).max() ?? 0
     let innerWidth = max(
-      min(max(widest, chooser.minimumWidth, chooser.title.columns), region.columns - 4), 1)
+      min(max(maxLineWidth, chooser.minimumWidth, chooser.title.columns), region.columns - 4), 1)
     // Reserve a fixed number of rows for the explanation, so that the layout does not jump as the
     // selection moves.
-    let detailRows = min(chooser.detailRows, max(region.rows - 2, 0) * 2 / 5)
+    let detailRows = min(chooser.maxDetailRows, max(region.rows - 2, 0) * 2 / 5)
     area = region.centred(
       Size(
         columns: innerWidth + 4,

@@ -73,7 +73,7 @@ extension FaultMenu {
       explanation:
         "As primary, the replica proposes one request to half of the backups and another to the rest, "
         + "with the same sequence number. A backup colludes with an equivocating primary.",
-      commands: { EquivocationPlan(for: $0, in: $1, isCounted: countsCommands, "").commands },
+      commands: { EquivocationPlan(for: $0, in: $1, countsCommands: countsCommands, "").commands },
       isOn: { $1.equivocation(of: $0)?.shares.isEmpty == true })
   }
 
@@ -88,12 +88,14 @@ extension FaultMenu {
       delayReason: { replica, world in
         // The primary cannot invent requests, so it must wait until clients have sent both.
         let outstandingRequests = world.clients.compactMap {
-          $0.outstanding.map { RequestName($0) }
+          $0.outstandingRequest.map { RequestName($0) }
         }
-        let missing = equivocationAgainstLastBackup(by: replica, in: world).shares.map(\.request)
-          .filter { !outstandingRequests.contains($0) }
-        guard !missing.isEmpty else { return nil }
-        let names = missing.map(\.description).joined(separator: " and ")
+        let unsentRequests = equivocationAgainstLastBackup(by: replica, in: world).shares.map(
+          \.request
+        )
+        .filter { !outstandingRequests.contains($0) }
+        guard !unsentRequests.isEmpty else { return nil }
+        let names = unsentRequests.map(\.description).joined(separator: " and ")
         return "\(replica) needs \(names) first (press n to send the next request)"
       })
 
@@ -108,15 +110,15 @@ extension FaultMenu {
     let backups = world.members.replicas.filter { $0 != primary }
     let clients = world.clients.prefix(2)
     var requests = clients.map { client in
-      client.outstanding.map { RequestName($0) }
+      client.outstandingRequest.map { RequestName($0) }
         ?? RequestName(client.id, client.lastTimestamp.next)
     }
     if requests.count == 1 {
       requests.append(RequestName(requests[0].client, requests[0].timestamp.next))
     }
-    guard requests.count == 2, let last = backups.last else { return Equivocation() }
+    guard requests.count == 2, let lastBackup = backups.last else { return Equivocation() }
     return Equivocation(shares: [
-      .init(requests[0], Array(backups.dropLast())), .init(requests[1], [last]),
+      .init(requests[0], Array(backups.dropLast())), .init(requests[1], [lastBackup]),
     ])
   }
 }
@@ -131,13 +133,16 @@ extension FaultMenu {
         group: "Reconfiguration", name: "members", title: "joins or leaves the cluster",
         explanation:
           "The administrator requests the change. It takes effect at all replicas after the next checkpoint.",
-        commands: { [.request(administrator, .members($1.change(of: $0)))] },
-        delayReason: { $1.describeEffect(of: $1.change(of: $0)) }),
+        commands: { [.request(administrator, .members($1.membershipChange(toggling: $0)))] },
+        delayReason: { $1.describeEffect(of: $1.membershipChange(toggling: $0)) }),
       FaultMenuTemplate(
         group: "Reconfiguration", name: "replace", title: "swaps a member for a spare",
         explanation: "One replica leaves and another joins, so the cluster keeps its size.",
         commands: {
-          [.request(administrator, .members($1.replacement(of: $0) ?? $1.change(of: $0)))]
+          [
+            .request(
+              administrator, .members($1.replacement(of: $0) ?? $1.membershipChange(toggling: $0)))
+          ]
         },
         delayReason: { replica, world in
           world.replacement(of: replica).map { world.describeEffect(of: $0) }
@@ -148,7 +153,7 @@ extension FaultMenu {
 
 /// The menu items that partition and heal the whole network.
 extension FaultMenu {
-  static let network = [
+  static let networkTemplates = [
     partition("partition", "splits into two halves") { others in
       Array(others.prefix((others.count - 1) / 2))
     },
@@ -166,7 +171,7 @@ extension FaultMenu {
   ///
   /// `sameSide` picks which of the other replicas stay with the selected replica.
   private static func partition(
-    _ word: String, _ title: String, _ sameSide: @escaping @Sendable ([ReplicaID]) -> [ReplicaID]
+    _ name: String, _ title: String, _ sameSide: @escaping @Sendable ([ReplicaID]) -> [ReplicaID]
   ) -> FaultMenuTemplate {
     @Sendable func groups(_ replica: ReplicaID, _ world: World) -> [[Principal]] {
       let ids = world.machines
@@ -175,19 +180,20 @@ extension FaultMenu {
       let others = ids.dropFirst(replica.index + 1) + ids.prefix(replica.index)
       let selectedSide = ([replica] + sameSide(Array(others))).sorted()
       let clients = world.clients.map { Principal.client($0.id) }
-      let half = (clients.count + 1) / 2
+      let firstHalfCount = (clients.count + 1) / 2
       return [
-        selectedSide.map(Principal.replica) + clients.prefix(half),
-        ids.filter { !selectedSide.contains($0) }.map(Principal.replica) + clients.dropFirst(half),
+        selectedSide.map(Principal.replica) + clients.prefix(firstHalfCount),
+        ids.filter { !selectedSide.contains($0) }.map(Principal.replica)
+          + clients.dropFirst(firstHalfCount),
       ]
     }
     return FaultMenuTemplate(
-      group: "Whole network", name: word, title: title,
+      group: "Whole network", name: name, title: title,
       explanation:
         "No messages pass between the two sides until the links are healed. Each side still works internally.",
       commands: { [.partition(groups($0, $1))] },
       isOn: { replica, world in
-        Set(NetworkSummary(world).groups.map { Set($0.map(\.principal)) })
+        Set(NetworkSummary(world).partitionSides.map { Set($0.map(\.principal)) })
           == Set(groups(replica, world).map { Set($0) })
       })
   }
@@ -195,7 +201,7 @@ extension FaultMenu {
 
 /// The menu items that make all running view-change timers expire together, or one after another.
 extension FaultMenu {
-  static let timers = [
+  static let timerTemplates = [
     FaultMenuTemplate(
       group: "Running view-change timers", name: "tie", title: "all expire together",
       explanation:

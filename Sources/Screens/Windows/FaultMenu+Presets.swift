@@ -18,9 +18,12 @@ extension FaultMenu {
         // client retransmits.
         let longestTimeout: Duration =
           world.machines.map(world.currentTimeout).max() ?? world.settings.viewChangeTimeout
-        let delay: Int = world.settings.clientTimeout.microseconds + 2 * longestTimeout.microseconds
+        let delayMicroseconds: Int =
+          world.settings.clientTimeout.microseconds + 2 * longestTimeout.microseconds
         return [
-          .delay(LinkPattern(from: .replica(replica), to: nil), by: Duration(microseconds: delay))
+          .delay(
+            LinkPattern(from: .replica(replica), to: nil),
+            by: Duration(microseconds: delayMicroseconds))
         ]
       }),
     FaultMenuTemplate(
@@ -28,13 +31,13 @@ extension FaultMenu {
       explanation:
         "One client sends enough requests, one after another, for the replicas to take a checkpoint.",
       commands: { _, world in
-        let waiting: Int = world.clients.reduce(0) { count, client in
+        let unproposedRequestCount: Int = world.clients.reduce(0) { count, client in
           count + client.queue.count
-            + (client.outstanding.map { world.proposal(of: $0) == nil ? 1 : 0 } ?? 0)
+            + (client.outstandingRequest.map { world.proposedDigest(of: $0) == nil ? 1 : 0 } ?? 0)
         }
         let interval: Int = world.settings.checkpointInterval
         let count: Int = min(
-          interval - (world.lastSequence.number + waiting) % interval, maxBurstSize)
+          interval - (world.lastSequence.number + unproposedRequestCount) % interval, maxBurstSize)
         return world.newRequests(of: Array(repeating: world.clients[0].id, count: count))
       }, appliesTo: { $0.hasCheckpoints }),
   ]

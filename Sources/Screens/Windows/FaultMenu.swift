@@ -50,27 +50,27 @@ enum FaultMenu {
   /// Returns all menu templates: the common faults, the other replica and network faults, and those
   /// of the first three clients.
   static func templates(in world: World, countsCommands: Bool) -> [FaultMenuTemplate] {
-    let general: [FaultMenuTemplate] =
-      localFaults + linkFaults + presets + network + [equivocation(countsCommands)]
+    let generalTemplates: [FaultMenuTemplate] =
+      localFaults + linkFaults + presets + networkTemplates + [equivocation(countsCommands)]
       + outgoingMessageFaults
-    let all: [FaultMenuTemplate] =
-      (general + selectiveDeliveryTemplates(in: world) + timers).filter {
+    let allTemplates: [FaultMenuTemplate] =
+      (generalTemplates + selectiveDeliveryTemplates(in: world) + timerTemplates).filter {
         $0.appliesTo(world.settings.protocol)
       }
       + byzantineFaults(under: world.settings) + reconfigurationTemplates(in: world)
       + world.clients.prefix(3).flatMap { templates(for: $0.id, in: world) }
     var commonTemplates: [FaultMenuTemplate] = commonFaultNames.flatMap { word in
-      all.filter { $0.name == word }
+      allTemplates.filter { $0.name == word }
     }
     for index in commonTemplates.indices { commonTemplates[index].group = "Common faults" }
-    return commonTemplates + all.filter { !commonFaultNames.contains($0.name) }
+    return commonTemplates + allTemplates.filter { !commonFaultNames.contains($0.name) }
   }
 
   /// Returns the fault menu's items for `replica`, filtered by the search text.
   static func items(
     for replica: ReplicaID, in world: World, countsCommands: Bool, _ filter: TypedFilter
   ) -> [FaultMenuItem] {
-    filter.ranked(templates(in: world, countsCommands: countsCommands), name: \.name) {
+    filter.rankedMatches(templates(in: world, countsCommands: countsCommands), name: \.name) {
       "\($0.title) \($0.explanation)"
     }.map { template in
       let commands: [Command] = template.commands(replica, world)
@@ -129,21 +129,24 @@ enum FaultMenu {
           "Two correct copies share one key, and each talks to half of the other replicas. Together they can equivocate.",
         commands: { replica, world in
           let others = world.machines.filter { $0 != replica }
-          let half = others.prefix(others.count / 2), rest = others.dropFirst(others.count / 2)
-          return [.twin(replica, [half.map(Principal.replica), rest.map(Principal.replica)])]
+          let firstHalf = others.prefix(others.count / 2),
+            secondHalf = others.dropFirst(others.count / 2)
+          return [
+            .twin(replica, [firstHalf.map(Principal.replica), secondHalf.map(Principal.replica)])
+          ]
         }, isOn: { $1.hasTwin($0) }),
       FaultMenuTemplate(
         group: "Outgoing messages", name: "forge", title: "forges one message",
         explanation:
           "The replica invents a message for one recipient, using its own key. Press Tab to edit the message.",
         commands: { replica, world in
-          let other = world.machines.first { $0 != replica } ?? replica
+          let recipient = world.machines.first { $0 != replica } ?? replica
           let view: View = world.viewStatus(of: replica)?.view ?? View(0)
           let n: SequenceNumber = world.lastExecuted(of: replica).next
           let content: Forgery.Content =
             world.settings.protocol.usesGenericForgery(for: .commit)
             ? .told(.commit, Forgery.CrashTolerantFields(view, n)) : .commit(view, n, .bogus)
-          return [.forge(Forgery(from: replica, to: .replica(other), content: content))]
+          return [.forge(Forgery(from: replica, to: .replica(recipient), content: content))]
         }),
       FaultMenuTemplate(
         group: "Outgoing messages", name: "honest", title: "stops misbehaving",

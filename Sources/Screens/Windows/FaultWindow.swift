@@ -19,7 +19,9 @@ struct FaultWindow: ListWindow {
   mutating func setSearch(_ filter: TypedFilter, after key: Key) -> Bool {
     // Typing a digit selects that replica. It goes into the search text only after a space, as in
     // `partition 2`.
-    if case .character(let typed) = key, typed.isNumber, !filter.text.contains(" ") { return false }
+    if case .character(let character) = key, character.isNumber, !filter.text.contains(" ") {
+      return false
+    }
     self = FaultWindow(filter: filter)
     return true
   }
@@ -30,7 +32,7 @@ struct FaultWindow: ListWindow {
       return move(key, among: items.count)
     }
     if !items.indices.contains(choice) {
-      context.refuse("no fault matches")
+      context.showError("no fault matches")
     } else if key != .enter {
       context.request(.prompt(items[choice].commands[0].text))
     } else if let kind = items[choice].asksForRecipientsOf {
@@ -46,7 +48,7 @@ struct FaultWindow: ListWindow {
   func chooser(in scene: Scene) -> Chooser {
     let items = items(in: scene)
     let selectedIndex = min(max(choice, 0), max(items.count - 1, 0))
-    let wordWidth = (items.map(\.name.columns).max() ?? 0) + 2
+    let nameWidth = (items.map(\.name.columns).max() ?? 0) + 2
     var lines: [Chooser.Line] = []
     var group: String?
     for (index, item) in items.enumerated() {
@@ -54,45 +56,46 @@ struct FaultWindow: ListWindow {
         group = item.group
         lines.append(.init(spans: [Span(item.group, Style(.label, .bold))], choice: nil))
       }
-      lines.append(.init(spans: line(item, wordWidth, in: scene), choice: index))
+      lines.append(.init(spans: line(item, nameWidth, in: scene), choice: index))
     }
     return Chooser(
       title: "Faults for \(scene.replica)"
-        + (filter.isEmpty ? " (type to search)" : filter.suffix(scene.glyphs)), lines: lines,
+        + (filter.isEmpty ? " (type to search)" : filter.titleSuffix(scene.glyphs)), lines: lines,
       selectedIndex: selectedIndex,
       detail: items.indices.contains(selectedIndex)
         ? detail(items[selectedIndex], in: scene) : [[Span(filter.noMatchMessage)]],
       keyHints: "Enter: apply  Tab: edit  0-9: replica  Esc: close", fillsHeight: true)
   }
 
-  private func line(_ item: FaultMenuItem, _ wordWidth: Int, in scene: Scene) -> [Span] {
-    let word = item.name.leftAligned(wordWidth)
+  private func line(_ item: FaultMenuItem, _ nameWidth: Int, in scene: Scene) -> [Span] {
+    let paddedName = item.name.leftAligned(nameWidth)
     if item.isOn {
       let mark = Span("\(text(scene.glyphs.received)) ", .fault)
-      return [mark, Span(word, .fault), Span(item.title + " (active)", .fault)]
+      return [mark, Span(paddedName, .fault), Span(item.title + " (active)", .fault)]
     }
     if item.unavailableReason == nil, item.delayReason != nil {
       return [
-        Span("\(text(scene.glyphs.kept)) ", .quiet), Span(word, Style(.key)),
-        Span(item.title + " (starts later)", .quiet),
+        Span("\(text(scene.glyphs.incomplete)) ", .muted), Span(paddedName, Style(.key)),
+        Span(item.title + " (starts later)", .muted),
       ]
     }
-    guard let obstacle = item.unavailableReason else {
-      return [Span("  "), Span(word, Style(.key)), Span(item.title)]
+    guard let error = item.unavailableReason else {
+      return [Span("  "), Span(paddedName, Style(.key)), Span(item.title)]
     }
     return [
-      Span("\(text(scene.glyphs.refused)) ", .quiet), Span(word, .quiet),
-      Span(scene.keys.translated("unavailable: \(obstacle.reason)"), .quiet),
+      Span("\(text(scene.glyphs.rejected)) ", .muted), Span(paddedName, .muted),
+      Span(scene.keys.replacingKeyNames("unavailable: \(error.reason)"), .muted),
     ]
   }
 
   private func detail(_ item: FaultMenuItem, in scene: Scene) -> [[Span]] {
     var lines = [commandLine(item.commands)]
-    if let obstacle = item.unavailableReason, !item.isOn {
-      lines.append([Span(scene.keys.translated("unavailable: \(obstacle.description)"), .fault)])
+    if let error = item.unavailableReason, !item.isOn {
+      lines.append([Span(scene.keys.replacingKeyNames("unavailable: \(error.description)"), .fault)]
+      )
     }
-    if item.unavailableReason == nil, let delay = item.delayReason {
-      lines.append([Span(scene.keys.translated("starts later: \(delay)"), .fault)])
+    if item.unavailableReason == nil, let delayReason = item.delayReason {
+      lines.append([Span(scene.keys.replacingKeyNames("starts later: \(delayReason)"), .fault)])
     }
     lines.append([Span(item.explanation)])
     return lines

@@ -9,7 +9,7 @@ struct HelpWindow: ScrollingWindow {
   var keyHints: String { "type to search  " + (filter.isEmpty ? "Tab: next section  " : "") }
 
   func title(in scene: Scene) -> String {
-    "Keys and legend" + (filter.isEmpty ? "" : filter.suffix(scene.glyphs))
+    "Keys and legend" + (filter.isEmpty ? "" : filter.titleSuffix(scene.glyphs))
   }
 
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {
@@ -23,8 +23,8 @@ struct HelpWindow: ScrollingWindow {
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     guard filter.isEmpty, key == .tab || key == .backTab else { return scroll(with: key, context) }
-    let starts: [Int] = HelpDrawing(scene: context.scene).chapterStartRows
-    scroll = (key == .tab ? starts.first { $0 > scroll } : starts.last { $0 < scroll }) ?? 0
+    let startRows: [Int] = HelpDrawing(scene: context.scene).chapterStartRows
+    scroll = (key == .tab ? startRows.first { $0 > scroll } : startRows.last { $0 < scroll }) ?? 0
     return true
   }
 }
@@ -33,7 +33,7 @@ struct HelpWindow: ScrollingWindow {
 struct HelpDrawing: Drawing {
   let scene: Scene
 
-  private var legend: [LegendChapter] { LegendDrawing(scene: scene).legend }
+  private var legend: [LegendSection] { LegendDrawing(scene: scene).legend }
 
   /// Returns the maximum width of a help line in a window over `region`.
   static func helpWidth(_ region: Region) -> Int { min(region.columns - 6, 92) }
@@ -58,29 +58,30 @@ struct HelpDrawing: Drawing {
   }
 
   /// The row at which the legend begins.
-  var legendStart: Int {
+  var legendStartRow: Int {
     let starts = chapterStartRows
     return starts[starts.count - legend.count - 2]
   }
 
   private func helpChapters(width: Int, _ filter: TypedFilter = TypedFilter()) -> [[[Span]]] {
-    let labels = scene.keys.table.map { scene.ascii($0.label).columns }
-    let keyWidth = (labels.max() ?? 0) + 2
+    let labelWidths = scene.keys.table.map { scene.asciiIfNeeded($0.label).columns }
+    let keyWidth = (labelWidths.max() ?? 0) + 2
     let currentTabGroups = KeyBinding.Group.allCases.filter { $0.tab == scene.tab }
     let groups = currentTabGroups + KeyBinding.Group.allCases.filter { $0.tab != scene.tab }
     var chapters = groups.compactMap { keyChapter($0, width: width, keyWidth, filter) }
-    let columns: [Span] = [Span("Key".leftAligned(keyWidth) + "Action", .quiet)]
+    let columnHeadings: [Span] = [Span("Key".leftAligned(keyWidth) + "Action", .muted)]
     if !chapters.isEmpty {
       chapters[0].insert(
-        contentsOf: appending(Span("Equivalent command", .quiet), to: [columns], width), at: 0)
+        contentsOf: appending(Span("Equivalent command", .muted), to: [columnHeadings], width),
+        at: 0)
     }
-    let devices: [LegendChapter] = [
+    let inputDeviceChapters: [LegendSection] = [
       ("Mouse", mouseHelp), ("Presentation remote", presentationRemoteHelp),
     ].map {
       title, lines in
-      LegendChapter(title: title, lines: lines.map { (Span($0.0, Style(.key)), $0.1) })
+      LegendSection(title: title, lines: lines.map { (Span($0.0, Style(.key)), $0.1) })
     }
-    for chapter in legend + devices {
+    for chapter in legend + inputDeviceChapters {
       let rows: [[Span]] = chapter.lines.filter {
         filter.matches("\($0.mark.text) \($0.meaning) \(chapter.title)")
       }
@@ -94,13 +95,15 @@ struct HelpDrawing: Drawing {
     _ group: KeyBinding.Group, width: Int, _ keyWidth: Int, _ filter: TypedFilter
   ) -> [[Span]]? {
     let entries = scene.keys.table.filter {
-      $0.group == group && filter.matches("\($0.label) \($0.hint) \($0.help) \($0.command ?? "")")
+      $0.group == group
+        && filter.matches("\($0.label) \($0.hint) \($0.helpText) \($0.command ?? "")")
     }
     guard !entries.isEmpty else { return nil }
     return [Self.heading(group.title)]
       + entries.flatMap { entry -> [[Span]] in
         let rows: [[Span]] = entryRows(
-          Span(scene.ascii(entry.label), Style(.key)), [Span(entry.help)], width, keyWidth)
+          Span(scene.asciiIfNeeded(entry.label), Style(.key)), [Span(entry.helpText)], width,
+          keyWidth)
         guard let command = entry.command else { return rows }
         return appending(Span(":\(command)", .label), to: rows, width)
       }
@@ -110,9 +113,9 @@ struct HelpDrawing: Drawing {
   private func appending(_ span: Span, to rows: [[Span]], _ width: Int) -> [[Span]] {
     var rows: [[Span]] = rows
     if (rows.last?.columns ?? width) + 2 + span.columns > width { rows.append([]) }
-    let last: Int = rows.count - 1
-    let gap: Span = Span("".leftAligned(width - rows[last].columns - span.columns))
-    rows[last].append(contentsOf: [gap, span])
+    let lastIndex: Int = rows.count - 1
+    let gap: Span = Span("".leftAligned(width - rows[lastIndex].columns - span.columns))
+    rows[lastIndex].append(contentsOf: [gap, span])
     return rows
   }
 
@@ -139,7 +142,7 @@ struct HelpDrawing: Drawing {
       ("wheel", "Scroll the pane under the pointer"),
       (
         "Shift",
-        scene.keys.translated(
+        scene.keys.replacingKeyNames(
           "Hold to select text in the terminal, or press m to turn mouse support off")
       ),
     ]

@@ -25,15 +25,15 @@ struct InvariantsWindow: ListWindow {
 
   func chooser(in scene: Scene) -> Chooser {
     let invariants = scene.world.invariants
-    let selected = invariants[min(max(choice, 0), invariants.count - 1)]
+    let selectedInvariant = invariants[min(max(choice, 0), invariants.count - 1)]
     let width = (invariants.map(\.name.columns).max() ?? 0) + 2
     let lines = invariants.enumerated().map { index, invariant in
       let invariantStatus = status(of: invariant, in: scene)
       return Chooser.Line(
         spans: [
           Span(
-            text(invariantStatus.isViolated ? scene.glyphs.refused : scene.glyphs.done) + " ",
-            invariantStatus.isViolated ? .fault : .done),
+            text(invariantStatus.isViolated ? scene.glyphs.rejected : scene.glyphs.done) + " ",
+            invariantStatus.isViolated ? .fault : .success),
           Span(invariant.name.leftAligned(width), Style(.key)),
           Span(invariantStatus.text, invariantStatus.isViolated ? .fault : .plain),
         ], choice: index)
@@ -41,8 +41,8 @@ struct InvariantsWindow: ListWindow {
     return Chooser(
       title: "Invariants", lines: lines,
       selectedIndex: min(max(choice, 0), invariants.count - 1),
-      detail: [[Span(scene.cluster.replacingFormulas(in: selected.statement))]]
-        + (firstViolation(selected, in: scene).map {
+      detail: [[Span(scene.cluster.replacingFormulas(in: selectedInvariant.statement))]]
+        + (firstViolation(selectedInvariant, in: scene).map {
           [[Span(scene.formatter.sentence($0.violation), .fault)]]
         }
           ?? []),
@@ -54,17 +54,18 @@ struct InvariantsWindow: ListWindow {
     text: String, isViolated: Bool
   ) {
     if let first = firstViolation(invariant, in: scene) {
-      let witnesses = Set(first.violation.witnesses.map(\.replica)).sorted()
+      let replicaNames = Set(first.violation.witnesses.map(\.replica)).sorted()
         .map(\.description).joined(separator: ", ")
       return (
-        "violated at step \(first.step)" + (witnesses.isEmpty ? "" : ", at \(witnesses)"), true
+        "violated at step \(first.step)" + (replicaNames.isEmpty ? "" : ", at \(replicaNames)"),
+        true
       )
     }
     let isViolated = scene.world.violations.contains { $0.invariant == invariant }
     if !isViolated, invariant == .linearizable,
-      let unchecked = scene.world.linearizabilityBacklog.flatMap({ scene.formatter.clause($0) })
+      let caveatText = scene.world.linearizabilityBacklog.flatMap({ scene.formatter.clause($0) })
     {
-      return ("holds, but \(unchecked)", false)
+      return ("holds, but \(caveatText)", false)
     }
     return (isViolated ? "violated" : "holds", isViolated)
   }
@@ -73,7 +74,7 @@ struct InvariantsWindow: ListWindow {
   private func firstViolation(_ invariant: Invariant, in scene: Scene) -> (
     step: Int, violation: Violation
   )? {
-    for traceEvent in scene.lookups.violations.past(of: scene.history) {
+    for traceEvent in scene.lookups.violations.pastEvents(of: scene.history) {
       if case .violation(let violation) = traceEvent.kind.unwrappingTwin,
         violation.invariant == invariant
       {

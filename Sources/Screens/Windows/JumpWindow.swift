@@ -41,11 +41,11 @@ struct JumpWindow: ListWindow {
     case .target(let target):
       context.request(.action(key == .left ? .previous(target) : .next(target)))
     case .breakpoint(let condition) where key == .left:
-      context.request(.work(PendingWork(.backUntil(condition), in: history)))
+      context.request(.beginWork(PendingWork(.backUntil(condition), in: history)))
     case .breakpoint:
       let operation: ResumableOperation = ResumableOperation(
         from: history, toOneOf: history.breakpoints)
-      context.request(.work(PendingWork(.breakpoint, operation, in: history)))
+      context.request(.beginWork(PendingWork(.breakpoint, operation, in: history)))
     }
     return true
   }
@@ -76,10 +76,12 @@ struct JumpWindow: ListWindow {
     for (item, index) in zip(items, items.indices).dropFirst(stopCount) {
       var spans = [Span(title(item).leftAligned(width), Style(.key))]
       if case .target = item {
-        let (behind, ahead) = counts[index - stopCount]
-        spans += [countLabel(behind, 6, in: scene), Span(" "), countLabel(ahead, 6, in: scene)]
+        let (earlierCount, laterCount) = counts[index - stopCount]
+        spans += [
+          countLabel(earlierCount, 6, in: scene), Span(" "), countLabel(laterCount, 6, in: scene),
+        ]
       } else {
-        spans.append(Span("breakpoint", .quiet))
+        spans.append(Span("breakpoint", .muted))
       }
       lines.append(.init(spans: spans, choice: index))
     }
@@ -91,7 +93,7 @@ struct JumpWindow: ListWindow {
 
   private func countLabel(_ number: Int, _ width: Int, in scene: Scene) -> Span {
     number == 0
-      ? Span(text(scene.glyphs.empty).rightAligned(width), .quiet)
+      ? Span(text(scene.glyphs.empty).rightAligned(width), .muted)
       : Span("\(number)".rightAligned(width))
   }
 

@@ -19,7 +19,9 @@ struct RecipientsWindow: ListWindow {
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     if move(key, among: candidates.count + 1) { return true }
-    if case .focus(let index)? = context.scene.keys.action(for: key), index < candidates.count {
+    if case .selectReplica(let index)? = context.scene.keys.action(for: key),
+      index < candidates.count
+    {
       click(line: index, &context)
     } else if key == .enter || key == .character(" ") && choice < candidates.count {
       click(line: choice, &context)
@@ -36,7 +38,7 @@ struct RecipientsWindow: ListWindow {
     }
     let commands: [Command] = commands(in: context.world)
     guard !commands.isEmpty else {
-      return context.refuse("every replica is chosen, so nothing would change")
+      return context.showError("every replica is chosen, so nothing would change")
     }
     context.request(.applyAndClose(commands))
   }
@@ -49,7 +51,9 @@ struct RecipientsWindow: ListWindow {
       LinkPattern(from: nil, to: .replica($0), only: filter)
     }
     return patterns.map(Command.cut)
-      + patterns.filter { !world.copies(matching: $0, for: .drop).isEmpty }.map { .each(.drop, $0) }
+      + patterns.filter { !world.inFlightMessages(matching: $0, for: .drop).isEmpty }.map {
+        .each(.drop, $0)
+      }
   }
 
   /// Returns the only view whose messages are blocked, so that the cluster can recover in a later
@@ -72,20 +76,20 @@ struct RecipientsWindow: ListWindow {
   func chooser(in scene: Scene) -> Chooser {
     let lines: [[Span]] =
       candidates.map { id in
-        let isReached: Bool = selectedRecipients.contains(id)
+        let isRecipient: Bool = selectedRecipients.contains(id)
         return [
           Span("\(id)".leftAligned(5), Style(.key)),
-          isReached
-            ? Span("\(text(scene.glyphs.done)) gets them", .done)
-            : Span("\(text(scene.glyphs.delivery.lost)) gets none", .quiet),
+          isRecipient
+            ? Span("\(text(scene.glyphs.done)) gets them", .success)
+            : Span("\(text(scene.glyphs.delivery.lost)) gets none", .muted),
         ]
       } + [[Span("Apply", .plain.bold)]]
     return Chooser(
-      title: "Which replicas get \(kind.plural)?",
+      title: "Which replicas get \(kind.pluralName)?",
       lines: lines.indices.map { Chooser.Line(spans: lines[$0], choice: $0) },
       selectedIndex: choice, detail: [commandLine(commands(in: scene.world))],
       keyHints:
         "0-9: switch a replica  Enter: \(choice < candidates.count ? "switch" : "apply")  Esc: close",
-      detailRows: 2)
+      maxDetailRows: 2)
   }
 }

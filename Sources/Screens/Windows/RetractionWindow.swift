@@ -12,7 +12,7 @@ struct RetractionWindow: ListWindow {
   var search: TypedFilter? { filter }
 
   private var matchingFaults: [PastFault] {
-    filter.ranked(faults, name: \.commands.summary) { "step \($0.step)" }
+    filter.rankedMatches(faults, name: \.commands.summary) { "step \($0.step)" }
   }
 
   mutating func setSearch(_ filter: TypedFilter, after key: Key) -> Bool {
@@ -46,7 +46,7 @@ struct RetractionWindow: ListWindow {
         ],
       ] : [[Span(filter.noMatchMessage)]]
     return Chooser(
-      title: "Take back a fault" + (filter.isEmpty ? "" : filter.suffix(scene.glyphs)),
+      title: "Take back a fault" + (filter.isEmpty ? "" : filter.titleSuffix(scene.glyphs)),
       lines: matchingFaults.enumerated().map {
         Chooser.Line(
           spans: [
@@ -56,6 +56,6 @@ struct RetractionWindow: ListWindow {
           choice: $0)
       }, selectedIndex: choice, detail: detail,
       keyHints: "type to search  Enter: take back  Esc: close",
-      detailRows: 3)
+      maxDetailRows: 3)
   }
 }

@@ -10,15 +10,17 @@ extension Scene {
     _ buffer: inout CellBuffer, _ area: Region, _ title: String, keys: String
   ) -> Region {
     buffer.fill(area)
-    let inside = buffer.box(
-      area, title: [Span(" \(title) ", Style(.focus))], lines: glyphs.heavy, style: Style(.focus),
+    let inside = buffer.drawBox(
+      area, title: [Span(" \(title) ", Style(.focus))], lines: glyphs.heavyLines,
+      style: Style(.focus),
       ellipsis: glyphs.ellipsis)
     let availableWidth = area.columns - 8 - title.columns
-    if let mark = disabledRulesWarnings.first(where: { $0.columns <= availableWidth }) {
-      buffer.put([Span(mark, Style(.alert))], endingAt: area.endX - 2, y: area.y)
+    if let warningText = disabledRulesWarnings.first(where: { $0.columns <= availableWidth }) {
+      buffer.put([Span(warningText, Style(.alert))], endingAt: area.endX - 2, y: area.y)
     }
     buffer.put(
-      [Span(" \(ascii(preferences.keys.translated(keys))) ", .label)], endingAt: area.endX - 2,
+      [Span(" \(asciiIfNeeded(preferences.keys.replacingKeyNames(keys))) ", .label)],
+      endingAt: area.endX - 2,
       y: area.endY - 1,
       maxWidth: area.columns - 4, ellipsis: glyphs.ellipsis)
     return inside

@@ -15,12 +15,13 @@ extension ScrollingWindow {
   var keyHints: String { "" }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
-    let (area, wrapped, maxScroll) = windowLayout(region, lines(for: region, scene))
+    let (area, wrappedLines, maxScroll) = windowLayout(region, lines(for: region, scene))
     let moreIndicator: String = scroll < maxScroll ? "\(text(scene.glyphs.arrowDown)) more  " : ""
     let inside: Region = scene.drawFrame(
       &buffer, area, title(in: scene), keys: "\(moreIndicator)\(keyHints)Esc: close")
     scene.put(
-      &buffer, Array(wrapped.dropFirst(min(scroll, maxScroll))), in: inside.inset(horizontally: 1))
+      &buffer, Array(wrappedLines.dropFirst(min(scroll, maxScroll))),
+      in: inside.inset(horizontally: 1))
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
@@ -47,9 +48,9 @@ extension ScrollingWindow {
     _ region: Region, _ lines: [[Span]]
   ) -> (area: Region, wrapped: [[Span]], maxScroll: Int) {
     let innerWidth = min(max(lines.map(\.columns).max() ?? 0, 40), region.columns - 6)
-    let wrapped = lines.flatMap { $0.isEmpty ? [[]] : $0.wrapped(width: innerWidth) }
-    let area = region.centred(Size(columns: innerWidth + 4, rows: wrapped.count + 2))
-    return (area, wrapped, max(wrapped.count - max(area.rows - 2, 0), 0))
+    let wrappedLines = lines.flatMap { $0.isEmpty ? [[]] : $0.wrapped(width: innerWidth) }
+    let area = region.centred(Size(columns: innerWidth + 4, rows: wrappedLines.count + 2))
+    return (area, wrappedLines, max(wrappedLines.count - max(area.rows - 2, 0), 0))
   }
 }
 
@@ -68,7 +69,7 @@ struct TextWindow: ScrollingWindow {
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {
     isReport
       ? Array(lines.map { [[Span($0.escapingControls)]] }.joined(separator: [[]]))
-      : lines.map { [Span(scene.ascii($0.escapingControls))] }
+      : lines.map { [Span(scene.asciiIfNeeded($0.escapingControls))] }
   }
 }
 

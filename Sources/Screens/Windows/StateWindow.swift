@@ -50,7 +50,7 @@ struct StateDrawing: Drawing {
 
     init(_ title: String?, _ lines: [[Span]], placeholder: String? = nil) {
       self.title = title
-      self.lines = lines.isEmpty ? placeholder.map { [[Span($0, .quiet)]] } ?? [] : lines
+      self.lines = lines.isEmpty ? placeholder.map { [[Span($0, .muted)]] } ?? [] : lines
     }
   }
 
@@ -74,11 +74,11 @@ struct StateDrawing: Drawing {
     ]
     let diskContents: [[Span]] =
       disk.map {
-        let lastNormal: String =
-          world.settings.protocol.hasBallots ? "" : ", last normal view \($0.lastNormal.name)"
+        let lastNormalViewText: String =
+          world.settings.protocol.hasBallots ? "" : ", last normal view \($0.lastNormalView.name)"
         return [
-          line(formatter.terms.view, $0.view.name + lastNormal),
-          line("entries", "\($0.log.count)"), line("executed", "\($0.executed.number)"),
+          line(formatter.terms.view, $0.view.name + lastNormalViewText),
+          line("entries", "\($0.log.count)"), line("executed", "\($0.lastExecuted.number)"),
         ]
       } ?? []
     return [StateSection(nil, summary)] + serviceSections(world.state(of: id))
@@ -93,7 +93,7 @@ struct StateDrawing: Drawing {
         placeholder: "none yet"),
       StateSection(
         "Last replies",
-        state.replies.all.map { client, entry in
+        state.replies.entriesByClient.map { client, entry in
           line("\(client)/\(entry.timestamp.number)", entry.result)
         }, placeholder: "none yet"),
     ]
@@ -105,7 +105,9 @@ struct StateDrawing: Drawing {
   /// section.
   private func stateSections(_ world: World) -> [StateSection] {
     guard let replica = world.pbft(id) else { return crashTolerantSections(world) }
-    let (stable, low, high) = (replica.stable.sequence, replica.low, replica.high)
+    let (stable, low, high) = (
+      replica.stableProof.sequence, replica.lowWatermark, replica.highWatermark
+    )
     let summary = [
       line(
         "last executed",
@@ -119,7 +121,7 @@ struct StateDrawing: Drawing {
       + serviceSections(replica.state) + [
         StateSection(
           "Pending requests",
-          replica.waiting.map { line("\($0.request)", $0.request.operation.text) },
+          replica.waitingRequests.map { line("\($0.request)", $0.request.operation.text) },
           placeholder: "none"),
         StateSection("Disk", diskLines(world)),
         StateSection("Messages per request", costLines(world)),
@@ -146,15 +148,15 @@ struct StateDrawing: Drawing {
   private func twinLines(_ world: World) -> [[Span]] {
     guard let twin = world.twin(of: id) else { return [] }
     let slots = world.slotsInUse(at: twin).compactMap { slot in
-      slot.digest.map { "\(slot.sequence.label) \(scene.requestLabel($0)) \(slot.phase.word)" }
+      slot.digest.map { "\(slot.sequence.label) \(scene.requestLabel($0)) \(slot.phase.name)" }
     }
-    let log = slots.isEmpty ? "empty log" : slots.joined(separator: ", ")
+    let logText = slots.isEmpty ? "empty log" : slots.joined(separator: ", ")
     let viewPrefix = twin.isActive ? "view" : "changing to view"
     return [
       line(
         "second copy",
         "executed up to \(twin.lastExecuted.label), \(viewPrefix) \(twin.view.name), "
-          + "low watermark \(twin.low.number); \(log)"
+          + "low watermark \(twin.lowWatermark.number); \(logText)"
       )
     ]
   }
@@ -162,23 +164,23 @@ struct StateDrawing: Drawing {
   /// Returns the contents of the replica's disk, which survive a crash.
   private func diskLines(_ world: World) -> [[Span]] {
     let disk = world.disk(of: id)
-    let checkpoints =
-      "\(disk.stable.sequence.label) stable"
+    let checkpointsText =
+      "\(disk.stableProof.sequence.label) stable"
       + disk.checkpoints.map { ", own at \($0.sequence.label)" }.joined()
     let entries = disk.entries.map { entry in
       var words: [String] = []
-      if let accepted = entry.accepted {
+      if let accepted = entry.acceptedPrePrepare {
         words.append(
           "accepted \(scene.requestLabel(accepted.digest)) in view \(accepted.view.name)")
       }
-      if let prepared = entry.prepared {
+      if let prepared = entry.preparedProof {
         words.append(
           "prepared \(scene.requestLabel(prepared.digest)) in view \(prepared.view.name)")
       }
-      if entry.committed != nil { words.append("committed") }
+      if entry.committedBatch != nil { words.append("committed") }
       return line(entry.sequence.label, words.joined(separator: ", "))
     }
-    let view = "\(disk.view.name), \(disk.isActive ? "active" : "view change in progress")"
-    return [line("view", view), line("checkpoints", checkpoints)] + entries
+    let viewText = "\(disk.view.name), \(disk.isActive ? "active" : "view change in progress")"
+    return [line("view", viewText), line("checkpoints", checkpointsText)] + entries
   }
 }

@@ -34,13 +34,17 @@ struct ValuesWindow: ListWindow {
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let (expressions, history) = (context.scene.lookups.values.watchExpressions, context.history)
     guard !expressions.isEmpty else { return false }
-    let selected: WatchExpression = expressions[min(choice, expressions.count - 1)]
+    let selectedExpression: WatchExpression = expressions[min(choice, expressions.count - 1)]
     switch key {
-    case .left: context.request(.work(PendingWork(.previous(.change(selected)), in: history)))
-    case .right: context.request(.work(PendingWork(.next(.change(selected)), in: history)))
+    case .left:
+      context.request(.beginWork(PendingWork(.previous(.change(selectedExpression)), in: history)))
+    case .right:
+      context.request(.beginWork(PendingWork(.next(.change(selectedExpression)), in: history)))
     case .enter:
       context.request(
-        .time(history.watchExpressions.contains(selected) ? .watchOff(selected) : .watch(selected)))
+        .time(
+          history.watchExpressions.contains(selectedExpression)
+            ? .watchOff(selectedExpression) : .watch(selectedExpression)))
     default:
       choice = min(choice, expressions.count - 1)
       return move(key, among: expressions.count)
@@ -63,7 +67,8 @@ struct ValuesWindow: ListWindow {
         spans: [
           Span(watchHistory.watchExpressions[index].quantity.text.leftAligned(width), Style(.key)),
           Span(values[index].leftAligned(valueWidth), Style(.plain, .bold)),
-          Span(lastChangeText(histories[index]), .quiet), Span(isWatched ? "  watched" : "", .done),
+          Span(lastChangeText(histories[index]), .muted),
+          Span(isWatched ? "  watched" : "", .success),
         ], choice: index)
     }
     return Chooser(
@@ -74,7 +79,9 @@ struct ValuesWindow: ListWindow {
   }
 
   private func lastChangeText(_ changes: [WatchHistory.Change]) -> String {
-    guard let last = changes.first else { return "" }
-    return last.step == 0 ? "since the start" : "since \(last.time.rounded), step \(last.step)"
+    guard let latestChange = changes.first else { return "" }
+    return latestChange.step == 0
+      ? "since the start"
+      : "since \(latestChange.time.roundedSecondsText), step \(latestChange.step)"
   }
 }

@@ -8,9 +8,9 @@ internal import Simulation
 /// the replica.
 struct WhyAnswer: Hashable {
   var lines: [String]
-  var remedies: [Command] = []
+  var suggestedCommands: [Command] = []
   /// Whether the first suggested command is enough by itself to unblock progress.
-  var isFirstRemedySufficient = true
+  var isFirstSuggestionSufficient = true
   /// A heading that replaces the default one when the answer explains a waiting client rather than
   /// the selected phase.
   var heading: String?
@@ -28,19 +28,19 @@ extension WhyDrawing {
     guard let reason = world.whyNot(cell.milestone, cell.sequence, at: scene.replica) else {
       return WhyAnswer(lines: ["no explanation is available"])
     }
-    if let answer = waitingClients(insteadOf: reason, cell) { return answer }
+    if let answer = explainWaitingClients(insteadOf: reason, cell) { return answer }
     let remedies = world.remedies(for: reason, cell.milestone, cell.sequence, at: scene.replica)
     return WhyAnswer(
       lines: formatter.lines(reason, remedies),
-      remedies: Self.removingExtraWaits(remedies.commands),
-      isFirstRemedySufficient: remedies.isFirstSufficient)
+      suggestedCommands: Self.removingExtraWaits(remedies.commands),
+      isFirstSuggestionSufficient: remedies.isFirstSufficient)
   }
 
   /// Explains why clients are still waiting although the selected replica is up to date; returns
   /// nil in any other situation.
   ///
   /// This can happen with the optimisations of section 5 of the paper.
-  private func waitingClients(insteadOf reason: Reason, _ cell: WhyCell) -> WhyAnswer? {
+  private func explainWaitingClients(insteadOf reason: Reason, _ cell: WhyCell) -> WhyAnswer? {
     guard world.settings.hasOptimisations, cell.milestone == .prePrepared,
       !world.isCrashed(scene.replica), cell.sequence == world.lastExecuted(of: scene.replica).next,
       world.summaries.allSatisfy({ $0.lastLoggedSequence < cell.sequence })
@@ -50,19 +50,20 @@ extension WhyDrawing {
     }
     // A READ needs no sequence number, so whatever blocks the next sequence number is irrelevant to
     // it.
-    guard isIdle(reason) || world.clients.allSatisfy({ $0.outstanding == nil || $0.isReading })
+    guard
+      isIdle(reason) || world.clients.allSatisfy({ $0.outstandingRequest == nil || $0.isReading })
     else { return nil }
-    let waiting: [WaitingRequest] = world.progress()
-    guard let first = waiting.first else { return nil }
+    let waitingRequests: [WaitingRequest] = world.waitingRequests()
+    guard let first = waitingRequests.first else { return nil }
     let remedies: Remedies = world.remedies(
       for: first.reason, until: [.accepted(RequestName(first.request), result: nil)])
-    let others: [String] = waiting.dropFirst().flatMap {
+    let otherClientLines: [String] = waitingRequests.dropFirst().flatMap {
       formatter.answer(.client($0.request.client), in: world)
     }
     return WhyAnswer(
-      lines: formatter.lines(first.reason, remedies) + others,
-      remedies: Self.removingExtraWaits(remedies.commands),
-      isFirstRemedySufficient: remedies.isFirstSufficient,
+      lines: formatter.lines(first.reason, remedies) + otherClientLines,
+      suggestedCommands: Self.removingExtraWaits(remedies.commands),
+      isFirstSuggestionSufficient: remedies.isFirstSufficient,
       heading: "\(scene.replica) is up to date. Why \(first.request) is waiting")
   }
 
@@ -71,8 +72,8 @@ extension WhyDrawing {
   private func explainReachedMilestone(_ cell: WhyCell) -> WhyAnswer {
     for traceEvent in history.recentEvents.reversed().joined().reversed()
     where reachesMilestone(traceEvent.kind, scene.replica, cell) {
-      let lines = ["\(traceEvent.time.rounded) s  \(formatter.sentence(traceEvent))"]
-      return WhyAnswer(lines: lines + formatter.rules(behind: traceEvent))
+      let lines = ["\(traceEvent.time.roundedSecondsText) s  \(formatter.sentence(traceEvent))"]
+      return WhyAnswer(lines: lines + formatter.ruleLines(behind: traceEvent))
     }
     // The event is no longer among the recent events, so explain from the current state.
     return WhyAnswer(
@@ -99,13 +100,13 @@ extension WhyDrawing {
     func isWaiting(_ command: Command) -> Bool {
       if case .run = command { true } else { false }
     }
-    let first = remedies.first(where: isWaiting)
-    return remedies.filter { !isWaiting($0) || $0 == first }
+    let firstRunCommand = remedies.first(where: isWaiting)
+    return remedies.filter { !isWaiting($0) || $0 == firstRunCommand }
   }
 
   /// Descriptions of the rules that applied in the last step, without duplicates.
   var lastEventRules: [String] {
     let lastEvents = history.recentEvents.last ?? []
-    return lastEvents.flatMap { formatter.rules(behind: $0, among: lastEvents) }.uniqued()
+    return lastEvents.flatMap { formatter.ruleLines(behind: $0, among: lastEvents) }.uniqued()
   }
 }

@@ -15,14 +15,16 @@ struct WhyDrawing: Drawing {
   func drawWhy(_ buffer: inout CellBuffer, _ region: Region, _ cell: WhyCell) {
     let replica = scene.replica
     let layout = whyLayout(region, cell)
-    let keys = "arrows: select  Enter: run\(layout.isTruncated ? "  PgDn: more" : "")  Esc: close"
-    _ = scene.drawFrame(&buffer, layout.area, "Why: progress at \(scene.replica)", keys: keys)
-    scene.drawLines(&buffer, layout.event, layout.eventLines)
+    let keyHintText =
+      "arrows: select  Enter: run\(layout.isTruncated ? "  PgDn: more" : "")  Esc: close"
+    _ = scene.drawFrame(
+      &buffer, layout.area, "Why: progress at \(scene.replica)", keys: keyHintText)
+    scene.drawLines(&buffer, layout.eventRegion, layout.eventLines)
     drawWhyGrid(&buffer, layout, replica, cell)
-    let (reasonsArea, reasons) = (layout.reasonsArea, layout.reasons)
-    buffer.horizontalLine(
+    let (reasonsArea, reasons) = (layout.reasonsArea, layout.reasonLines)
+    buffer.drawHorizontalLine(
       at: Position(x: reasonsArea.x - 1, y: reasonsArea.y), length: reasonsArea.columns + 2,
-      glyph: glyphs.light.horizontal, style: Style(.frame))
+      glyph: glyphs.lightLines.horizontal, style: Style(.frame))
     let list: ListViewport = ListViewport(
       reasonsArea.inset(top: 1), count: reasons.count, offset: cell.scroll)
     scene.drawList(&buffer, list, usesEllipsis: false) { reasons[$0] }
@@ -33,8 +35,8 @@ struct WhyDrawing: Drawing {
     let innerWidth = min(max(region.columns - 6, 1), 104)
     let availableRows = max(region.rows - 2, 0)
     let sequences = Array(world.queryableSequences(at: scene.replica))
-    let event = lastEventRules.enumerated().flatMap { index, line in
-      [Span(index == 0 ? "Last event: " : "", Style(.label, .bold)), Span(line, .quiet)]
+    let eventLines = lastEventRules.enumerated().flatMap { index, line in
+      [Span(index == 0 ? "Last event: " : "", Style(.label, .bold)), Span(line, .muted)]
         .wrapped(width: innerWidth)
     }
     let reasons = reasonLines(cell, width: innerWidth)
@@ -42,14 +44,15 @@ struct WhyDrawing: Drawing {
     let gridRows = min(sequences.count, availableRows < 14 ? 3 : 6)
     let reasonRows = min(reasons.count, max(availableRows - gridRows - 3, 0))
     let eventRows = min(
-      event.count, max(availableRows - gridRows - reasonRows - 2, availableRows < 14 ? 1 : 2))
+      eventLines.count, max(availableRows - gridRows - reasonRows - 2, availableRows < 14 ? 1 : 2))
     let preferredRows = eventRows + gridRows + 2 + reasons.count
     let area = region.centred(Size(columns: innerWidth + 4, rows: preferredRows + 2))
     let (top, below) = area.inset(by: 1).inset(horizontally: 1).split(top: eventRows)
     let (grid, rest) = below.split(top: gridRows + 1)
     return WhyLayout(
-      milestones: Milestone.all(in: settings.protocol), area: area, event: top, grid: grid,
-      reasonsArea: rest, eventLines: event, reasons: reasons,
+      milestones: Milestone.all(in: settings.protocol), area: area, eventRegion: top,
+      gridRegion: grid,
+      reasonsArea: rest, eventLines: eventLines, reasonLines: reasons,
       sequences: sequences, selectedSequence: cell.sequence,
       isTruncated: preferredRows > availableRows)
   }
@@ -58,7 +61,7 @@ struct WhyDrawing: Drawing {
   private func drawWhyGrid(
     _ buffer: inout CellBuffer, _ layout: WhyLayout, _ replica: ReplicaID, _ cell: WhyCell
   ) {
-    let (region, milestones): (Region, [Milestone]) = (layout.grid, layout.milestones)
+    let (region, milestones): (Region, [Milestone]) = (layout.gridRegion, layout.milestones)
     let width = WhyLayout.cellWidth(region, milestones.count)
     func x(_ column: Int) -> Int { region.x + WhyLayout.labelWidth + column * width }
     buffer.put(" seq req", at: region.origin, style: .label, maxWidth: region.columns)
@@ -71,14 +74,14 @@ struct WhyDrawing: Drawing {
     for (row, number) in layout.sequences[list.visibleIndices].enumerated() {
       let n = SequenceNumber(number)
       let y = region.y + 1 + row
-      let digest =
+      let requestLabel =
         world.digest(at: n, of: replica).map(scene.shortRequestLabel) ?? text(glyphs.empty)
       let digestChanged = scene.hasChanged { $0.digest(at: n, of: replica) }
       buffer.put(
         [
           Span("\(number)".rightAligned(4) + "  "),
           Span(
-            String(digest.prefix(3)),
+            String(requestLabel.prefix(3)),
             Style(scene.role(of: world.digest(at: n, of: replica))).changed(if: digestChanged)),
         ], at: Position(x: region.x, y: y), maxWidth: region.columns)
       for (column, milestone) in milestones.enumerated() {
@@ -87,7 +90,7 @@ struct WhyDrawing: Drawing {
         let style = isChosen ? cellSpan.style.reverse : cellSpan.style
         // Apply the "changed" highlight to the value only, not to the brackets around it.
         let bracketStyle =
-          cellSpan.style.isFresh ? (isChosen ? Style.plain.reverse : .plain) : style
+          cellSpan.style.isRecentlyChanged ? (isChosen ? Style.plain.reverse : .plain) : style
         buffer.put(
           [
             Span(isChosen ? "[" : " ", bracketStyle), Span(cellSpan.text, style),
@@ -95,7 +98,7 @@ struct WhyDrawing: Drawing {
           ], at: Position(x: x(column), y: y), maxWidth: width)
       }
     }
-    scene.drawScrollArrows(&buffer, list.region, from: list.first, of: list.count)
+    scene.drawScrollArrows(&buffer, list.region, from: list.firstVisibleIndex, of: list.count)
   }
 
   /// Returns a cell such as `✓ 2/3`, showing whether the phase is reached and how many of the
@@ -109,7 +112,7 @@ struct WhyDrawing: Drawing {
     return Span(
       text(isReached ? glyphs.done : glyphs.empty)
         + (votes.map { " \(min($0.have, $0.need))/\($0.need)" } ?? ""),
-      (isReached ? Style.done : .plain).changed(if: isNew))
+      (isReached ? Style.success : .plain).changed(if: isNew))
   }
 
   /// Returns the votes received and needed for a phase; nil if the phase needs no votes or nothing
@@ -142,10 +145,10 @@ struct WhyDrawing: Drawing {
       [Span(key.leftAligned(6), Style(.key)), Span(": ", .label), Span(remedy.text, Style(.key))]
     }
     // Put the suggested command first, so that it is visible however long the explanation is.
-    if let first = answer.remedies.first {
+    if let first = answer.suggestedCommands.first {
       let caveat =
-        answer.isFirstRemedySufficient
-        ? [] : [Span("  (a first step, not enough by itself)", .quiet)]
+        answer.isFirstSuggestionSufficient
+        ? [] : [Span("  (a first step, not enough by itself)", .muted)]
       lines.append(remedySpans(first, "Enter") + caveat)
     }
     for line in answer.lines {
@@ -155,7 +158,7 @@ struct WhyDrawing: Drawing {
         .wrapped(width: max(width - indent.columns, 1))
       lines += wrappedLines.map { [Span(indent)] + $0 }
     }
-    lines += answer.remedies.dropFirst().map { remedySpans($0, "") }
+    lines += answer.suggestedCommands.dropFirst().map { remedySpans($0, "") }
     return lines
   }
 }
@@ -164,11 +167,11 @@ struct WhyDrawing: Drawing {
 struct WhyLayout {
   /// The protocol phases, one for each column of the grid.
   let milestones: [Milestone]
-  let area, event, grid: Region
+  let area, eventRegion, gridRegion: Region
   /// The region for the explanation, including the divider above it.
   let reasonsArea: Region
   let eventLines: [[Span]]
-  let reasons: [[Span]]
+  let reasonLines: [[Span]]
   let sequences: [Int]
   let selectedSequence: SequenceNumber
   let isTruncated: Bool
@@ -177,14 +180,14 @@ struct WhyLayout {
   static let labelWidth = 9
 
   /// How wide a cell of the grid is.
-  static func cellWidth(_ grid: Region, _ count: Int) -> Int {
-    max(min((grid.columns - labelWidth) / count, 16), 3)
+  static func cellWidth(_ grid: Region, _ columnCount: Int) -> Int {
+    max(min((grid.columns - labelWidth) / columnCount, 16), 3)
   }
 
   /// The rows of the grid below its heading, one for each sequence number.
   var sequenceList: ListViewport {
     ListViewport(
-      grid.inset(top: 1), count: sequences.count,
+      gridRegion.inset(top: 1), count: sequences.count,
       centring: sequences.firstIndex(of: selectedSequence.number) ?? 0
     )
   }
@@ -193,8 +196,9 @@ struct WhyLayout {
   /// column.
   func cell(at position: Position, chosen cell: WhyCell) -> WhyCell? {
     guard let row = sequenceList.index(at: position) else { return nil }
-    let column = (position.x - grid.x - Self.labelWidth) / Self.cellWidth(grid, milestones.count)
-    let isCell = position.x >= grid.x + Self.labelWidth && column < milestones.count
+    let column =
+      (position.x - gridRegion.x - Self.labelWidth) / Self.cellWidth(gridRegion, milestones.count)
+    let isCell = position.x >= gridRegion.x + Self.labelWidth && column < milestones.count
     return WhyCell(SequenceNumber(sequences[row]), isCell ? milestones[column] : cell.milestone)
   }
 }

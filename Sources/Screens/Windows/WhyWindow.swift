@@ -39,9 +39,12 @@ struct WhyWindow: Window {
   mutating func click(at position: Position, _ context: inout ActionContext) {
     let drawing: WhyDrawing = WhyDrawing(scene: context.scene, cachedAnswer: cache?.answer)
     guard
-      let clicked = drawing.whyLayout(context.layout.tabArea, cell).cell(at: position, chosen: cell)
+      let clickedCell = drawing.whyLayout(context.layout.tabArea, cell).cell(
+        at: position, chosen: cell)
     else { return }
-    (cell, context.cursor.sequence, context.cursor.focus) = (clicked, clicked.sequence, .replicas)
+    (cell, context.cursor.sequence, context.cursor.focus) = (
+      clickedCell, clickedCell.sequence, .replicas
+    )
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
@@ -52,10 +55,10 @@ struct WhyWindow: Window {
     case .right: move(right: 1, in: context.scene)
     case .pageUp, .pageDown: cell.scroll = min(max(cell.scroll + (key == .pageUp ? -3 : 3), 0), 200)
     case .enter:
-      if let remedy = cache?.answer.remedies.first {
-        context.request(.command(remedy))
+      if let suggestedCommand = cache?.answer.suggestedCommands.first {
+        context.request(.command(suggestedCommand))
       } else {
-        context.refuse("there is no suggested command to run")
+        context.showError("there is no suggested command to run")
       }
     default: return false
     }
@@ -87,16 +90,17 @@ struct WhyCell: Hashable, Sendable {
   /// Creates the cell for the replica's next sequence number to execute, at the first phase that it
   /// has not reached.
   init(for replica: ReplicaID, in world: World) {
-    let next = world.lastExecuted(of: replica).number + 1
+    let nextSequence = world.lastExecuted(of: replica).number + 1
     self.init(
-      SequenceNumber(min(next, world.queryableSequences(at: replica).upperBound)), at: replica,
+      SequenceNumber(min(nextSequence, world.queryableSequences(at: replica).upperBound)),
+      at: replica,
       in: world)
   }
 
   /// Selects the first phase that the sequence number has not reached at the replica.
   init(_ sequence: SequenceNumber, at replica: ReplicaID, in world: World) {
     let milestones = Milestone.all(in: world.settings.protocol)
-    let missing = milestones.first { !world.hasReached($0, sequence, at: replica) }
-    self.init(sequence, missing ?? .executed)
+    let firstUnreachedMilestone = milestones.first { !world.hasReached($0, sequence, at: replica) }
+    self.init(sequence, firstUnreachedMilestone ?? .executed)
   }
 }

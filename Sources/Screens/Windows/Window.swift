@@ -51,13 +51,16 @@ extension Window {
   /// this window describes.
   func allows(_ action: Action) -> Bool {
     switch action {
-    case .close, .quit, .help, .legend, .palette, .theme, .glyphs, .redraw, .mouse, .screenshot:
+    case .close, .quit, .help, .legend, .palette, .nextTheme, .toggleASCII, .redraw, .toggleMouse,
+      .screenshot:
       true
-    case .faults, .why, .state, .jumpMenu, .compare, .note, .watchExpressions, .invariants:
+    case .faultMenu, .explainProgress, .showReplicaState, .jumpMenu, .compareBranches, .addNote,
+      .watchExpressions, .invariants:
       !(self is HelpWindow)
-    case .focus, .nextPane, .previousPane: isAboutReplica
-    case .forward, .back, .skip, .first, .last, .pageBy, .next, .previous, .scrub, .advance,
-      .retreat,
+    case .selectReplica, .nextPane, .previousPane: isAboutReplica
+    case .forward, .back, .stepToSignificantEvent, .goToStart, .goToEnd, .pageBy, .next, .previous,
+      .scrub, .advance,
+      .previousLessonStop,
       .runOrPause, .runBackOrPause, .runFromStart, .faster, .slower, .nextBranch:
       isAboutStep
     default: false

@@ -11,11 +11,11 @@ package struct AttackSearch: SearchTotals {
 
   private let space: SearchSpace
   private let planLimit: Int
-  private var finished: (plans: Int, steps: Int) = (0, 0)
+  private var finishedCounts: (plans: Int, steps: Int) = (0, 0)
   /// The batch of plans that ``proceed()`` is working through, if any.
   private var batch: PlanBatch?
   /// The attack plans that reached the goal and have yet to be shortened.
-  private var successes: [(number: Int, plan: Plan)] = []
+  private var successfulPlans: [(number: Int, plan: Plan)] = []
   private var minimiser: PlanMinimiser?
   private var isOutOfTime: Bool = false
 
@@ -30,18 +30,18 @@ package struct AttackSearch: SearchTotals {
       throw CommandError("the goal is already true at this step, so there is nothing to search for")
     }
     space = SearchSpace(for: goal, from: world, limits: limits)
-    planLimit = limits.plans ?? .max
+    planLimit = limits.planLimit ?? .max
   }
 
   package static let batchSize: Int = PlanBatch.size
 
   package var goal: Condition { space.goal }
-  package var planCount: Int { finished.plans + (batch?.planCount ?? 0) }
+  package var planCount: Int { finishedCounts.plans + (batch?.planCount ?? 0) }
   /// The number of events and commands simulated in all attack plans so far.
-  package var stepCount: Int { finished.steps + (batch?.stepCount ?? 0) }
-  package var isMinimising: Bool { minimiser != nil || !successes.isEmpty }
+  package var stepCount: Int { finishedCounts.steps + (batch?.stepCount ?? 0) }
+  package var isMinimising: Bool { minimiser != nil || !successfulPlans.isEmpty }
   package var isOver: Bool {
-    !isMinimising && (attack != nil || finished.plans >= planLimit || isOutOfTime)
+    !isMinimising && (attack != nil || finishedCounts.plans >= planLimit || isOutOfTime)
   }
 
   /// Runs the next attack plan or, once a plan has reached the goal, tests one shortened version of
@@ -49,11 +49,11 @@ package struct AttackSearch: SearchTotals {
   package mutating func proceed() {
     guard !isOver else { return }
     guard !isMinimising else { return minimise() }
-    var current: PlanBatch =
-      batch ?? PlanBatch(finished.plans / PlanBatch.size, of: planLimit, seed: space.seed)
-    current.tryNextPlan(in: space)
-    batch = current.isOver ? nil : current
-    if current.isOver { record(current) }
+    var currentBatch: PlanBatch =
+      batch ?? PlanBatch(finishedCounts.plans / PlanBatch.size, of: planLimit, seed: space.seed)
+    currentBatch.tryNextPlan(in: space)
+    batch = currentBatch.isOver ? nil : currentBatch
+    if currentBatch.isOver { record(currentBatch) }
   }
 
   /// Stops trying new plans; ``proceed()`` still minimises the plans that have succeeded.
@@ -68,8 +68,9 @@ package struct AttackSearch: SearchTotals {
     until isOutOfTime: @escaping (AttackSearch) -> Bool = { _ in false }
   ) {
     let (space, planLimit): (SearchSpace, Int) = (space, planLimit)
-    let batches: StrideTo<Int> = shard.units(below: (planLimit - 1) / PlanBatch.size + 1)
-    run(batches, jobs: jobs, until: isOutOfTime) { index, isCancelled in
+    let batchIndices: StrideTo<Int> = shard.workUnitIndices(
+      below: (planLimit - 1) / PlanBatch.size + 1)
+    run(batchIndices, jobs: jobs, until: isOutOfTime) { index, isCancelled in
       var batch: PlanBatch = PlanBatch(index, of: planLimit, seed: space.seed)
       repeat {
         batch.tryNextPlan(in: space)
@@ -80,23 +81,25 @@ package struct AttackSearch: SearchTotals {
     while !isOver { proceed() }
   }
 
-  static func endsSearch(_ batch: PlanBatch) -> Bool { !batch.successes.isEmpty }
+  static func endsSearch(_ batch: PlanBatch) -> Bool { !batch.successfulPlans.isEmpty }
 
   mutating func record(_ batch: PlanBatch) {
-    finished = (finished.plans + batch.planCount, finished.steps + batch.stepCount)
-    successes += batch.successes
+    finishedCounts = (
+      finishedCounts.plans + batch.planCount, finishedCounts.steps + batch.stepCount
+    )
+    successfulPlans += batch.successfulPlans
   }
 
   private mutating func minimise() {
-    guard var current = minimiser else {
-      let (number, plan): (Int, Plan) = successes.removeFirst()
-      minimiser = PlanMinimiser(plan, planNumber: number, in: space)
+    guard var currentMinimiser = minimiser else {
+      let (planNumber, plan): (Int, Plan) = successfulPlans.removeFirst()
+      minimiser = PlanMinimiser(plan, planNumber: planNumber, in: space)
       return
     }
-    current.tryShorterPlan(in: space)
-    minimiser = current.isOver ? nil : current
-    guard current.isOver else { return }
-    let minimisedAttack: Attack = current.attack
+    currentMinimiser.tryShorterPlan(in: space)
+    minimiser = currentMinimiser.isOver ? nil : currentMinimiser
+    guard currentMinimiser.isOver else { return }
+    let minimisedAttack: Attack = currentMinimiser.attack
     if attack.map({
       (minimisedAttack.moveCount, minimisedAttack.steps.count) < ($0.moveCount, $0.steps.count)
     }) ?? true {

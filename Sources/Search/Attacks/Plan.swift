@@ -39,7 +39,7 @@ struct Plan: Hashable, Sendable {
     /// forced timeouts, and the timeouts themselves.
     ///
     /// No simulated time passes between them.
-    static let (beforeTimeouts, timeouts): (Int, Int) = (-2, -1)
+    static let (beforeTimeoutsTick, timeoutsTick): (Int, Int) = (-2, -1)
   }
 
   /// One fault, view change or request, which may take several commands.

@@ -14,7 +14,7 @@ struct PlanBatch: Sendable {
   private(set) var planCount: Int = 0
   /// The number of events and commands that the batch's plans have simulated.
   private(set) var stepCount: Int = 0
-  private(set) var successes: [(number: Int, plan: Plan)] = []
+  private(set) var successfulPlans: [(number: Int, plan: Plan)] = []
 
   private let planNumbers: Range<Int>
   private var random: RandomSource
@@ -23,26 +23,27 @@ struct PlanBatch: Sendable {
   private var nearMiss: (seeds: PlanSeeds, score: Int)?
 
   /// Creates batch number `index` of a search that tries `total` plans.
-  init(_ index: Int, of total: Int, seed: UInt64) {
-    planNumbers = index * Self.size..<index * Self.size + min(Self.size, total - index * Self.size)
+  init(_ index: Int, of totalPlanCount: Int, seed: UInt64) {
+    planNumbers =
+      index * Self.size..<index * Self.size + min(Self.size, totalPlanCount - index * Self.size)
     var mixer: RandomSource = RandomSource(seed)
-    mixer = RandomSource(mixer.seed() &+ UInt64(index))
-    random = RandomSource(mixer.seed())
+    mixer = RandomSource(mixer.nextSeed() &+ UInt64(index))
+    random = RandomSource(mixer.nextSeed())
   }
 
-  var isOver: Bool { planCount == planNumbers.count || successes.count == Self.maxSuccesses }
+  var isOver: Bool { planCount == planNumbers.count || successfulPlans.count == Self.maxSuccesses }
 
   mutating func tryNextPlan(in space: SearchSpace) {
-    let number: Int = planNumbers.lowerBound + planCount
-    let (plan, run): (Plan, PlanRun) = playPlan(number, in: space)
+    let planIndex: Int = planNumbers.lowerBound + planCount
+    let (plan, run): (Plan, PlanRun) = playPlan(planIndex, in: space)
     planCount += 1
-    stepCount += run.world.step - space.start.world.step
-    if run.isSuccess { successes.append((number + 1, plan)) }
+    stepCount += run.world.step - space.initialRun.world.step
+    if run.isSuccess { successfulPlans.append((planIndex + 1, plan)) }
   }
 
-  private mutating func playPlan(_ number: Int, in space: SearchSpace) -> (Plan, PlanRun) {
-    if number < SearchSpace.faultFreePlanCount {
-      let plan: Plan = space.plansWithoutFaults[number]
+  private mutating func playPlan(_ planIndex: Int, in space: SearchSpace) -> (Plan, PlanRun) {
+    if planIndex < SearchSpace.faultFreePlanCount {
+      let plan: Plan = space.plansWithoutFaults[planIndex]
       return (plan, space.play(plan))
     }
     let seeds: PlanSeeds =
@@ -50,7 +51,7 @@ struct PlanBatch: Sendable {
       ? nearMiss?.seeds.mutated(&random) ?? PlanSeeds(&random) : PlanSeeds(&random)
     let (plan, run): (Plan, PlanRun) = space.play(seeds)
     let violations: ArraySlice<Violation> = run.world.violations.dropFirst(
-      space.start.world.violations.count)
+      space.initialRun.world.violations.count)
     if let score = violations.map(\.invariant.nearMissScore).max(), score >= nearMiss?.score ?? 0 {
       nearMiss = (seeds, score)
     }

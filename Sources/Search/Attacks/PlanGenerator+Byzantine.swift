@@ -7,19 +7,19 @@ extension PlanGenerator {
   /// favouring primaries.
   func drawByzantineReplicas(atMost limit: Int) -> [ReplicaID] {
     var random: RandomSource = seeds[.byzantineReplicas]
-    var chosen: [ReplicaID] = Array(
-      opening.members.filter(opening.run.world.isFaulty).prefix(limit))
-    guard random.chance(55) else { return chosen }
+    var chosenReplicas: [ReplicaID] = Array(
+      startingState.members.filter(startingState.run.world.isFaulty).prefix(limit))
+    guard random.chance(55) else { return chosenReplicas }
     let count: Int = min(
-      random.chance(75) ? limit : random.number(0...limit), opening.members.count)
-    while chosen.count < count {
+      random.chance(75) ? limit : random.number(0...limit), startingState.members.count)
+    while chosenReplicas.count < count {
       let replica: ReplicaID =
         random.chance(50)
-        ? opening.primary(at: random.number(0...viewChangeCount))
-        : random.element(of: opening.members)
-      if !chosen.contains(replica) { chosen.append(replica) }
+        ? startingState.primary(at: random.number(0...viewChangeCount))
+        : random.element(of: startingState.members)
+      if !chosenReplicas.contains(replica) { chosenReplicas.append(replica) }
     }
-    return chosen
+    return chosenReplicas
   }
 
   /// Gives the Byzantine replicas random faults that fit their roles (primary or backup) in this
@@ -30,7 +30,7 @@ extension PlanGenerator {
     where random.chance(75) {
       let stage: Int = random.chance(70) ? 0 : random.number(0...viewChangeCount)
       let stagesAsPrimary: [Int] = (stage...viewChangeCount).filter {
-        opening.primary(at: $0) == replica
+        startingState.primary(at: $0) == replica
       }
       let wantsViewChange: Bool = viewChangeCount > 0 && random.chance(60)
       let kinds: [FaultKind] = FaultKind.all(under: settings).filter { kind in
@@ -44,7 +44,7 @@ extension PlanGenerator {
         }
       }
       let randomFault: FaultSpecification = random.faultSpecification(
-        random.element(of: kinds), in: opening.run.world)
+        random.element(of: kinds), in: startingState.run.world)
       // The random recipient list holds only replicas, so ignore it for `lie-to-clients`, which
       // affects messages to clients.
       let recipients: [Principal]? =
@@ -53,7 +53,7 @@ extension PlanGenerator {
       let fault: FaultSpecification = FaultSpecification(
         randomFault.kind, randomFault.parameter,
         target: FaultTarget(to: recipients?.isEmpty == true ? nil : recipients))
-      add([.misbehave(replica, fault)], in: stage, at: Plan.Action.beforeTimeouts)
+      addFault([.misbehave(replica, fault)], in: stage, at: Plan.Action.beforeTimeoutsTick)
     }
   }
 
@@ -61,33 +61,38 @@ extension PlanGenerator {
   mutating func addConflictingMessages(in stage: Int) {
     guard !byzantineReplicas.isEmpty else { return }
     var random: RandomSource = seeds[.requestAssignments, stage]
-    let sequence: SequenceNumber = random.element(of: opening.openSequences)
-    let isSplit: Bool = byzantineReplicas.contains(opening.primary(at: stage)) && random.chance(65)
+    let sequence: SequenceNumber = random.element(of: startingState.openSequences)
+    let primaryEquivocates: Bool =
+      byzantineReplicas.contains(startingState.primary(at: stage)) && random.chance(65)
     let assignments: RequestAssignments = drawAssignments(
-      isSplit: isSplit || random.chance(10), &random)
+      isSplit: primaryEquivocates || random.chance(10), &random)
     random = seeds[.forgery, stage]
     for replica in byzantineReplicas {
-      let proposes: Bool = replica == opening.primary(at: stage) ? isSplit : random.chance(5)
-      if stage == 0, random.chance(proposes ? 15 : 3) {
-        add([twin(replica, assignments)], in: 0, at: Plan.Action.beforeTimeouts)
+      let sendsProposals: Bool =
+        replica == startingState.primary(at: stage) ? primaryEquivocates : random.chance(5)
+      if stage == 0, random.chance(sendsProposals ? 15 : 3) {
+        addFault([twinCommand(replica, assignments)], in: 0, at: Plan.Action.beforeTimeoutsTick)
       } else if !settings.protocol.hasCertificates {
-        guard proposes else { continue }
+        guard sendsProposals else { continue }
         // The `equivocate` command can list specific requests only for the current primary, so they
         // are listed only in stage 0.
-        let shares: [Equivocation.Share] = (0..<(stage == 0 ? 2 : 0)).map { requestIndex in
+        let shares: [Equivocation.GroupProposal] = (0..<(stage == 0 ? 2 : 0)).map { requestIndex in
           .init(
-            opening.competingRequests[requestIndex].name,
+            startingState.competingRequests[requestIndex].name,
             assignments.filter { $0.requestIndex == requestIndex }.map(\.replica))
         }
         guard !shares.contains(where: \.replicas.isEmpty) else { continue }
-        add([.equivocate(replica, Equivocation(shares: shares, votes: true))], in: stage, at: 0)
-      } else if proposes {
+        addFault(
+          [.equivocate(replica, Equivocation(shares: shares, votes: true))], in: stage, at: 0)
+      } else if sendsProposals {
         addProposals(by: replica, to: assignments, at: sequence, in: stage, &random)
-      } else if random.chance(isSplit ? 70 : 25) {
+      } else if random.chance(primaryEquivocates ? 70 : 25) {
         let kinds: [Message.Kind] = random.chance(50) ? [.prepare, .commit] : [.commit]
-        let targets: RequestAssignments =
-          isSplit ? assignments : assignments.filter { _ in random.chance(60) }
-        add(forge(kinds, by: replica, to: targets, at: sequence, in: stage), in: stage, at: 0)
+        let voteAssignments: RequestAssignments =
+          primaryEquivocates ? assignments : assignments.filter { _ in random.chance(60) }
+        addFault(
+          forgeCommands(kinds, by: replica, to: voteAssignments, at: sequence, in: stage),
+          in: stage, at: 0)
       }
     }
   }
@@ -98,10 +103,12 @@ extension PlanGenerator {
 
   private func drawAssignments(isSplit: Bool, _ random: inout RandomSource) -> RequestAssignments {
     let commonRequestIndex: Int = random.chance(70) ? 0 : 1
-    let assignments: RequestAssignments = opening.members.filter { !byzantineReplicas.contains($0) }
-      .map {
-        ($0, isSplit ? random.below(2) : commonRequestIndex)
-      }
+    let assignments: RequestAssignments = startingState.members.filter {
+      !byzantineReplicas.contains($0)
+    }
+    .map {
+      ($0, isSplit ? random.integerBelow(2) : commonRequestIndex)
+    }
     // Sort by request, because requests are labelled A, B, … in the order in which they are
     // proposed.
     return assignments.sorted { $0.requestIndex < $1.requestIndex }
@@ -117,34 +124,37 @@ extension PlanGenerator {
   ) {
     let kinds: [Message.Kind] =
       random.chance(50) ? [.prePrepare, .prepare, .commit] : [.prePrepare, .commit]
-    let view: View = opening.view(at: stage)
+    let view: View = startingState.view(at: stage)
     let withholdPrePrepares: Command = .misbehave(
       replica,
       FaultSpecification(.withhold, .message(.prePrepare), target: FaultTarget(views: view...view)))
-    let forgeries: [Command] = forge(kinds, by: replica, to: assignments, at: sequence, in: stage)
-    add(
-      (replica == opening.primary(at: stage) ? [withholdPrePrepares] : []) + forgeries, in: stage,
+    let forgeries: [Command] = forgeCommands(
+      kinds, by: replica, to: assignments, at: sequence, in: stage)
+    addFault(
+      (replica == startingState.primary(at: stage) ? [withholdPrePrepares] : []) + forgeries,
+      in: stage,
       at: 0)
     guard random.chance(25) else { return }
     let secondAssignments: RequestAssignments = drawAssignments(isSplit: true, &random)
     let tick: Int = randomTick(in: stage, &random)
-    add(
-      forge(kinds, by: replica, to: secondAssignments, at: sequence, in: stage), in: stage, at: tick
+    addFault(
+      forgeCommands(kinds, by: replica, to: secondAssignments, at: sequence, in: stage), in: stage,
+      at: tick
     )
   }
 
-  private func forge(
+  private func forgeCommands(
     _ kinds: [Message.Kind], by sender: ReplicaID, to assignments: RequestAssignments,
     at sequence: SequenceNumber,
     in stage: Int
   ) -> [Command] {
-    let view: View = opening.view(at: stage)
+    let view: View = startingState.view(at: stage)
     return kinds.flatMap { kind in
       assignments.map { replica, requestIndex in
-        let name: RequestName = opening.competingRequests[requestIndex].name
+        let name: RequestName = startingState.competingRequests[requestIndex].name
         // A client cannot have two requests pending, so the null request replaces its second one.
         let isQueued: Bool =
-          requestIndex > 0 && name.client == opening.competingRequests[0].name.client
+          requestIndex > 0 && name.client == startingState.competingRequests[0].name.client
         let digest: DigestName = isQueued ? .null : .requests([name])
         let content: Forgery.Content =
           switch kind {
@@ -159,10 +169,10 @@ extension PlanGenerator {
 
   /// Returns a command that runs the replica as two copies, each connected to one group of replicas
   /// and that group's client.
-  private func twin(_ replica: ReplicaID, _ assignments: RequestAssignments) -> Command {
+  private func twinCommand(_ replica: ReplicaID, _ assignments: RequestAssignments) -> Command {
     let groups: [[Principal]] = (0..<2).map { requestIndex in
       assignments.filter { $0.requestIndex == requestIndex }.map { .replica($0.replica) }
-        + [.client(opening.competingRequests[requestIndex].name.client)]
+        + [.client(startingState.competingRequests[requestIndex].name.client)]
     }
     return .twin(replica, groups)
   }

@@ -6,27 +6,28 @@ internal import Simulation
 extension PlanGenerator {
   mutating func addRequests() {
     var random: RandomSource = seeds[.requests]
-    let first: Opening.CompetingRequest = opening.competingRequests[0]
-    let clientView: View = opening.run.world.clients[first.name.client.index].view
-    let isMisdirected: Bool = settings.primary(of: clientView) != opening.primary(at: 0)
+    let firstRequest: StartingState.CompetingRequest = startingState.competingRequests[0]
+    let clientView: View = startingState.run.world.clients[firstRequest.name.client.index].view
+    let clientKnowsWrongPrimary: Bool =
+      settings.primary(of: clientView) != startingState.primary(at: 0)
     let commands: [Command] = sendCommands(
-      0, toAll: isMisdirected || (first.isSent && random.chance(20)))
-    addMove(commands.map { (0, Plan.Action.timeouts, $0) }, isCounted: false)
-    for index in opening.competingRequests.indices.dropFirst()
+      0, toAll: clientKnowsWrongPrimary || (firstRequest.isSent && random.chance(20)))
+    addMove(commands.map { (0, Plan.Action.timeoutsTick, $0) }, isCounted: false)
+    for index in startingState.competingRequests.indices.dropFirst()
     where index == 1 || viewChangeCount > 1 {
       addMove(competingRequestCommands(index, &random), isCounted: false)
     }
     for _ in 0..<2 where random.chance(settings.hasFastReads ? 60 : 5) {
-      let client: ClientID = random.element(of: opening.competingRequests).name.client
+      let client: ClientID = random.element(of: startingState.competingRequests).name.client
       let stage: Int = random.number(0...viewChangeCount)
       let request: Command = .request(
         client, settings.hasFastReads ? .get(key: "x") : .append(key: "x", value: "z"))
       addMove([(stage, randomTick(in: stage, &random), request)], isCounted: false)
     }
     if random.chance(3) {
-      let client: ClientID = random.element(of: opening.competingRequests).name.client
-      let fault: Command = .misbehaveClient(client, random.clientFault(in: opening.run.world))
-      add([fault], in: 0, at: Plan.Action.beforeTimeouts)
+      let client: ClientID = random.element(of: startingState.competingRequests).name.client
+      let fault: Command = .misbehaveClient(client, random.clientFault(in: startingState.run.world))
+      addFault([fault], in: 0, at: Plan.Action.beforeTimeoutsTick)
     }
   }
 
@@ -37,24 +38,24 @@ extension PlanGenerator {
   {
     let stage: Int = min(index, viewChangeCount)
     var commands: [Command] = sendCommands(index, toAll: true)
-    let roll: Int = random.below(100)
+    let roll: Int = random.integerBelow(100)
     if stage > 0, roll < 25 || index > 1 {
       let tick: Int =
-        random.chance(50) ? Plan.Action.beforeTimeouts : randomTick(in: stage, &random)
+        random.chance(50) ? Plan.Action.beforeTimeoutsTick : randomTick(in: stage, &random)
       return commands.map { (stage, tick, $0) }
     }
     if stage > 0 {
-      let client: Principal = .client(opening.competingRequests[index].name.client)
-      let laterPrimary: Principal = .replica(opening.primary(at: stage))
+      let client: Principal = .client(startingState.competingRequests[index].name.client)
+      let laterPrimary: Principal = .replica(startingState.primary(at: stage))
       commands.append(
         .deliver(.described(.request, from: client, to: laterPrimary, view: nil, sequence: nil)))
     }
     if stage > 0, roll < 80 {
-      let currentPrimary: Principal = .replica(opening.primary(at: 0))
+      let currentPrimary: Principal = .replica(startingState.primary(at: 0))
       commands.insert(
         .cut(LinkPattern(from: nil, to: currentPrimary, only: MessageFilter(.request))), at: 0)
     }
-    return commands.map { (0, Plan.Action.timeouts, $0) }
+    return commands.map { (0, Plan.Action.timeoutsTick, $0) }
   }
 
   /// Returns the commands that make a client send a competing request.
@@ -62,7 +63,7 @@ extension PlanGenerator {
   /// With `toAll`, the client's timer is fired too, which sends the request to all replicas
   /// (section 4.1).
   private func sendCommands(_ index: Int, toAll: Bool) -> [Command] {
-    let request: Opening.CompetingRequest = opening.competingRequests[index]
+    let request: StartingState.CompetingRequest = startingState.competingRequests[index]
     // The result of `append` shows the order of execution.
     let operation: Operation = .append(key: "x", value: ["a", "b", "c"][index])
     return (request.isSent ? [] : [.request(request.name.client, operation)])

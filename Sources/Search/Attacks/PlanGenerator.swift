@@ -9,7 +9,7 @@ internal import Simulation
 /// depend on which rules are disabled.
 struct PlanGenerator {
   let seeds: PlanSeeds
-  let opening: Opening
+  let startingState: StartingState
   let settings: Settings
   let viewChangeCount: Int
   /// The replicas that this plan may make Byzantine.
@@ -27,10 +27,11 @@ struct PlanGenerator {
   /// Returns the attack plan that `seeds` determine, without the preparatory commands that lead to
   /// `startingState`.
   static func plan(
-    from seeds: PlanSeeds, after opening: Opening, maxMoves: Int, maxByzantine: Int
+    from seeds: PlanSeeds, after startingState: StartingState, maxMoves: Int, maxByzantine: Int
   ) -> Plan {
-    let remainingMoves: Int = maxMoves - opening.moveCount
-    var generator: PlanGenerator = PlanGenerator(seeds, opening, maxViewChanges: remainingMoves)
+    let remainingMoves: Int = maxMoves - startingState.moveCount
+    var generator: PlanGenerator = PlanGenerator(
+      seeds, startingState, maxViewChanges: remainingMoves)
     generator.byzantineReplicas = generator.drawByzantineReplicas(atMost: maxByzantine)
     generator.addRequests()
     generator.addByzantineFaults()
@@ -44,11 +45,13 @@ struct PlanGenerator {
     return generator.plan(maxFaults: remainingMoves - generator.viewChangeCount)
   }
 
-  private init(_ seeds: PlanSeeds, _ opening: Opening, maxViewChanges: Int) {
-    (self.seeds, self.opening, settings) = (seeds, opening, opening.run.world.settings)
+  private init(_ seeds: PlanSeeds, _ startingState: StartingState, maxViewChanges: Int) {
+    (self.seeds, self.startingState, settings) = (
+      seeds, startingState, startingState.run.world.settings
+    )
     var random: RandomSource = seeds[.viewChangeCount]
     let count: Int =
-      switch random.below(100) {
+      switch random.integerBelow(100) {
       case ..<15: 0
       case ..<65: 1
       case ..<92: 2
@@ -61,9 +64,9 @@ struct PlanGenerator {
   }
 
   private func plan(maxFaults: Int) -> Plan {
-    var random: RandomSource = seeds[.excessMoves]
-    let dropped: [Plan.Move] = random.sample(faults.count - maxFaults, of: faults)
-    var plan: Plan = Plan(stages: stages).filter { !dropped.contains($0.move) }
+    var random: RandomSource = seeds[.droppedFaults]
+    let droppedFaults: [Plan.Move] = random.sample(faults.count - maxFaults, of: faults)
+    var plan: Plan = Plan(stages: stages).filter { !droppedFaults.contains($0.move) }
     for index in plan.stages.indices { plan.stages[index].actions.sort { $0.tick < $1.tick } }
     return plan
   }
@@ -71,13 +74,13 @@ struct PlanGenerator {
   // MARK: Adding moves
 
   /// Adds one fault that consists of the given commands.
-  mutating func add(_ commands: [TimedCommand]) {
+  mutating func addFault(_ commands: [TimedCommand]) {
     if !commands.isEmpty { faults.append(addMove(commands, isCounted: true)) }
   }
 
   /// Adds one fault whose commands all run at the same tick.
-  mutating func add(_ commands: [Command], in stage: Int, at tick: Int) {
-    add(commands.map { (stage, tick, $0) })
+  mutating func addFault(_ commands: [Command], in stage: Int, at tick: Int) {
+    addFault(commands.map { (stage, tick, $0) })
   }
 
   @discardableResult
@@ -108,33 +111,35 @@ struct PlanGenerator {
   ///   - unblockedReplicas: The only replicas that received all votes of the old view. The view
   ///     change is most likely to go wrong if one of them is cut off.
   private mutating func addViewChange(to stage: Int, unblockedReplicas: [ReplicaID]) {
-    let (view, primary): (View, ReplicaID) = (opening.view(at: stage), opening.primary(at: stage))
-    var candidates: [ReplicaID] = opening.members.filter { $0 != primary }
+    let (view, primary): (View, ReplicaID) = (
+      startingState.view(at: stage), startingState.primary(at: stage)
+    )
+    var candidates: [ReplicaID] = startingState.members.filter { $0 != primary }
     var random: RandomSource = seeds[.excludedReplica, stage]
     if random.chance(75), !candidates.isEmpty {
       let preferredCandidates: [ReplicaID] = unblockedReplicas.filter(candidates.contains)
-      let excluded: ReplicaID = random.element(
+      let excludedReplica: ReplicaID = random.element(
         of: preferredCandidates.isEmpty || random.chance(40) ? candidates : preferredCandidates)
       let isIsolated: Bool = random.chance(70)
       let filter: MessageFilter = MessageFilter(
         isIsolated ? nil : settings.protocol.viewChangeVoteKind, views: view...view)
       let links: LinkPattern = LinkPattern(
-        from: .replica(excluded), to: nil, bothWays: isIsolated, only: filter)
-      add([.cut(links)], in: stage, at: Plan.Action.beforeTimeouts)
-      if isIsolated { candidates.removeAll { $0 == excluded } }
+        from: .replica(excludedReplica), to: nil, bothWays: isIsolated, only: filter)
+      addFault([.cut(links)], in: stage, at: Plan.Action.beforeTimeoutsTick)
+      if isIsolated { candidates.removeAll { $0 == excludedReplica } }
     }
     random = seeds[.timeouts, stage]
     if random.chance(25) { stages[stage - 1].end = .atTick(randomTick(in: stage - 1, &random)) }
     // In Multi-Paxos only the next leader times out, because each replica that timed out would
     // start a ballot of its own.
-    let timedOut: [ReplicaID] =
+    let timedOutReplicas: [ReplicaID] =
       settings.protocol.hasBallots
       ? [primary]
       : random.sample(
         random.chance(50) ? settings.members.cluster.weakQuorum : .max,
         of: (candidates + [primary]).sorted())
     addMove(
-      timedOut.map { (stage, Plan.Action.timeouts, .fire(.replica($0), .viewChange)) },
+      timedOutReplicas.map { (stage, Plan.Action.timeoutsTick, .fire(.replica($0), .viewChange)) },
       isCounted: true, unlessInView: view)
   }
 
@@ -144,16 +149,16 @@ struct PlanGenerator {
     var random: RandomSource = seeds[.restarts, stage]
     if random.chance(3) {
       let tick: Int = randomTick(in: stage, &random)
-      return add([.crash(random.element(of: opening.members))], in: stage, at: tick)
+      return addFault([.crash(random.element(of: startingState.members))], in: stage, at: tick)
     }
     guard random.chance(stage == 0 ? 8 : 45) else { return }
     let tick: Int =
       stage == 0 || random.chance(20)
-      ? randomTick(in: stage, &random) : random.element(of: [Plan.Action.beforeTimeouts, 0])
-    for replica in random.sample(random.element(of: [1, 2, 2, 3]), of: opening.members) {
+      ? randomTick(in: stage, &random) : random.element(of: [Plan.Action.beforeTimeoutsTick, 0])
+    for replica in random.sample(random.element(of: [1, 2, 2, 3]), of: startingState.members) {
       // Only a protocol with recovery tolerates a lost disk.
       let losesDisk: Bool = settings.protocol.hasRecovery && random.chance(50)
-      add(
+      addFault(
         [.crash(replica), losesDisk ? .restartEmpty(replica) : .restart(replica)], in: stage,
         at: tick)
     }

@@ -30,14 +30,14 @@ struct PlanMinimiser: Sendable {
 
   /// The shortest attack so far.
   var attack: Attack {
-    let countedMoves: Int = shortestRun.performedActions.moves.count(where: \.isCounted)
+    let moveCount: Int = shortestRun.performedActions.moves.count(where: \.isCounted)
     // A link cut that only keeps a request from the primary is normally not counted. Count it if
     // the attack has no other fault or view change.
-    let isBlocking: Bool = shortestRun.performedActions.contains {
+    let hasLinkCut: Bool = shortestRun.performedActions.contains {
       if case .cut = $0.command { true } else { false }
     }
     return Attack(
-      goal: goal, steps: shortestRun.steps, moveCount: max(countedMoves, isBlocking ? 1 : 0),
+      goal: goal, steps: shortestRun.steps, moveCount: max(moveCount, hasLinkCut ? 1 : 0),
       planNumber: planNumber)
   }
 
@@ -49,14 +49,14 @@ struct PlanMinimiser: Sendable {
       debugger = DeltaDebugger(removableUnits)
       return
     }
-    let kept: Set<Plan.Action> = Set(candidate.joined())
+    let keptActions: Set<Plan.Action> = Set(candidate.joined())
     let isCommandPass: Bool = passes.first == .commands
-    let shorter: Plan = plan.filter {
-      kept.contains($0) || isCommandPass && $0.command.isEssentialToMove
+    let shorterPlan: Plan = plan.filter {
+      keptActions.contains($0) || isCommandPass && $0.command.isEssentialToMove
     }
-    let run: PlanRun = space.play(shorter)
+    let run: PlanRun = space.play(shorterPlan)
     guard run.isSuccess else { return debugger.reject() }
-    (plan, shortestRun) = (shorter, run)
+    (plan, shortestRun) = (shorterPlan, run)
     debugger.accept(removableUnits)
   }
 
@@ -67,8 +67,10 @@ struct PlanMinimiser: Sendable {
       return actions.moves.map { move in actions.filter { $0.move == move } }
     }
     // Identical actions, such as repeated preparatory requests, are kept or removed together.
-    var seen: Set<Plan.Action> = []
-    return actions.filter { !$0.command.isEssentialToMove && seen.insert($0).inserted }.map { [$0] }
+    var seenActions: Set<Plan.Action> = []
+    return actions.filter { !$0.command.isEssentialToMove && seenActions.insert($0).inserted }.map {
+      [$0]
+    }
   }
 }
 

@@ -19,7 +19,7 @@ struct PlanRun: Sendable {
   /// The requested limit on simultaneously faulty replicas; the cluster's f is used instead if f is
   /// larger.
   private let maxFaulty: Int
-  private let faultyAtStart: Int
+  private let initialFaultCount: Int
   /// The simulation step at which the run is abandoned if the plan's current stage has not ended.
   private var stepLimit: Int = .max
 
@@ -30,15 +30,15 @@ struct PlanRun: Sendable {
 
   init(from world: World, goal: Condition, maxFaulty: Int) {
     self.world = world.trialCopy(for: goal)
-    (self.goal, self.maxFaulty, faultyAtStart) = (goal, maxFaulty, world.faultCount)
+    (self.goal, self.maxFaulty, initialFaultCount) = (goal, maxFaulty, world.faultCount)
   }
 
   /// Whether the goal holds, and a reconfiguration has not left too many faulty members.
-  var isSuccess: Bool { hasReachedGoal && world.faultCount <= max(faultLimit, faultyAtStart) }
+  var isSuccess: Bool { hasReachedGoal && world.faultCount <= max(faultLimit, initialFaultCount) }
 
   private var faultLimit: Int { max(maxFaulty, world.cluster.faultsTolerated) }
   private var isOver: Bool { hasReachedGoal || isAbandoned }
-  private var tickLength: Int { (world.configuration.mostLatency.microseconds + 1) / 2 }
+  private var tickMicroseconds: Int { (world.configuration.mostLatency.microseconds + 1) / 2 }
 
   /// Runs the stages of `plan`, starting from the current state.
   mutating func play(_ plan: Plan) {
@@ -46,22 +46,22 @@ struct PlanRun: Sendable {
   }
 
   private mutating func play(_ stage: Plan.Stage) {
-    let size: Int = world.cluster.replicaCount
-    stepLimit = world.step + max(1_000, 50 * size * size)
+    let replicaCount: Int = world.cluster.replicaCount
+    stepLimit = world.step + max(1_000, 50 * replicaCount * replicaCount)
     var tick: Int = 0
     for action in stage.actions {
-      run(microseconds: (action.tick - tick) * tickLength)
+      run(microseconds: (action.tick - tick) * tickMicroseconds)
       tick = max(tick, action.tick)
       perform(action)
     }
     let timeout: Int = world.settings.viewChangeTimeout.microseconds
     switch stage.end {
     case .whenQuiet: runUntilQuiet()
-    case .atTick(let lastTick): run(microseconds: (lastTick - tick) * tickLength)
+    case .atTick(let lastTick): run(microseconds: (lastTick - tick) * tickMicroseconds)
     case .afterTimeouts(let count): run(microseconds: count * timeout)
     case .whenAnswered:
       runUntilQuiet()
-      for _ in 0..<16 where world.clients.contains(where: { $0.outstanding != nil }) {
+      for _ in 0..<16 where world.clients.contains(where: { $0.outstandingRequest != nil }) {
         run(microseconds: timeout / 2)
         runUntilQuiet()
       }
@@ -80,38 +80,40 @@ struct PlanRun: Sendable {
       return world.viewStatus(of: replica).map { $0.view < view } ?? false
     }
     guard let replica = action.command.faultyReplica else { return true }
-    let correct: [ReplicaID] = world.correct
-    return !correct.contains(replica) || world.cluster.replicaCount - correct.count < faultLimit
+    let correctReplicas: [ReplicaID] = world.correctReplicas
+    return !correctReplicas.contains(replica)
+      || world.cluster.replicaCount - correctReplicas.count < faultLimit
   }
 
   private mutating func runUntilQuiet() {
     for _ in 0..<Self.maxTicksUntilQuiet {
       guard !isOver, world.hasImminentMessage else { return }
-      run(microseconds: tickLength)
+      run(microseconds: tickMicroseconds)
     }
   }
 
   /// Advances time and records a `run` command, merging it with a directly preceding `run`.
   private mutating func run(microseconds: Int) {
     guard microseconds > 0, !isOver else { return }
-    var total: Duration = Duration(microseconds: microseconds)
-    let end: Instant = world.now + total
+    var totalDuration: Duration = Duration(microseconds: microseconds)
+    let end: Instant = world.now + totalDuration
     let result: World.StopReason = world.processEvents(
       dueBy: end, orUntil: goal, maxEvents: stepLimit - world.step)
-    isAbandoned = result == .usedAllEvents
+    isAbandoned = result == .reachedEventLimit
     guard !isAbandoned else { return }
     if result == .noEventDue { world.wait(until: end) }
     if case .run(let previousDuration)? = steps.last?.command {
-      total = Duration(microseconds: previousDuration.microseconds + microseconds)
+      totalDuration = Duration(microseconds: previousDuration.microseconds + microseconds)
       steps.removeLast()
     }
     if result == .reachedGoal {
       hasReachedGoal = true
       steps.append(
-        Attack.Step(.runUntil(goal, within: total > World.defaultRunTimeLimit ? total : nil)))
+        Attack.Step(
+          .runUntil(goal, within: totalDuration > World.defaultRunTimeLimit ? totalDuration : nil)))
     } else {
       hasReachedGoal = world.holds(goal)
-      steps.append(Attack.Step(.run(total)))
+      steps.append(Attack.Step(.run(totalDuration)))
     }
   }
 }

@@ -5,7 +5,7 @@
 struct PlanSeeds: Hashable, Sendable {
   /// A random decision that has its own seed, either for the whole plan or for each view.
   enum Decision: Int, CaseIterable {
-    case opening, viewChangeCount, requests, byzantineReplicas, byzantineFaults, excessMoves
+    case startingState, viewChangeCount, requests, byzantineReplicas, byzantineFaults, droppedFaults
     case proposalLoss, voteLoss, otherLinkFault, excludedReplica, timeouts, restarts,
       requestAssignments, forgery
   }
@@ -14,22 +14,22 @@ struct PlanSeeds: Hashable, Sendable {
 
   /// The number of views with their own seeds; later views reuse these seeds, offset by the stage
   /// number.
-  private static let viewsWithOwnSeeds: Int = 4
+  private static let seededViewCount: Int = 4
 
   init(_ random: inout RandomSource) {
-    seeds = (0..<Decision.allCases.count * Self.viewsWithOwnSeeds).map { _ in random.seed() }
+    seeds = (0..<Decision.allCases.count * Self.seededViewCount).map { _ in random.nextSeed() }
   }
 
   /// The random number generator for one decision in one stage (view) of the attack plan.
   subscript(decision: Decision, stage: Int = 0) -> RandomSource {
-    let index: Int = decision.rawValue * Self.viewsWithOwnSeeds + stage % Self.viewsWithOwnSeeds
+    let index: Int = decision.rawValue * Self.seededViewCount + stage % Self.seededViewCount
     return RandomSource(seeds[index] &+ UInt64(stage))
   }
 
   /// Returns a copy in which about a quarter of the seeds are replaced.
   func mutated(_ random: inout RandomSource) -> PlanSeeds {
     var copy: PlanSeeds = self
-    for index in seeds.indices where random.chance(25) { copy.seeds[index] = random.seed() }
+    for index in seeds.indices where random.chance(25) { copy.seeds[index] = random.nextSeed() }
     return copy
   }
 }

@@ -5,17 +5,17 @@ internal import Simulation
 struct SearchSpace: Sendable {
   let goal: Condition
   /// The simulation run in its starting state, before any attack plan has been applied.
-  let start: PlanRun
+  let initialRun: PlanRun
   let seed: UInt64
   private let maxMoves: Int
   private let maxByzantine: Int
-  private let openings: [RandomSource.WeightedChoice<Opening>]
+  private let startingStates: [RandomSource.WeightedChoice<StartingState>]
 
   init(for goal: Condition, from world: World, limits: SearchLimits) {
-    (self.goal, seed, maxMoves) = (goal, limits.seed, limits.moves)
-    maxByzantine = limits.byzantineReplicas(in: world)
-    start = PlanRun(from: world, goal: goal, maxFaulty: maxByzantine)
-    openings = Opening.all(after: start, maxMoves: maxMoves)
+    (self.goal, seed, maxMoves) = (goal, limits.seed, limits.moveLimit)
+    maxByzantine = limits.maxByzantineCount(in: world)
+    initialRun = PlanRun(from: world, goal: goal, maxFaulty: maxByzantine)
+    startingStates = StartingState.all(after: initialRun, maxMoves: maxMoves)
   }
 
   static let faultFreePlanCount: Int = 2
@@ -27,23 +27,23 @@ struct SearchSpace: Sendable {
   var plansWithoutFaults: [Plan] {
     [
       Plan(stages: [Plan.Stage(end: .afterTimeouts(30))]),
-      Plan(stages: Opening.requests(50, in: start.world)),
+      Plan(stages: StartingState.requestStages(50, in: initialRun.world)),
     ]
   }
 
   /// Generates a plan from `seeds` and runs it; the returned plan includes its preparatory stages.
   func play(_ seeds: PlanSeeds) -> (plan: Plan, run: PlanRun) {
-    var random: RandomSource = seeds[.opening]
-    let opening: Opening = random.draw(from: openings)
+    var random: RandomSource = seeds[.startingState]
+    let startingState: StartingState = random.draw(from: startingStates)
     let plan: Plan = PlanGenerator.plan(
-      from: seeds, after: opening, maxMoves: maxMoves, maxByzantine: maxByzantine)
-    var run: PlanRun = opening.run
+      from: seeds, after: startingState, maxMoves: maxMoves, maxByzantine: maxByzantine)
+    var run: PlanRun = startingState.run
     run.play(plan)
-    return (Plan(stages: opening.preparations.stages + plan.stages), run)
+    return (Plan(stages: startingState.preparations.stages + plan.stages), run)
   }
 
   func play(_ plan: Plan) -> PlanRun {
-    var run: PlanRun = start
+    var run: PlanRun = initialRun
     run.play(plan)
     return run
   }

@@ -22,7 +22,7 @@ package struct NeededFaults: Sendable {
   package private(set) var commands: [Command] = []
   package private(set) var isOver: Bool = false
 
-  private let start: World
+  private let initialWorld: World
   private var recordedRun: RecordedRun
   /// The replay in progress; nil while the original branch is still being recorded.
   private var replay: PartialReplay?
@@ -38,18 +38,18 @@ package struct NeededFaults: Sendable {
     try history.world.require(.faultInjection)
     try history.world.validate(condition)
     self.condition = condition
-    start = World(history.world.configuration).trialCopy(for: condition)
+    initialWorld = World(history.world.configuration).trialCopy(for: condition)
     let lastStep: Int = history.world.holds(condition) ? history.step : history.end
-    recordedRun = RecordedRun(history.recordedActions(upTo: lastStep), from: start)
+    recordedRun = RecordedRun(history.recordedActions(upTo: lastStep), from: initialWorld)
   }
 
   /// All faults of the branch, in order.
   package var faults: [Fault] {
-    let needed: Set<Int> = Set(debugger?.shortestPassing ?? faultIndices)
+    let neededIndices: Set<Int> = Set(debugger?.shortestPassing ?? faultIndices)
     return faultIndices.compactMap { index in
       let entry: RecordedRun.Entry = recordedRun.entries[index]
       return entry.command.map {
-        Fault(step: entry.step, command: $0, isNeeded: needed.contains(index))
+        Fault(step: entry.step, command: $0, isNeeded: neededIndices.contains(index))
       }
     }
   }
@@ -68,7 +68,7 @@ package struct NeededFaults: Sendable {
       return
     }
     replay?.proceed(for: steps)
-    guard let replay, let isMet = replay.result else { return }
+    guard let replay, let isMet = replay.wasConditionMet else { return }
     replayCount += 1
     guard isMet || debugger != nil else {
       throw CommandError(
@@ -77,9 +77,9 @@ package struct NeededFaults: Sendable {
     }
     if isMet { commands = replay.commands }
     if debugger == nil {
-      debugger = DeltaDebugger(replay.usedFaults)
+      debugger = DeltaDebugger(replay.usedFaultIndices)
     } else if isMet {
-      debugger?.accept(replay.usedFaults)
+      debugger?.accept(replay.usedFaultIndices)
     } else {
       debugger?.reject()
     }
@@ -90,13 +90,13 @@ package struct NeededFaults: Sendable {
     // Run a little past the original end, because the random latencies differ without some faults.
     // The extra time is too short for a new cause, such as a later timeout, to make the condition
     // true.
-    let latency: Duration = start.configuration.mostLatency
-    beginReplay(keeping: candidate, grace: Duration(microseconds: 5 * latency.microseconds))
+    let maxLatency: Duration = initialWorld.configuration.mostLatency
+    beginReplay(keeping: candidate, grace: Duration(microseconds: 5 * maxLatency.microseconds))
   }
 
   private mutating func beginReplay(keeping faults: [Int], grace: Duration) {
     replay = PartialReplay(
-      recordedRun.entries, leavingOut: Set(faultIndices).subtracting(faults), from: start,
-      until: condition, grace: grace)
+      recordedRun.entries, leavingOut: Set(faultIndices).subtracting(faults), from: initialWorld,
+      until: condition, gracePeriod: grace)
   }
 }

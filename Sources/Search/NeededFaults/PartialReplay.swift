@@ -7,11 +7,11 @@ struct PartialReplay: Sendable {
   /// The commands performed so far, with one `step` command for each event.
   private(set) var commands: [Command] = []
   /// The indices, in `entries`, of the fault commands that this replay has performed.
-  private(set) var usedFaults: [Int] = []
+  private(set) var usedFaultIndices: [Int] = []
   /// The recorded commands that were skipped because they are invalid in this replay.
   private(set) var skippedCommands: [Command] = []
   /// Whether the condition was met; nil until the replay is over.
-  private(set) var result: Bool?
+  private(set) var wasConditionMet: Bool?
 
   private var world: World
   private let entries: [RecordedRun.Entry]
@@ -22,55 +22,60 @@ struct PartialReplay: Sendable {
   private let checksOnlyAtEnd: Bool
   /// How long the replay continues after the last entry, because removing faults changes the
   /// timing.
-  private let grace: Duration
-  private var index: Int = 0
+  private let gracePeriod: Duration
+  private var entryIndex: Int = 0
   private var hasLeftOutFault: Bool = false
 
   init(
-    _ entries: [RecordedRun.Entry], leavingOut omittedIndices: Set<Int>, from start: World,
-    until condition: Condition? = nil, grace: Duration = .seconds(0)
+    _ entries: [RecordedRun.Entry], leavingOut omittedIndices: Set<Int>, from initialWorld: World,
+    until condition: Condition? = nil, gracePeriod: Duration = .seconds(0)
   ) {
-    (self.entries, self.omittedIndices, world) = (entries, omittedIndices, start)
-    (self.condition, checksOnlyAtEnd, self.grace) = (
-      condition, condition.map(start.holds) ?? true, grace
+    (self.entries, self.omittedIndices, world) = (entries, omittedIndices, initialWorld)
+    (self.condition, checksOnlyAtEnd, self.gracePeriod) = (
+      condition, condition.map(initialWorld.holds) ?? true, gracePeriod
     )
   }
 
   /// Advances the replay by about `steps` simulation steps.
   mutating func proceed(for steps: Int) {
     let commandLimit: Int = commands.count + steps
-    while result == nil, commands.count < commandLimit {
-      guard index < entries.count else { return finish(maxEvents: commandLimit - commands.count) }
-      let entry: RecordedRun.Entry = entries[index]
-      let bound: Instant =
-        entry.eventsBefore == 0 && entry.time > world.now
+    while wasConditionMet == nil, commands.count < commandLimit {
+      guard entryIndex < entries.count else {
+        return finish(maxEvents: commandLimit - commands.count)
+      }
+      let entry: RecordedRun.Entry = entries[entryIndex]
+      let precedingEventsEnd: Instant =
+        entry.precedingEventCount == 0 && entry.time > world.now
         ? entry.time : Instant(microseconds: entry.time.microseconds - 1)
-      guard run(to: bound, maxEvents: commandLimit - commands.count) == .noEventDue else { return }
-      guard run(to: entry.time, maxEvents: entry.eventsBefore) != .reachedGoal else { return }
+      guard run(to: precedingEventsEnd, maxEvents: commandLimit - commands.count) == .noEventDue
+      else { return }
+      guard run(to: entry.time, maxEvents: entry.precedingEventCount) != .reachedGoal else {
+        return
+      }
       wait(until: entry.time)
-      if result == nil { perform(entry) }
-      index += 1
+      if wasConditionMet == nil { perform(entry) }
+      entryIndex += 1
     }
   }
 
   private mutating func finish(maxEvents: Int) {
-    guard !checksOnlyAtEnd, grace > .seconds(0), let end = entries.last?.time else {
-      result = condition.map(world.holds) ?? true
+    guard !checksOnlyAtEnd, gracePeriod > .seconds(0), let end = entries.last?.time else {
+      wasConditionMet = condition.map(world.holds) ?? true
       return
     }
-    if run(to: end + grace, maxEvents: maxEvents) == .noEventDue { result = false }
+    if run(to: end + gracePeriod, maxEvents: maxEvents) == .noEventDue { wasConditionMet = false }
   }
 
   private mutating func perform(_ entry: RecordedRun.Entry) {
     guard let command = hasLeftOutFault ? entry.describedCommand : entry.command else { return }
-    guard !omittedIndices.contains(index) else {
+    guard !omittedIndices.contains(entryIndex) else {
       hasLeftOutFault = true
       return
     }
     guard !hasLeftOutFault || stillApplies(command, of: entry), (try? world.perform(command)) != nil
     else { return skippedCommands.append(command) }
     commands.append(command)
-    if command.isFault { usedFaults.append(index) }
+    if command.isFault { usedFaultIndices.append(entryIndex) }
     checkCondition()
   }
 
@@ -94,7 +99,7 @@ struct PartialReplay: Sendable {
     let reason: World.StopReason = world.processEvents(
       dueBy: end, orUntil: checksOnlyAtEnd ? nil : condition, maxEvents: maxEvents)
     commands += Array(repeating: .step, count: world.step - startStep)
-    if reason == .reachedGoal { result = true }
+    if reason == .reachedGoal { wasConditionMet = true }
     return reason
   }
 
@@ -106,7 +111,7 @@ struct PartialReplay: Sendable {
   }
 
   private mutating func checkCondition() {
-    if !checksOnlyAtEnd, let condition, world.holds(condition) { result = true }
+    if !checksOnlyAtEnd, let condition, world.holds(condition) { wasConditionMet = true }
   }
 }
 

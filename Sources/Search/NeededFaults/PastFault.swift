@@ -23,10 +23,10 @@ package struct PastFault: Hashable, Sendable {
 
   private func isContinued(by command: Command, at commandStep: Int) -> Bool {
     guard commandStep == step + commands.count, case .cut(let firstPattern) = commands[0],
-      let kind = firstPattern.only.kind
+      let kind = firstPattern.filter.kind
     else { return false }
     return switch command {
-    case .cut(let pattern), .each(.drop, let pattern): pattern.only.kind == kind
+    case .cut(let pattern), .each(.drop, let pattern): pattern.filter.kind == kind
     default: false
     }
   }

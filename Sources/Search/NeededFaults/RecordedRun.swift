@@ -9,18 +9,18 @@ struct RecordedRun: Sendable {
   private(set) var entries: [Entry] = []
   private var world: World
   /// The actions that remain to be replayed, in reverse order.
-  private var actions: [RecordedAction]
+  private var remainingActions: [RecordedAction]
   /// The number of the branch's steps that were waits or skipped commands, which `world.step` does
   /// not include.
-  private var emptySteps: Int = 0
+  private var emptyStepCount: Int = 0
   /// The number of events at the current simulated time since the last entry.
-  private var eventsAtCurrentTime: Int = 0
+  private var eventCountAtCurrentTime: Int = 0
 
   /// A command, the end of a wait, or the end of the run.
   struct Entry: Sendable {
     let time: Instant
     /// The number of events at the same simulated time that precede this entry.
-    let eventsBefore: Int
+    let precedingEventCount: Int
     /// The step at which the command was performed on the original branch.
     let step: Int
     let command: Command?
@@ -31,27 +31,27 @@ struct RecordedRun: Sendable {
     let envelope: Envelope?
   }
 
-  init(_ actions: [RecordedAction], from start: World) {
-    (self.actions, world) = (actions.reversed(), start)
+  init(_ remainingActions: [RecordedAction], from initialWorld: World) {
+    (self.remainingActions, world) = (remainingActions.reversed(), initialWorld)
   }
 
   /// Replays about `steps` steps, and returns whether the whole branch is recorded.
   mutating func proceed(for steps: Int) -> Bool {
     for _ in 0..<steps {
-      switch actions.popLast() {
+      switch remainingActions.popLast() {
       case .steps(let count):
-        if count > 1 { actions.append(.steps(count - 1)) }
+        if count > 1 { remainingActions.append(.steps(count - 1)) }
         let previousTime: Instant = world.now
         _ = try? world.perform(.step)
-        eventsAtCurrentTime = world.now == previousTime ? eventsAtCurrentTime + 1 : 1
+        eventCountAtCurrentTime = world.now == previousTime ? eventCountAtCurrentTime + 1 : 1
       case .wait(let duration):
         world.wait(until: world.now + duration)
-        eventsAtCurrentTime = 0
+        eventCountAtCurrentTime = 0
         record(nil)
       case .command(let command):
         record(command)
         _ = try? world.perform(command)
-      case .skipped: emptySteps += 1
+      case .skipped: emptyStepCount += 1
       case nil:
         record(nil)
         return true
@@ -61,12 +61,13 @@ struct RecordedRun: Sendable {
   }
 
   private mutating func record(_ command: Command?) {
-    if command == nil { emptySteps += 1 }
+    if command == nil { emptyStepCount += 1 }
     entries.append(
       Entry(
-        time: world.now, eventsBefore: eventsAtCurrentTime, step: world.step + emptySteps + 1,
+        time: world.now, precedingEventCount: eventCountAtCurrentTime,
+        step: world.step + emptyStepCount + 1,
         command: command, describedCommand: command?.withMessageDescriptions(in: world),
         envelope: command?.reference.flatMap { try? world.envelope($0) }))
-    eventsAtCurrentTime = 0
+    eventCountAtCurrentTime = 0
   }
 }

@@ -9,7 +9,7 @@ package struct Retraction: Sendable {
   package let omittedCommands: [Command]
   /// The step before the first omitted command, where the new branch starts.
   package let forkStep: Int
-  private let start: World
+  private let worldAtFork: World
   private var recordedRun: RecordedRun
   /// The replay in progress; nil while the original branch is still being recorded.
   private var replay: PartialReplay?
@@ -28,23 +28,25 @@ package struct Retraction: Sendable {
     let laterFaults: [PastFault] = PastFault.all(
       in: history.recordedCommands(upTo: history.end).filter { $0.step >= step })
     guard let fault = laterFaults.first, fault.step == step else {
-      let steps: [String] = history.faults.suffix(6).map { "\($0.step)" }
+      let faultStepTexts: [String] = history.faults.suffix(6).map { "\($0.step)" }
       throw CommandError(
         "no command was given at step \(step)",
-        help: steps.isEmpty
+        help: faultStepTexts.isEmpty
           ? "this branch has no fault so far"
-          : "steps with a fault: " + steps.joined(separator: ", "))
+          : "steps with a fault: " + faultStepTexts.joined(separator: ", "))
     }
-    (omittedCommands, forkStep, start) = (fault.commands, step - 1, history.world(at: step - 1))
+    (omittedCommands, forkStep, worldAtFork) = (
+      fault.commands, step - 1, history.world(at: step - 1)
+    )
     recordedRun = RecordedRun(
-      history.recordedActions(after: forkStep, upTo: history.end), from: start)
+      history.recordedActions(after: forkStep, upTo: history.end), from: worldAtFork)
   }
 
   /// The commands to perform after ``forkStep``; never empty, because a branch needs at least one
   /// step.
   package var commands: [Command] {
     guard let commands = replay?.commands, !commands.isEmpty else {
-      return [start.next == nil ? .run(BranchBuilder.idleStep) : .step]
+      return [worldAtFork.nextEvent == nil ? .run(BranchBuilder.idleWaitDuration) : .step]
     }
     return commands
   }
@@ -57,9 +59,9 @@ package struct Retraction: Sendable {
     if replay == nil {
       guard recordedRun.proceed(for: steps) else { return false }
       replay = PartialReplay(
-        recordedRun.entries, leavingOut: Set(omittedCommands.indices), from: start)
+        recordedRun.entries, leavingOut: Set(omittedCommands.indices), from: worldAtFork)
     }
     replay?.proceed(for: steps)
-    return replay?.result != nil
+    return replay?.wasConditionMet != nil
   }
 }

@@ -40,7 +40,7 @@ struct PositionIndex: Sendable {
   ///
   /// After a collision, `isWanted` also receives positions with other keys.
   @inline(__always)
-  func first(_ key: UInt64, where isWanted: (Int) -> Bool) -> Int? {
+  func firstPosition(_ key: UInt64, where isWanted: (Int) -> Bool) -> Int? {
     guard count > 0 else { return nil }
     var bucket = firstBucket(for: key)
     while buckets[bucket] != 0 {

@@ -135,7 +135,7 @@ public indirect enum Command: Hashable, Sendable {
 /// How a replica equivocates.
 public struct Equivocation: Hashable, Sendable {
   /// One request and the backups to which it is proposed: `alice/1>R1,R2`.
-  public struct Share: Hashable, Sendable {
+  public struct GroupProposal: Hashable, Sendable {
     public let request: RequestName
     public let replicas: [ReplicaID]
 
@@ -149,7 +149,7 @@ public struct Equivocation: Hashable, Sendable {
   ///
   /// If the list is empty, the first authentic request goes to the half of the backups with the
   /// lower IDs, and the second request to the rest.
-  public let shares: [Share]
+  public let shares: [GroupProposal]
   /// Whether the primary also sends each group a vote for that group's proposal (the `votes`
   /// option).
   ///
@@ -161,7 +161,7 @@ public struct Equivocation: Hashable, Sendable {
   /// that replica.
   public let partner: ReplicaID?
 
-  public init(shares: [Share] = [], votes: Bool = false) {
+  public init(shares: [GroupProposal] = [], votes: Bool = false) {
     self.shares = shares
     self.votes = votes
     partner = nil
@@ -278,7 +278,7 @@ public struct Forgery: Hashable, Sendable {
   public let to: Principal
   /// The number of replica IDs that a forgery can claim as its sender, which is the size of the
   /// largest cluster.
-  public static let claimableIDCount = Cluster.sizes.max() ?? 0
+  public static let claimableIDCount = Cluster.supportedSizes.max() ?? 0
 
   /// `as R2`: the claimed sender, which may be a non-member such as R9; nil means the real sender.
   public let claim: ReplicaID?

@@ -17,7 +17,8 @@ public enum CopyAction: String, Hashable, Sendable, CaseIterable {
 
 extension World {
   /// Returns the in-flight messages that match the pattern and allow the action, oldest first.
-  package func copies(matching pattern: LinkPattern, for action: CopyAction) -> [Envelope] {
+  package func inFlightMessages(matching pattern: LinkPattern, for action: CopyAction) -> [Envelope]
+  {
     inFlight.filter { envelope in
       switch action {
       case .deliver, .drop: pattern.matches(envelope)
@@ -38,7 +39,7 @@ extension World {
     case .among(let protocols, let inner) where protocols.contains(settings.protocol):
       return singleDeliveries(of: inner)?.map { .among(protocols, $0) }
     case .each(.deliver, let pattern):
-      let count: Int = copies(matching: pattern, for: .deliver).count
+      let count: Int = inFlightMessages(matching: pattern, for: .deliver).count
       return count == 0 ? nil : Array(repeating: .deliver(.described(pattern)), count: count)
     default: return nil
     }
@@ -47,13 +48,13 @@ extension World {
 
 extension Command {
   /// The action and its target message, if this command acts on one in-flight message.
-  package var copyAction: (action: CopyAction, reference: MessageReference)? {
+  package var messageAction: (action: CopyAction, reference: MessageReference)? {
     switch self {
     case .deliver(let reference): (.deliver, reference)
     case .drop(let reference): (.drop, reference)
     case .hold(let reference): (.hold, reference)
     case .release(let reference): (.release, reference)
-    case .ifAny(let inner): inner.copyAction
+    case .ifAny(let inner): inner.messageAction
     default: nil
     }
   }

@@ -29,7 +29,7 @@ extension World {
       guard let interval else { return }
       guard interval >= .milliseconds(1) else {
         throw CommandError(
-          "a request every \(interval.inLargestUnit) is too frequent",
+          "a request every \(interval.textInLargestUnit) is too frequent",
           help: "the minimum interval is 1ms")
       }
     case .crash(let replica):
@@ -44,7 +44,7 @@ extension World {
         throw CommandError("\(replica) is running", help: "run `crash \(replica)` first")
       }
     case .corruptState(let replica): try checkIsUp(replica)
-    case .fire(let owner, let name): try check(owner, fires: name)
+    case .fire(let owner, let name): try check(owner, canFire: name)
     case .spreadTimers(let gap): try checkSpread(by: gap)
     case .delay, .jitter, .holdLink, .cut, .lose, .duplicateLink, .heal, .partition, .timeout:
       try checkNetwork(command)
@@ -103,8 +103,8 @@ extension World {
     }
   }
 
-  private func check(_ owner: Principal, fires name: TimerName) throws(CommandError) {
-    try check(owner, has: name)
+  private func check(_ owner: Principal, canFire name: TimerName) throws(CommandError) {
+    try check(owner, hasTimer: name)
     switch owner {
     case .replica(let replica):
       guard !isCrashed(replica) else {
@@ -113,7 +113,7 @@ extension World {
           help: "run `restart \(replica)` first")
       }
     case .client(let client):
-      guard clients[client.index].outstanding != nil else {
+      guard clients[client.index].outstandingRequest != nil else {
         throw CommandError(
           "\(client) has no outstanding request", help: "send a request to start its timer")
       }
@@ -123,7 +123,7 @@ extension World {
     guard
       `protocol` != nil || pendingTimers.contains(where: { $0.owner == owner && $0.name == name })
     else {
-      throw CommandError("\(owner)'s \(name.word) timer is not running")
+      throw CommandError("\(owner)'s \(name.keyword) timer is not running")
     }
   }
 
@@ -141,12 +141,12 @@ extension World {
   }
 
   /// Throws unless the replica or client exists and has a timer with this name.
-  func check(_ owner: Principal, has name: TimerName) throws(CommandError) {
+  func check(_ owner: Principal, hasTimer name: TimerName) throws(CommandError) {
     try check(owner)
     let isClient = if case .client = owner { true } else { false }
     guard isClient == (name == .retry) else {
       throw CommandError(
-        "\(owner) has no \(name.word) timer",
+        "\(owner) has no \(name.keyword) timer",
         help: "replicas have view-change, resend and idle timers, and clients have a retry timer")
     }
     guard name != .keyRefresh || settings.usesMACs else {

@@ -25,7 +25,7 @@ extension World {
     switch command {
     case .run(let duration):
       let end = now + duration
-      while let due = nextDue, due <= end { _ = processNextEvent(&traceEvents) }
+      while let due = nextDueTime, due <= end { _ = processNextEvent(&traceEvents) }
       wait(until: end)
     case .runUntil(let condition, let limit):
       try validate(condition)
@@ -33,36 +33,36 @@ extension World {
       let lastStep = limit == nil ? step + Self.defaultRunEventLimit : .max
       var counts = SentMessageCounts()
       while !holds(condition, &counts) {
-        if step >= lastStep { throw Self.tooManyEvents }
-        guard let due = nextDue, due <= end else {
-          throw Self.timedOut(nextDue == nil, limit ?? Self.defaultRunTimeLimit)
+        if step >= lastStep { throw Self.tooManyEventsError }
+        guard let due = nextDueTime, due <= end else {
+          throw Self.timeoutError(nextDueTime == nil, limit ?? Self.defaultRunTimeLimit)
         }
         _ = processNextEvent(&traceEvents)
       }
     default:
-      for single in singleDeliveries(of: command) ?? [command] {
-        try performSingleStep(single, &traceEvents)
+      for singleCommand in singleDeliveries(of: command) ?? [command] {
+        try performSingleStep(singleCommand, &traceEvents)
       }
     }
     return traceEvents
   }
 
-  static let tooManyEvents = CommandError(
+  static let tooManyEventsError = CommandError(
     "the condition did not become true within \(defaultRunEventLimit) events",
     help: "use `within` to allow more time")
 
-  static func timedOut(_ isIdle: Bool, _ limit: Duration) -> CommandError {
+  static func timeoutError(_ isIdle: Bool, _ limit: Duration) -> CommandError {
     isIdle
       ? CommandError(
         "the condition is false and no events are pending",
         help: "send a request, fire a timer or heal a link to continue")
       : CommandError(
-        "the condition did not become true within \(limit.inLargestUnit) of simulated time",
+        "the condition did not become true within \(limit.textInLargestUnit) of simulated time",
         help: "use `within` to allow more time")
   }
 
   /// The time of the next event; nil if none is scheduled.
-  var nextDue: Instant? { mutating get { eventQueue.next()?.due } }
+  var nextDueTime: Instant? { mutating get { eventQueue.next()?.due } }
 
   /// Advances the clock to `instant` without processing any event.
   package mutating func wait(until instant: Instant) { now = max(now, instant) }
@@ -118,7 +118,7 @@ extension World {
       emit(.fault(command), &traceEvents)
     case .misbehaveClient(let client, let fault):
       clientFaults[client.index] = fault
-      invariantChecker.service.markFaulty(client)
+      invariantChecker.serviceChecker.markFaulty(client)
       emit(.fault(command), &traceEvents)
     case .honestClient(let client):
       clientFaults[client.index] = nil
@@ -145,20 +145,20 @@ extension World {
   /// Submits the next request of the periodic load, using each client in turn.
   mutating func submitNextLoadRequest(_ traceEvents: inout [TraceEvent]) {
     guard var load else { return }
-    let client = clients[load.next % configuration.clientCount].id
-    load.next += 1
+    let client = clients[load.nextRequestIndex % configuration.clientCount].id
+    load.nextRequestIndex += 1
     eventQueue.set(loadTimerSlot, nil, due: now + load.interval)
     self.load = load
     // Skip a client that is still waiting for a reply.
-    guard clients[client.index].outstanding == nil else { return }
+    guard clients[client.index].outstandingRequest == nil else { return }
     submit(.add(key: "count", amount: 1), by: client, &traceEvents)
   }
 
   // MARK: Replicas
 
   private mutating func crash(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
-    crashed[replica.index] = true
-    invariantChecker.service.recordCrash(of: replica, at: now)
+    crashedFlags[replica.index] = true
+    invariantChecker.serviceChecker.recordCrash(of: replica, at: now)
     // If the replica runs as two copies (the `twin` fault), the crash stops both, and a restart
     // brings back only one.
     endTwin(replica, &traceEvents)
@@ -180,7 +180,7 @@ extension World {
     _ replica: ReplicaID, _ behaviour: ActiveFault.Behaviour, _ command: Command,
     _ traceEvents: inout [TraceEvent]
   ) {
-    invariantChecker.service.markFaulty(replica, at: now)
+    invariantChecker.serviceChecker.markFaulty(replica, at: now)
     addFault(replica, behaviour)
     emit(.fault(command), &traceEvents)
     // The fault that was just added may make the replica send messages immediately.
@@ -188,8 +188,8 @@ extension World {
   }
 
   private mutating func forge(_ forgery: Forgery, _ traceEvents: inout [TraceEvent]) {
-    invariantChecker.service.markFaulty(forgery.from, at: now)
-    let message = assumingValidated(try forged(forgery).get())
+    invariantChecker.serviceChecker.markFaulty(forgery.from, at: now)
+    let message = assumingValidated(try forgedMessage(forgery).get())
     emit(.fault(.forge(forgery)), &traceEvents)
     transmit(message, from: .replica(forgery.from), to: forgery.to, &traceEvents)
   }

@@ -9,7 +9,7 @@ extension World {
       guard hasMatchingMessage(for: inner) else { return }
       performOnMessage(inner, &traceEvents)
     case .each(let action, let pattern):
-      for envelope in copies(matching: pattern, for: action) {
+      for envelope in inFlightMessages(matching: pattern, for: action) {
         performOnMessage(action.command(on: .number(envelope.id)), &traceEvents)
       }
     case .alter(let reference, let alteration): alter(reference, alteration, &traceEvents)

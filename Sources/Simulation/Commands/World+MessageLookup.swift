@@ -46,12 +46,14 @@ extension World {
     _ reference: MessageReference, isHeld: Bool? = nil
   ) throws(CommandError) -> (slot: Int, envelope: Envelope) {
     if case .described(let pattern) = reference { try check(pattern) }
-    let messages = eventQueue.all.compactMap { entry -> (slot: Int, envelope: Envelope)? in
+    let messages = eventQueue.allEvents.compactMap { entry -> (slot: Int, envelope: Envelope)? in
       if case .delivery(let envelope) = entry.pending { (entry.slot, envelope) } else { nil }
     }
-    let matching = messages.filter { Self.matches($0.envelope, reference) }
-    let preferred = matching.filter { isHeld == nil || $0.envelope.isHeld == isHeld }
-    if let oldest = (preferred.isEmpty ? matching : preferred).min(by: {
+    let matchingMessages = messages.filter { Self.matches($0.envelope, reference) }
+    let preferredMessages = matchingMessages.filter {
+      isHeld == nil || $0.envelope.isHeld == isHeld
+    }
+    if let oldest = (preferredMessages.isEmpty ? matchingMessages : preferredMessages).min(by: {
       $0.envelope.id < $1.envelope.id
     }) {
       return oldest
@@ -67,7 +69,7 @@ extension World {
       )
     case .described(let pattern):
       if let builtInProtocol = `protocol`, builtInProtocol.toleratesOnlyCrashes,
-        let kind = pattern.only.kind,
+        let kind = pattern.filter.kind,
         !Message.Kind.all(in: builtInProtocol).contains(kind)
       {
         throw CommandError(
@@ -75,10 +77,10 @@ extension World {
           help: "its messages are "
             + Message.Kind.all(in: builtInProtocol).map(\.rawValue).joined(separator: ", "))
       }
-      let from = pattern.from.map { " from \($0)" } ?? ""
-      let to = pattern.to.map { " to \($0)" } ?? ""
+      let senderText = pattern.from.map { " from \($0)" } ?? ""
+      let recipientText = pattern.to.map { " to \($0)" } ?? ""
       throw CommandError(
-        "no matching \(pattern.only.kind?.rawValue ?? "message") is in flight\(from)\(to)",
+        "no matching \(pattern.filter.kind?.rawValue ?? "message") is in flight\(senderText)\(recipientText)",
         help: "use `step` or `run` until it is sent, or end the line with `if any`")
     }
   }
@@ -101,7 +103,7 @@ extension World {
   /// Whether there is a message that the command can act on.
   func hasMatchingMessage(for command: Command) -> Bool {
     switch command {
-    case .each(let action, let pattern): !copies(matching: pattern, for: action).isEmpty
+    case .each(let action, let pattern): !inFlightMessages(matching: pattern, for: action).isEmpty
     case .duplicate(let reference): (try? findInFlightOrDelivered(reference)) != nil
     case .hold(let reference): (try? find(reference, isHeld: false))?.envelope.isHeld == false
     case .release(let reference): (try? find(reference, isHeld: true))?.envelope.isHeld == true

@@ -39,12 +39,12 @@ extension World {
       replicas[index].use(replicaSettings)
       twins[index]?.replica?.use(replicaSettings)
     }
-    for index in nodes.indices where !crashed[index] {
+    for index in nodes.indices where !crashedFlags[index] {
       let replica = ReplicaID(index)
       nodes[index].node.use(settings(of: replica), into: &pendingEffects)
       applyEffects(of: .replica(replica), &traceEvents)
     }
-    for index in replicas.indices where !crashed[index] {
+    for index in replicas.indices where !crashedFlags[index] {
       replicas[index].use(replicas[index].settings, into: &pendingEffects)
       applyEffects(of: .replica(replicas[index].id), &traceEvents)
     }

@@ -27,7 +27,7 @@ extension World {
       return isTrue(scope) { viewStatus(of: $0).map { $0.view >= view && $0.isActive } ?? false }
     case .changing(let view, let scope):
       return isTrue(scope) { viewStatus(of: $0).map { $0.view >= view && !$0.isActive } ?? false }
-    case .stable(let n, let scope): return isTrue(scope) { replicas[$0.index].low >= n }
+    case .stable(let n, let scope): return isTrue(scope) { replicas[$0.index].lowWatermark >= n }
     case .value(let key, let value, let scope):
       return isTrue(scope) { state(of: $0).store[key] == value }
     case .accepted(let name, let result): return hasAccepted(name, result)
@@ -37,9 +37,11 @@ extension World {
     case .refused(let rule, let scope):
       return isTrue(scope) { runRecord.refusedRules[$0.index].contains(rule) }
     case .notYet(let rule, let scope):
-      return isTrue(scope) { runRecord.coverages[$0.index].notYet.contains(rule) }
+      return isTrue(scope) { runRecord.coverages[$0.index].rulesWithNotYetVerdict.contains(rule) }
     case .nothingNew(let rule, let scope):
-      return isTrue(scope) { runRecord.coverages[$0.index].nothingNew.contains(rule) }
+      return isTrue(scope) {
+        runRecord.coverages[$0.index].rulesWithNothingNewVerdict.contains(rule)
+      }
     case .measure(let measure, let relation, let number, let scope):
       return isTrue(scope) {
         measure.value(of: $0, in: self).map { relation.holds($0, number) } ?? false
@@ -47,7 +49,7 @@ extension World {
     case .acceptedRule(let rule, let scope):
       return isTrue(scope) { runRecord.coverages[$0.index][rule].accepted > 0 }
     case .sent(let pattern, let relation, let number):
-      return relation.holds(counts.count(pattern, in: runRecord.sent), number)
+      return relation.holds(counts.count(pattern, in: runRecord.sentMessages), number)
     case .contains(let set, let entry, let digest, let scope):
       return isTrue(scope) { contains(set, entry, digest, $0) }
     case .disk(let inner): return isOnDisk(inner)
@@ -84,7 +86,7 @@ extension World {
       if let from = pattern.from { try check(from) }
       if let to = pattern.to { try check(to) }
     case .disk(let inner): try validate(inner)
-    case .timer(let owner, let name): try check(owner, has: name)
+    case .timer(let owner, let name): try check(owner, hasTimer: name)
     case .accepted(let name, _): try check(.client(name.client))
     case .crashed(let replica), .faulty(let replica): try check(.replica(replica))
     case .violated, .idle, .time: break
@@ -102,8 +104,8 @@ extension World {
     switch scope {
     case .replica(let replica): replica.index < settings.machineCount && predicate(replica)
     // `at all correct` is false, rather than vacuously true, if no replica is correct.
-    case .allCorrect: !correct.isEmpty && correct.allSatisfy(predicate)
-    case .anyCorrect: correct.contains(where: predicate)
+    case .allCorrect: !correctReplicas.isEmpty && correctReplicas.allSatisfy(predicate)
+    case .anyCorrect: correctReplicas.contains(where: predicate)
     }
   }
 
@@ -112,10 +114,10 @@ extension World {
     _ phase: Phase, _ n: SequenceNumber, _ name: DigestName?, _ replica: ReplicaID
   ) -> Bool {
     guard let record = invariantChecker.phaseRecords.record(of: n.number) else { return false }
-    let bit = UInt16(1) << UInt16(replica.index)
+    let replicaBit = UInt16(1) << UInt16(replica.index)
     let expectedDigest = name.map { digest(of: $0) }
     return record.agreements.contains { agreement in
-      agreement.mask(phase) & bit != 0
+      agreement.mask(phase) & replicaBit != 0
         && (expectedDigest == nil || expectedDigest == agreement.digest)
     }
   }
@@ -126,13 +128,15 @@ extension World {
     _ n: SequenceNumber, _ name: DigestName?, _ replica: ReplicaID
   ) -> Bool {
     guard let name else { return lastExecuted(of: replica) >= n }
-    guard let record = invariantChecker.service.executionRecords.record(of: n.number),
+    guard let record = invariantChecker.serviceChecker.executionRecords.record(of: n.number),
       let expectedDigest = digest(of: name)
     else {
       return false
     }
-    let bit = UInt16(1) << UInt16(replica.index)
-    return record.executions.contains { $0.digest == expectedDigest && $0.replicas & bit != 0 }
+    let replicaBit = UInt16(1) << UInt16(replica.index)
+    return record.executions.contains {
+      $0.digest == expectedDigest && $0.replicaMask & replicaBit != 0
+    }
   }
 
   /// Returns the digest for a name such as `A` or `alice/1`, or nil if no such batch exists yet.
@@ -144,8 +148,10 @@ extension World {
     guard name.client.index < clients.count else { return false }
     let results = runRecord.acceptedResults[name.client.index]
     let index = name.timestamp.number - 1
-    guard index >= 0, index < results.count, let accepted = results[index] else { return false }
-    return result == nil || accepted == result
+    guard index >= 0, index < results.count, let acceptedResult = results[index] else {
+      return false
+    }
+    return result == nil || acceptedResult == result
   }
 }
 
@@ -168,7 +174,7 @@ extension World {
     guard let entry else { return elements.isEmpty }
     let expectedDigest = name.map { digest(of: $0) }
     return elements.contains {
-      $0.entry == entry && (expectedDigest == nil || expectedDigest == $0.digest)
+      $0.entryID == entry && (expectedDigest == nil || expectedDigest == $0.digest)
     }
   }
 
@@ -183,9 +189,9 @@ extension World {
         let storedDigest: Digest?
         switch phase {
         case .empty: return entry == nil
-        case .prePrepared: storedDigest = entry?.accepted?.digest
-        case .prepared: storedDigest = entry?.prepared?.digest
-        case .committed: storedDigest = entry?.committed?.batch.digest
+        case .prePrepared: storedDigest = entry?.acceptedPrePrepare?.digest
+        case .prepared: storedDigest = entry?.preparedProof?.digest
+        case .committed: storedDigest = entry?.committedBatch?.batch.digest
         case .logged, .accepted, .chosen: storedDigest = nil
         }
         return storedDigest != nil && (expectedDigest == nil || expectedDigest == storedDigest)
@@ -195,7 +201,7 @@ extension World {
     case .changing(let view, let scope):
       return isTrue(scope) { !disks[$0.index].isActive && disks[$0.index].view >= view }
     case .stable(let n, let scope):
-      return isTrue(scope) { disks[$0.index].stable.sequence >= n }
+      return isTrue(scope) { disks[$0.index].stableProof.sequence >= n }
     default: return false
     }
   }

@@ -46,7 +46,7 @@ extension Requirement {
         name: "rule \(rule.name)", protocols: ReplicationProtocol.allCases.filter(rule.applies),
         feature: rule.feature)
     case .sent(let pattern, _, _):
-      guard let kind = pattern.only.kind else { return nil }
+      guard let kind = pattern.filter.kind else { return nil }
       let feature: OptionalFeature? = Self.feature(sending: kind)
       let protocols: [ReplicationProtocol] = ReplicationProtocol.allCases.filter {
         Message.Kind.all(in: $0).contains(kind) || ($0 == .pbft && feature != nil)

@@ -6,7 +6,7 @@ extension World {
   @available(*, deprecated, renamed: "World.Records")
   public typealias Observation = Records
 
-  @available(*, deprecated, message: "use letters.firstIndex(of:)")
+  @available(*, deprecated, message: "use requestLabels.firstIndex(of:)")
   public func letterIndex(of digest: Digest) -> Int? { requestLabels.firstIndex(of: digest) }
 }
 

@@ -19,6 +19,9 @@ extension Alteration {
 }
 
 extension Branch {
+  @available(*, deprecated, renamed: "forkStep")
+  public var fork: Int { forkStep }
+
   @available(*, deprecated, renamed: "overheadInSteps")
   public static var weight: Int { overheadInSteps }
 
@@ -158,6 +161,24 @@ extension Note {
 }
 
 extension ReplicaFacts {
+  @available(*, deprecated, renamed: "lastExecuted")
+  public var executed: SequenceNumber { lastExecuted }
+
+  @available(*, deprecated, renamed: "lowWatermark")
+  public var low: SequenceNumber { lowWatermark }
+
+  @available(*, deprecated, renamed: "highWatermark")
+  public var high: SequenceNumber { highWatermark }
+
+  @available(*, deprecated, renamed: "stableSequence")
+  public var stable: SequenceNumber { stableSequence }
+
+  @available(*, deprecated, renamed: "storeEntries")
+  public var values: [Entry] { storeEntries }
+
+  @available(*, deprecated, renamed: "stateDigest")
+  public var state: Digest { stateDigest }
+
   @available(*, deprecated, renamed: "isLeader")
   public var leads: Bool { isLeader }
 
@@ -208,6 +229,27 @@ extension WatchHistory {
 }
 
 extension World {
+  @available(*, deprecated, renamed: "correctReplicas")
+  public var correct: [ReplicaID] { correctReplicas }
+
+  @available(*, deprecated, renamed: "nextEvent")
+  public var next: PendingEvent? { nextEvent }
+
+  @available(*, deprecated, renamed: "membershipChange(toggling:)")
+  public func change(of replica: ReplicaID) -> MembershipChange {
+    membershipChange(toggling: replica)
+  }
+
+  @available(*, deprecated, renamed: "executedDigest(insteadOf:at:by:)")
+  public func executed(insteadOf digest: Digest?, at n: SequenceNumber, by replica: ReplicaID)
+    -> Digest?
+  { executedDigest(insteadOf: digest, at: n, by: replica) }
+
+  @available(*, deprecated, renamed: "executedDigest(at:by:)")
+  public func executed(at n: SequenceNumber, by replica: ReplicaID) -> Digest? {
+    executedDigest(at: n, by: replica)
+  }
+
   @available(*, deprecated, renamed: "fault(of:)")
   public func misconduct(of client: ClientID) -> ClientFault? { fault(of: client) }
 
@@ -247,4 +289,83 @@ extension World {
 
   @available(*, deprecated, renamed: "validationError(for:)")
   public func obstacle(to command: Command) -> CommandError? { validationError(for: command) }
+}
+
+extension BranchSegment {
+  @available(*, deprecated, renamed: "firstStep")
+  public var first: Int { firstStep }
+
+  @available(*, deprecated, renamed: "lastStep")
+  public var last: Int { lastStep }
+}
+
+extension BranchSummary {
+  @available(*, deprecated, renamed: "lastExecuted")
+  public var executed: SequenceNumber { lastExecuted }
+
+  @available(*, deprecated, renamed: "violationCount")
+  public var violations: Int { violationCount }
+}
+
+extension ClientFacts {
+  @available(*, deprecated, renamed: "outstandingRequest")
+  public var outstanding: Request? { outstandingRequest }
+
+  @available(*, deprecated, renamed: "retryCount")
+  public var retries: Int { retryCount }
+
+  @available(*, deprecated, renamed: "acceptedTimestamp")
+  public var accepted: Timestamp? { acceptedTimestamp }
+
+  @available(*, deprecated, renamed: "acceptedResult")
+  public var result: String? { acceptedResult }
+
+  @available(*, deprecated, renamed: "queuedCount")
+  public var queued: Int { queuedCount }
+}
+
+extension Equivocation {
+  @available(*, deprecated, renamed: "GroupProposal")
+  public typealias Share = GroupProposal
+}
+
+extension FaultTarget {
+  @available(*, deprecated, renamed: "sequences")
+  public var numbers: ClosedRange<SequenceNumber>? { sequences }
+}
+
+extension LinearizabilityBacklog {
+  @available(*, deprecated, renamed: "uncheckedResultCount")
+  public var deferredResults: Int { uncheckedResultCount }
+}
+
+extension LinkPattern {
+  @available(*, deprecated, renamed: "filter")
+  public var only: MessageFilter { filter }
+}
+
+extension MessageFilter {
+  @available(*, deprecated, renamed: "sequences")
+  public var numbers: ClosedRange<SequenceNumber>? { sequences }
+}
+
+extension NodeSummary {
+  @available(*, deprecated, renamed: "isLeader")
+  public var leads: Bool { isLeader }
+
+  @available(*, deprecated, renamed: "logRows")
+  public var numbers: [LogRow] { logRows }
+}
+
+extension Replay {
+  @available(*, deprecated, renamed: "stepCount")
+  public var steps: Int { stepCount }
+}
+
+extension Violation {
+  @available(*, deprecated, renamed: "acceptedResult")
+  public var accepted: String? { acceptedResult }
+
+  @available(*, deprecated, renamed: "contradictingMessageKind")
+  public var statement: Message.Kind? { contradictingMessageKind }
 }

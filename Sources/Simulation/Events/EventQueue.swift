@@ -17,7 +17,7 @@ struct EventQueue: Sendable {
     /// The timer's key in the heap; a key with ticket zero means that the heap has none.
     var key = EventQueueKey(due: 0, ticket: 0, slot: 0)
 
-    var pending: PendingEvent? {
+    var pendingEvent: PendingEvent? {
       if ticket == 0 { return nil }
       return pendingTimer.map { .alarm($0) } ?? .load(Instant(microseconds: due))
     }
@@ -27,7 +27,7 @@ struct EventQueue: Sendable {
   /// The timers, which occupy slots `0..<timers.count`.
   private var timers: [Timer]
   /// The in-flight messages, which occupy the slots from `timers.count` upwards.
-  private var messages = InFlight()
+  private var messages = InFlightMessages()
   private var lastTicket = 0
   private(set) var count = 0
 
@@ -74,36 +74,37 @@ struct EventQueue: Sendable {
   /// Sets a timer, whether or not it is already set.
   ///
   /// `pendingTimer` is nil for the timer that generates periodic client requests.
-  mutating func set(_ timer: Int, _ pendingTimer: PendingTimer?, due: Instant) {
-    cancel(timer)
+  mutating func set(_ timerSlot: Int, _ pendingTimer: PendingTimer?, due: Instant) {
+    cancel(timerSlot)
     lastTicket += 1
     count += 1
-    timers[timer].ticket = lastTicket
-    timers[timer].pendingTimer = pendingTimer
-    timers[timer].due = due.microseconds
+    timers[timerSlot].ticket = lastTicket
+    timers[timerSlot].pendingTimer = pendingTimer
+    timers[timerSlot].due = due.microseconds
     // An existing heap key can be reused if it is due no later than the new time.
-    if timers[timer].key.ticket == 0 || timers[timer].key.due > due.microseconds {
-      insertKey(of: timer)
+    if timers[timerSlot].key.ticket == 0 || timers[timerSlot].key.due > due.microseconds {
+      insertKey(of: timerSlot)
     }
   }
 
-  private mutating func insertKey(of timer: Int) {
-    let key = EventQueueKey(due: timers[timer].due, ticket: timers[timer].ticket, slot: timer)
-    timers[timer].key = key
+  private mutating func insertKey(of timerSlot: Int) {
+    let key = EventQueueKey(
+      due: timers[timerSlot].due, ticket: timers[timerSlot].ticket, slot: timerSlot)
+    timers[timerSlot].key = key
     heap.insert(key)
   }
 
-  mutating func cancel(_ timer: Int) {
-    guard timers[timer].ticket != 0 else { return }
-    timers[timer].ticket = 0
+  mutating func cancel(_ timerSlot: Int) {
+    guard timers[timerSlot].ticket != 0 else { return }
+    timers[timerSlot].ticket = 0
     count -= 1
   }
 
   /// Cancels a timer and returns its event, or nil if the timer was not set.
-  mutating func removeTimer(_ timer: Int) -> PendingEvent? {
-    let pending = timers[timer].pending
-    cancel(timer)
-    return pending
+  mutating func removeTimer(_ timerSlot: Int) -> PendingEvent? {
+    let event = timers[timerSlot].pendingEvent
+    cancel(timerSlot)
+    return event
   }
 
   // MARK: The next event
@@ -172,14 +173,14 @@ struct EventQueue: Sendable {
   }
 
   /// Returns the event in a slot, or nil if the slot is empty.
-  func pending(at slot: Int) -> PendingEvent? {
+  func pendingEvent(at slot: Int) -> PendingEvent? {
     isMessage(slot)
-      ? messages[slot - timers.count].map { .delivery($0) } : timers[slot].pending
+      ? messages[slot - timers.count].map { .delivery($0) } : timers[slot].pendingEvent
   }
 
   /// All pending events with their slots, in processing order.
-  var all: [(slot: Int, pending: PendingEvent)] {
-    keys.compactMap { key in pending(at: key.slot).map { (key.slot, $0) } }
+  var allEvents: [(slot: Int, pending: PendingEvent)] {
+    keys.compactMap { key in pendingEvent(at: key.slot).map { (key.slot, $0) } }
   }
 
   /// The running timers of replicas and clients, in order of expiry.
@@ -189,7 +190,7 @@ struct EventQueue: Sendable {
 
   /// The next scheduled event, which stays in the queue.
   var first: PendingEvent? {
-    guard let key = unorderedKeys.min(), let event = pending(at: key.slot), event.due != nil
+    guard let key = unorderedKeys.min(), let event = pendingEvent(at: key.slot), event.due != nil
     else { return nil }
     return event
   }
@@ -201,7 +202,7 @@ extension EventQueue: Equatable {
   static func == (lhs: EventQueue, rhs: EventQueue) -> Bool {
     guard lhs.count == rhs.count else { return false }
     return zip(lhs.keys, rhs.keys).allSatisfy {
-      lhs.pending(at: $0.slot) == rhs.pending(at: $1.slot)
+      lhs.pendingEvent(at: $0.slot) == rhs.pendingEvent(at: $1.slot)
     }
   }
 }
@@ -213,7 +214,7 @@ extension EventQueue: Fingerprintable {
       if isMessage(key.slot) {
         fingerprint.combine(messages[key.slot - timers.count])
       } else {
-        fingerprint.combine(timers[key.slot].pending)
+        fingerprint.combine(timers[key.slot].pendingEvent)
       }
     }
   }

@@ -58,12 +58,12 @@ struct EventQueueHeap: Sendable {
     var hole = 0
     var child = 1
     while child &+ 3 < count {
-      let leftMinimum = child &+ span[unchecked: child &+ 1].isBefore(span[unchecked: child])
-      let rightMinimum =
+      let leftMinimumIndex = child &+ span[unchecked: child &+ 1].isBefore(span[unchecked: child])
+      let rightMinimumIndex =
         child &+ 2 &+ span[unchecked: child &+ 3].isBefore(span[unchecked: child &+ 2])
       let smallestChild =
-        leftMinimum &+ (rightMinimum &- leftMinimum)
-        &* span[unchecked: rightMinimum].isBefore(span[unchecked: leftMinimum])
+        leftMinimumIndex &+ (rightMinimumIndex &- leftMinimumIndex)
+        &* span[unchecked: rightMinimumIndex].isBefore(span[unchecked: leftMinimumIndex])
       span[unchecked: hole] = span[unchecked: smallestChild]
       hole = smallestChild
       child = 4 &* hole &+ 1

@@ -18,8 +18,8 @@ extension World {
   }
 
   /// Processes an event that has already been taken from the queue.
-  mutating func process(_ pending: PendingEvent?, _ traceEvents: inout [TraceEvent]) {
-    switch pending {
+  mutating func process(_ event: PendingEvent?, _ traceEvents: inout [TraceEvent]) {
+    switch event {
     case .delivery(let envelope): deliver(envelope, &traceEvents)
     case .alarm(let timer):
       if timer.isTwin, case .replica(let replica) = timer.owner {
@@ -32,7 +32,7 @@ extension World {
   }
 
   mutating func deliver(_ envelope: Envelope, _ traceEvents: inout [TraceEvent]) {
-    if case .replica(let replica) = envelope.to, crashed[replica.index] {
+    if case .replica(let replica) = envelope.to, crashedFlags[replica.index] {
       emit(envelope.dropEvent(.crashed), &traceEvents)
       return
     }
@@ -46,7 +46,7 @@ extension World {
         result = nodes[replica.index].node.receive(
           envelope.message, over: envelope.from, into: &pendingEffects)
       } else {
-        if !skews.isEmpty { updateClock(of: replica) }
+        if !clockSkews.isEmpty { updateClock(of: replica) }
         result = replicas[replica.index].receive(
           envelope.message, over: envelope.from, into: &pendingEffects)
       }
@@ -55,7 +55,7 @@ extension World {
     }
     if records.contains(.traceEvents) {
       emit(envelope.receiveEvent(result), &traceEvents)
-      recentDeliveries.keep(envelope)
+      recentDeliveries.append(envelope)
       if result.verdict == .refused, case .replica(let replica) = envelope.to {
         runRecord.refusedRules[replica.index].insert(result.rule)
       }
@@ -120,7 +120,7 @@ extension World {
       voteDelay = 0
       if case .checkpoint(let checkpoint) = message, records.contains(.invariants) {
         reportViolations(
-          invariantChecker.service.recordCheckpoint(
+          invariantChecker.serviceChecker.recordCheckpoint(
             checkpoint.sequence, checkpoint.digest, checkpoint.replica),
           at: owner,
           &traceEvents)
@@ -163,13 +163,13 @@ extension World {
     guard case .view(_, active: true, _) = observation, case .replica(let replica) = owner else {
       return
     }
-    invariantChecker.service.recordRestart(of: replica, at: now)
+    invariantChecker.serviceChecker.recordRestart(of: replica, at: now)
   }
 
   /// Sets a replica's local clock to the simulated time plus its skew, in milliseconds.
   @inline(__always)
   mutating func updateClock(of replica: ReplicaID) {
-    let clock = now.microseconds / 1_000 + skews[replica.index]
+    let clock = now.microseconds / 1_000 + clockSkews[replica.index]
     replicas[replica.index].clock = clock
     twins[replica.index]?.replica?.clock = clock
   }

@@ -29,14 +29,15 @@ extension World {
   /// spread therefore keep their times, and a gap of zero moves all timers to the latest expiry.
   /// Both copies of a replica that runs twice get the same time.
   func spreadExpiryTimes(_ timers: [PendingTimer], by gap: Duration) -> [Instant] {
-    var ranks: [Int] = []
+    var ownerRanks: [Int] = []
     for (index, pendingTimer) in timers.enumerated() {
       let hasSameOwner = index > 0 && timers[index - 1].owner == pendingTimer.owner
-      ranks.append(index == 0 ? 0 : ranks[index - 1] + (hasSameOwner ? 0 : 1))
+      ownerRanks.append(index == 0 ? 0 : ownerRanks[index - 1] + (hasSameOwner ? 0 : 1))
     }
-    let step = gap.microseconds
-    let first = zip(timers, ranks).map { $0.due.microseconds - $1 * step }.max() ?? 0
-    return ranks.map { Instant(microseconds: first + $0 * step) }
+    let gapMicroseconds = gap.microseconds
+    let firstExpiryMicroseconds =
+      zip(timers, ownerRanks).map { $0.due.microseconds - $1 * gapMicroseconds }.max() ?? 0
+    return ownerRanks.map { Instant(microseconds: firstExpiryMicroseconds + $0 * gapMicroseconds) }
   }
 
   /// Whether the running view-change timers already expire `gap` apart.

@@ -25,7 +25,7 @@ extension ActiveFault.Behaviour: Fingerprintable {
   }
 }
 
-extension Equivocation.Share: Fingerprintable {
+extension Equivocation.GroupProposal: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(request, replicas)
   }
@@ -60,7 +60,7 @@ extension FaultSpecification.Parameter: Fingerprintable {
 extension FaultTarget: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(recipients)
-    fingerprint.combine(numbers?.lowerBound, numbers?.upperBound)
+    fingerprint.combine(sequences?.lowerBound, sequences?.upperBound)
     fingerprint.combine(views?.lowerBound, views?.upperBound)
   }
 }

@@ -46,8 +46,10 @@ public struct ActiveFault: Sendable {
   /// it.
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from host: any AdversaryHost, at now: Instant
-  ) -> [Outgoing] {
-    guard scope.covers(message, to: recipient, in: host.view) else { return [Outgoing(message)] }
+  ) -> [OutgoingMessage] {
+    guard scope.covers(message, to: recipient, in: host.view) else {
+      return [OutgoingMessage(message)]
+    }
     return host.outgoing(message, to: recipient, through: &adversary, at: now)
   }
 
@@ -72,13 +74,13 @@ public struct ActiveFault: Sendable {
 struct Silence: Adversary {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
+  ) -> [OutgoingMessage] {
     []
   }
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
-  ) -> [Outgoing] {
+  ) -> [OutgoingMessage] {
     []
   }
 }

@@ -17,7 +17,7 @@ protocol Adversary: Equatable, Sendable {
   /// it.
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing]
+  ) -> [OutgoingMessage]
 
   /// Returns the messages that the adversary sends unprompted after the replica has taken a step.
   mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage]
@@ -28,7 +28,7 @@ protocol Adversary: Equatable, Sendable {
   /// Returns the messages to send in place of `message` under VR or Multi-Paxos.
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
-  ) -> [Outgoing]
+  ) -> [OutgoingMessage]
 
   /// Returns the messages that the adversary sends unprompted under VR or Multi-Paxos.
   mutating func unpromptedMessages(of nodeContext: FaultyNodeContext, at now: Instant)
@@ -41,7 +41,7 @@ protocol Adversary: Equatable, Sendable {
 }
 
 /// An outgoing message, with an extra delay before it is sent.
-struct Outgoing: Hashable, Sendable {
+struct OutgoingMessage: Hashable, Sendable {
   let message: Message
   var delay = Duration(microseconds: 0)
 
@@ -62,8 +62,8 @@ extension Adversary {
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
-    [Outgoing(replacement(for: message, from: replica) ?? message)]
+  ) -> [OutgoingMessage] {
+    [OutgoingMessage(replacement(for: message, from: replica) ?? message)]
   }
 
   mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
@@ -74,8 +74,8 @@ extension Adversary {
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
-  ) -> [Outgoing] {
-    [Outgoing(replacement(for: message, from: nodeContext) ?? message)]
+  ) -> [OutgoingMessage] {
+    [OutgoingMessage(replacement(for: message, from: nodeContext) ?? message)]
   }
 
   mutating func unpromptedMessages(of nodeContext: FaultyNodeContext, at now: Instant)
@@ -126,12 +126,12 @@ extension Replica {
     guard case .decided(let decided) = vote else {
       return vote.altered(.digest(.bogus, nil), by: signer)
     }
-    let invented: Request = Request(
+    let forgedRequest: Request = Request(
       .put(key: "x", value: "INVENTED"), timestamp: Timestamp(1), client: ClientID(0),
       by: requestSigner)
     let otherBatch: Batch =
       otherRequest(than: decided.batch).map { Batch([$0]) }
-      ?? (decided.batch.isNull ? Batch([invented]) : .null)
+      ?? (decided.batch.isNull ? Batch([forgedRequest]) : .null)
     return vote.altered(.digest(otherBatch.digest, otherBatch), by: signer)
   }
 
@@ -147,13 +147,13 @@ extension Replica {
   /// Whether a recipient is in the higher-numbered half of the replicas, to which adversaries send
   /// the false version of a message.
   func isInUpperHalf(_ recipient: Principal) -> Bool {
-    guard case .replica(let other) = recipient else { return false }
-    return other.index > cluster.replicaCount / 2
+    guard case .replica(let recipientID) = recipient else { return false }
+    return recipientID.index > cluster.replicaCount / 2
   }
 
   /// An authentic request that this replica knows and that is not in `batch`; nil if there is none.
   func otherRequest(than batch: Batch?) -> Request? {
-    waiting.first { !(batch?.requests.contains($0.request) ?? false) }?.request
+    waitingRequests.first { !(batch?.requests.contains($0.request) ?? false) }?.request
   }
 }
 
@@ -163,7 +163,7 @@ extension Signer {
   ///
   /// Even with MACs some messages are signed, such as the last CHECKPOINT before a reconfiguration
   /// takes effect.
-  func matching(_ message: Message) -> Signer {
+  func usingAuthentication(of message: Message) -> Signer {
     message.authenticator.isEmpty ? usingSignatures : self
   }
 }

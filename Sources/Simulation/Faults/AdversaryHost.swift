@@ -10,7 +10,7 @@ protocol AdversaryHost {
   func outgoing(
     _ message: Message, to recipient: Principal, through adversary: inout any Adversary,
     at now: Instant
-  ) -> [Outgoing]
+  ) -> [OutgoingMessage]
 
   /// Returns the messages that the adversary sends unprompted after a step.
   func unpromptedMessages(of adversary: inout any Adversary, at now: Instant) -> [AddressedMessage]
@@ -36,7 +36,7 @@ extension Replica: AdversaryHost {
   func outgoing(
     _ message: Message, to recipient: Principal, through adversary: inout any Adversary,
     at now: Instant
-  ) -> [Outgoing] {
+  ) -> [OutgoingMessage] {
     adversary.outgoing(message, to: recipient, from: self, at: now)
   }
 
@@ -49,7 +49,7 @@ extension Replica: AdversaryHost {
     adversary.answers(to: message, at: self)
   }
 
-  var firstWaitingClient: ClientID? { waiting.first?.request.client }
+  var firstWaitingClient: ClientID? { waitingRequests.first?.request.client }
 
   func validationError(for fault: FaultSpecification) -> CommandError? {
     fault.validationError(for: self)
@@ -63,7 +63,7 @@ extension FaultyNodeContext: AdversaryHost {
   func outgoing(
     _ message: Message, to recipient: Principal, through adversary: inout any Adversary,
     at now: Instant
-  ) -> [Outgoing] {
+  ) -> [OutgoingMessage] {
     adversary.outgoing(message, to: recipient, from: self)
   }
 

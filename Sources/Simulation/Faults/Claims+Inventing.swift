@@ -19,7 +19,7 @@ extension Claims {
 
   /// Returns a copy of the claims that declares the given checkpoint stable, and drops the entries
   /// up to it.
-  func starting(at n: SequenceNumber, _ digest: Digest) -> Claims {
+  func withStableCheckpoint(at n: SequenceNumber, _ digest: Digest) -> Claims {
     Claims(
       low: n, checkpoints: [Entry(n, digest)], prepared: prepared.filter { $0.sequence > n },
       prePrepared: prePrepared.filter { $0.sequence > n })
@@ -28,22 +28,22 @@ extension Claims {
 
 extension ViewChange {
   /// Returns a VIEW-CHANGE with the same view and sender that reports different sets C, P and Q.
-  func claiming(_ claims: Claims, by signer: Signer) -> ViewChange {
+  func withClaims(_ claims: Claims, by signer: Signer) -> ViewChange {
     ViewChange(view: view, claims: claims, replica: replica, by: signer)
   }
 }
 
 extension Claims.Entry: ViewChangeElement {
-  var entry: ViewChangeSet.Entry { .number(sequence) }
+  var entryID: ViewChangeSet.Entry { .number(sequence) }
 
   /// Returns a copy of the entry with the change applied.
   ///
   /// The key is unused, because an entry has no MAC of its own.
   func altered(_ change: Message.Change?, by key: Signer) -> Claims.Entry {
     switch change {
-    case .view(let other): Claims.Entry(sequence, digest, in: other)
-    case .sequence(let other): Claims.Entry(other, digest, in: view)
-    case .digest(let other, _): Claims.Entry(sequence, other, in: view)
+    case .view(let newView): Claims.Entry(sequence, digest, in: newView)
+    case .sequence(let newSequence): Claims.Entry(newSequence, digest, in: view)
+    case .digest(let newDigest, _): Claims.Entry(sequence, newDigest, in: view)
     default: self
     }
   }

@@ -97,22 +97,22 @@ extension FaultSpecification {
     let id: ReplicaID = replica.id
     if let error = parameterError(for: replica) { return error }
     if let views = target.views, let error = viewRangeError(replica, views) { return error }
-    if let sequences = target.numbers {
+    if let sequences = target.sequences {
       guard affectsSequencedMessages else {
         return CommandError(
           "\(kind.keyword) affects messages that have no sequence number", help: "remove `n …`")
       }
-      if sequences.upperBound <= replica.low {
+      if sequences.upperBound <= replica.lowWatermark {
         return CommandError(
           "\(sequences.upperBound.label) is at or below the low watermark (h = "
-            + "\(replica.low.number)), so \(id) sends no more messages for it",
-          help: "use \(replica.low.next) or higher")
+            + "\(replica.lowWatermark.number)), so \(id) sends no more messages for it",
+          help: "use \(replica.lowWatermark.next) or higher")
       }
     }
     if let recipients = target.recipients, !recipients.contains(where: canAffect) {
       return CommandError(
         "\(recipients[0]) receives none of the messages that \(kind.keyword) affects",
-        help: isForClients ? "name a client" : "name a replica")
+        help: affectsOnlyReplies ? "name a client" : "name a replica")
     }
     return nil
   }
@@ -161,7 +161,8 @@ extension FaultSpecification {
       ? nextPrimaryView : earliestPrimaryView
     guard kind.role != .replica, kind != .wrongView,
       max(primaryView, views.lowerBound) > views.upperBound
-        || !replica.leads(max(replica.view, views.lowerBound)...views.upperBound, from: primaryView)
+        || !replica.isPrimaryOfAnyView(
+          in: max(replica.view, views.lowerBound)...views.upperBound, from: primaryView)
     else { return nil }
     return CommandError(
       "this fault needs a primary, and \(replica.id) is not the primary of any of the given views",
@@ -187,14 +188,14 @@ extension FaultSpecification {
     }
   }
 
-  private var isForClients: Bool {
+  private var affectsOnlyReplies: Bool {
     kind == .lieToClients || (kind == .withhold && parameter == .message(.reply))
   }
 
   private func canAffect(_ recipient: Principal) -> Bool {
     switch recipient {
-    case .client: isForClients || kind == .forgeSender || kind == .badMAC
-    case .replica: !isForClients
+    case .client: affectsOnlyReplies || kind == .forgeSender || kind == .badMAC
+    case .replica: !affectsOnlyReplies
     }
   }
 }
@@ -202,7 +203,7 @@ extension FaultSpecification {
 extension Replica {
   /// Whether this replica is the primary of a view in the range that is no earlier than
   /// `primaryView`.
-  fileprivate func leads(_ views: ClosedRange<View>, from primaryView: View) -> Bool {
+  fileprivate func isPrimaryOfAnyView(in views: ClosedRange<View>, from primaryView: View) -> Bool {
     firstViewAsPrimary(from: max(primaryView, views.lowerBound)).map(views.contains) ?? false
   }
 }

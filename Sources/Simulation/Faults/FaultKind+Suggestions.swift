@@ -5,8 +5,8 @@ extension FaultKind {
   /// state.
   public func suggestion(for replica: ReplicaID, in world: World) -> Command {
     let host: any AdversaryHost = world.adversaryHost(replica)
-    let others = world.machines.filter { $0 != replica }
-    let lastPeer = Principal.replica(others[others.count - 1])
+    let otherReplicas = world.machines.filter { $0 != replica }
+    let lastPeer = Principal.replica(otherReplicas[otherReplicas.count - 1])
     var parameter: FaultSpecification.Parameter?
     var target = FaultTarget.everything
     switch parameterForm {
@@ -24,7 +24,7 @@ extension FaultKind {
         Duration(microseconds: world.settings.viewChangeTimeout.microseconds / 10 * 9))
     case .count: parameter = .count(3)
     case .view: parameter = .view((0..<5).reduce(host.view) { view, _ in view.next })
-    case .replica: parameter = .replica(others[others.count - 1])
+    case .replica: parameter = .replica(otherReplicas[otherReplicas.count - 1])
     case .words(let words): parameter = words.first.map { .word($0) }
     }
     return .misbehave(replica, FaultSpecification(self, parameter, target: target))

@@ -151,7 +151,7 @@ extension FaultSpecification {
     case .skipNumber: FaultTarget(to: target.recipients, views: target.views)
     // Do not filter by recipient: every receiver gets the same authenticator, including the MACs
     // that are invalid for other receivers.
-    case .badMAC: FaultTarget(numbers: target.numbers, views: target.views)
+    case .badMAC: FaultTarget(numbers: target.sequences, views: target.views)
     default: target
     }
   }
@@ -165,7 +165,7 @@ extension FaultSpecification {
     case (.secondProposal, _): SecondProposal()
     case (.repeatRequest, _): RepeatedRequest()
     case (.inventRequest, _): InventedRequest()
-    case (.skipNumber, _): SkippedSequenceNumber(sequences: target.numbers)
+    case (.skipNumber, _): SkippedSequenceNumber(sequences: target.sequences)
     case (.beyondWindow, _): BeyondWindow()
     case (.censor, .client(let client)): Censor(client: client)
     case (.slow, .time(let pause)): SlowPrimary(pause: pause)
@@ -197,8 +197,8 @@ extension FaultSpecification {
     case (.inventLog, _): InventedLog()
     case (.replaceLog, _): ReplacedLog()
     case (.badMAC, _): BadMAC(receivers: target.recipients)
-    case (.inventPrepared, _): InventedClaims(isPrepared: true)
-    case (.inventPrePrepared, _): InventedClaims(isPrepared: false)
+    case (.inventPrepared, _): InventedClaims(claimsPrepared: true)
+    case (.inventPrePrepared, _): InventedClaims(claimsPrepared: false)
     case (.privateViewChange, _): PrivateViewChange()
     case (.inventViewChanges, _): InventedViewChanges()
     case (.byHand, _), (.censor, _), (.slow, _), (.withhold, _), (.repeatVotes, _),

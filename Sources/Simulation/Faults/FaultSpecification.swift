@@ -35,7 +35,7 @@ public struct FaultTarget: Hashable, Sendable {
   /// `to R1,R2`: for these recipients only; nil for all.
   public let recipients: [Principal]?
   /// `n 1..3`: at these sequence numbers only.
-  public let numbers: ClosedRange<SequenceNumber>?
+  public let sequences: ClosedRange<SequenceNumber>?
   /// `v 0..2`: in these views only.
   public let views: ClosedRange<View>?
 
@@ -46,7 +46,7 @@ public struct FaultTarget: Hashable, Sendable {
     views: ClosedRange<View>? = nil
   ) {
     self.recipients = recipients
-    self.numbers = numbers
+    self.sequences = numbers
     self.views = views
   }
 
@@ -57,8 +57,8 @@ public struct FaultTarget: Hashable, Sendable {
   func covers(_ message: Message, to recipient: Principal, in view: View) -> Bool {
     if let recipients, !recipients.contains(recipient) { return false }
     if let views, !views.contains(message.view ?? view) { return false }
-    if let numbers {
-      guard let n = message.sequence, numbers.contains(n) else { return false }
+    if let sequences {
+      guard let n = message.sequence, sequences.contains(n) else { return false }
     }
     return true
   }

@@ -14,7 +14,7 @@ struct FaultyNodeContext {
   var signer: Signer { configuration.signer(of: .replica(id)) }
   var settings: Settings { node.settings }
   var view: View { node.stand?.view ?? View(0) }
-  var isLeader: Bool { node.truncatedSummary(ofLast: 0).leads }
+  var isLeader: Bool { node.truncatedSummary(ofLast: 0).isLeader }
   var otherReplicas: [ReplicaID] { settings.cluster.replicas.filter { $0 != id } }
 
   /// The logged batches that have not been executed, in order of sequence number.

@@ -20,16 +20,16 @@ struct Twin: Equatable, Sendable {
 
   /// Whether a participant exchanges messages with the twin or, if `isSecond` is false, with the
   /// original.
-  func connects(_ other: Principal, toSecondCopy isSecond: Bool) -> Bool {
-    isSecond ? !firstGroup.contains(other) : !secondGroup.contains(other)
+  func connects(_ participant: Principal, toSecondCopy isSecond: Bool) -> Bool {
+    isSecond ? !firstGroup.contains(participant) : !secondGroup.contains(participant)
   }
 
   /// Delivers a message to the twin.
   mutating func receive(
-    _ message: Message, over link: Principal, into effects: inout [Effect]
+    _ message: Message, over sender: Principal, into effects: inout [Effect]
   ) -> RuleResult? {
-    replica?.receive(message, over: link, into: &effects)
-      ?? anyNode?.node.receive(message, over: link, into: &effects)
+    replica?.receive(message, over: sender, into: &effects)
+      ?? anyNode?.node.receive(message, over: sender, into: &effects)
   }
 
   /// Passes an event other than a message to the twin.

@@ -2,18 +2,18 @@ public import PBFT
 
 /// An element of C, P, V or O that commands can identify and alter.
 protocol ViewChangeElement {
-  var entry: ViewChangeSet.Entry { get }
+  var entryID: ViewChangeSet.Entry { get }
   var digest: Digest { get }
   /// Returns a copy with one field changed, signed again with `key`.
   func altered(_ change: Message.Change?, by key: Signer) -> Self
 }
 
 extension Checkpoint: ViewChangeElement {
-  var entry: ViewChangeSet.Entry { .replica(replica) }
+  var entryID: ViewChangeSet.Entry { .replica(replica) }
 }
 
 extension PreparedProof: ViewChangeElement {
-  var entry: ViewChangeSet.Entry { .number(sequence) }
+  var entryID: ViewChangeSet.Entry { .number(sequence) }
 
   /// Applies the change to the certificate's PRE-PREPARE and to all its PREPAREs.
   func altered(_ change: Message.Change?, by key: Signer) -> PreparedProof {
@@ -24,11 +24,11 @@ extension PreparedProof: ViewChangeElement {
 }
 
 extension ViewChange: ViewChangeElement {
-  var entry: ViewChangeSet.Entry { .replica(replica) }
+  var entryID: ViewChangeSet.Entry { .replica(replica) }
 }
 
 extension PrePrepare: ViewChangeElement {
-  var entry: ViewChangeSet.Entry { .number(sequence) }
+  var entryID: ViewChangeSet.Entry { .number(sequence) }
 }
 
 extension Message {
@@ -45,6 +45,6 @@ extension Message {
 
   /// Returns the sequence numbers or senders that identify the elements of a set.
   public func entries(of set: ViewChangeSet) -> [ViewChangeSet.Entry] {
-    elements(of: set).map(\.entry)
+    elements(of: set).map(\.entryID)
   }
 }

@@ -15,12 +15,13 @@ extension World {
   mutating func addFault(_ replica: ReplicaID, _ behaviour: ActiveFault.Behaviour) {
     let replicaIndex = replica.index
     byzantineMask |= 1 << UInt16(replicaIndex)
-    activeFaults[replicaIndex].removeAll { old in
-      switch (behaviour, old.behaviour) {
+    activeFaults[replicaIndex].removeAll { existingFault in
+      switch (behaviour, existingFault.behaviour) {
       case (.silence, _), (_, .silence), (.equivocation, .equivocation): true
-      case (.misconduct(let new), .misconduct(let old)):
-        new.kind == old.kind
-          && (!new.kind.allowsMultipleInstances || new.parameter == old.parameter)
+      case (.misconduct(let newSpecification), .misconduct(let oldSpecification)):
+        newSpecification.kind == oldSpecification.kind
+          && (!newSpecification.kind.allowsMultipleInstances
+            || newSpecification.parameter == oldSpecification.parameter)
       default: false
       }
     }
@@ -44,18 +45,19 @@ extension World {
   ) {
     let replicaIndex = replica.index
     let host: any AdversaryHost = adversaryHost(replica)
-    var messagesToSend = [Outgoing(message)]
+    var messagesToSend = [OutgoingMessage(message)]
     for index in activeFaults[replicaIndex].indices where index != author {
-      var next: [Outgoing] = []
+      var transformedMessages: [OutgoingMessage] = []
       for outgoing in messagesToSend {
         let replacements = activeFaults[replicaIndex][index].outgoing(
           outgoing.message, to: to, from: host, at: now)
         for replacement in replacements {
           let delay = outgoing.delay.microseconds + replacement.delay.microseconds
-          next.append(Outgoing(replacement.message, after: Duration(microseconds: delay)))
+          transformedMessages.append(
+            OutgoingMessage(replacement.message, after: Duration(microseconds: delay)))
         }
       }
-      messagesToSend = next
+      messagesToSend = transformedMessages
     }
     let from = Principal.replica(replica)
     for outgoing in messagesToSend {

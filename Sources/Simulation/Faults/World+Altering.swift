@@ -14,22 +14,22 @@ extension World {
           "the repeat cannot be more than one hour later", help: "use a shorter delay")
       }
     }
-    if case .sender(let other) = alteration { try check(.replica(other)) }
+    if case .sender(let claimedSender) = alteration { try check(.replica(claimedSender)) }
     if alteration == .stale, earlierMessage(than: envelope) == nil {
       throw CommandError(
         "\(envelope.from) sent no other \(envelope.message.kind.rawValue) to "
           + "\(envelope.to) before #\(envelope.id)",
-        help: "only the last \(RecentDeliveries.size) delivered messages are remembered")
+        help: "only the last \(RecentDeliveries.capacity) delivered messages are remembered")
     }
-    if let field = alteration.field, !envelope.message.kind.fields.contains(field) {
+    if let field = alteration.field, !envelope.message.kind.alterableFields.contains(field) {
       throw Self.missingFieldError(field, envelope.message.kind)
     }
     if case .digest(let name) = alteration {
       _ = try resolve(name)
       if envelope.message.kind == .decided { _ = try decidedBatch(name) }
     }
-    if case .entry(let set, let entry, let inner) = alteration {
-      try check(set, entry, inner, in: envelope.message)
+    if case .entry(let set, let entry, let entryAlteration) = alteration {
+      try check(set, entry, entryAlteration, in: envelope.message)
     }
   }
 
@@ -54,7 +54,7 @@ extension World {
   private static func missingFieldError(_ field: Message.Field, _ kind: Message.Kind)
     -> CommandError
   {
-    let names = kind.fields.map(\.rawValue)
+    let names = kind.alterableFields.map(\.rawValue)
     let leadingNames = names.count > 1 ? names.dropLast().joined(separator: ", ") + " and " : ""
     return CommandError(
       "\(kind.rawValue) has no \(field.rawValue) field to alter",
@@ -84,15 +84,16 @@ extension World {
       replace(
         slot, envelope, envelope.message.altered(nil, by: corruptingSigner), alteration,
         &traceEvents)
-    case .entry(let set, let entry, let inner):
-      let altered = message(envelope.message, with: set, entry, inner, by: signer(of: envelope))
-      replace(slot, envelope, altered, alteration, &traceEvents)
+    case .entry(let set, let entry, let entryAlteration):
+      let alteredMessage = message(
+        envelope.message, with: set, entry, entryAlteration, by: signer(of: envelope))
+      replace(slot, envelope, alteredMessage, alteration, &traceEvents)
     case .view, .sequence, .digest, .sender, .result:
-      guard let change = change(alteration) else {
+      guard let change = fieldChange(alteration) else {
         preconditionFailure("\(alteration) changes no field")
       }
-      let altered = envelope.message.altered(change, by: signer(of: envelope))
-      replace(slot, envelope, altered, alteration, &traceEvents)
+      let alteredMessage = envelope.message.altered(change, by: signer(of: envelope))
+      replace(slot, envelope, alteredMessage, alteration, &traceEvents)
     }
   }
 
@@ -110,7 +111,7 @@ extension World {
   }
 
   /// Returns the field change that an alteration describes, or nil if it changes no field.
-  func change(_ alteration: Alteration) -> Message.Change? {
+  func fieldChange(_ alteration: Alteration) -> Message.Change? {
     switch alteration {
     case .view(let view): return .view(view)
     case .sequence(let n): return .sequence(n)
@@ -138,22 +139,24 @@ extension World {
   /// Returns the latest earlier message of the same kind, on the same link, that has different
   /// contents.
   private func earlierMessage(than envelope: Envelope) -> Message? {
-    var latest: Envelope?
-    for other in recentDeliveries.envelopes + inFlight
-    where other.id < envelope.id && other.id > latest?.id ?? 0 && other.from == envelope.from
-      && other.to == envelope.to && other.message.kind == envelope.message.kind
-      && other.message != envelope.message
+    var latestMatch: Envelope?
+    for candidate in recentDeliveries.envelopes + inFlight
+    where candidate.id < envelope.id && candidate.id > latestMatch?.id ?? 0
+      && candidate.from == envelope.from
+      && candidate.to == envelope.to && candidate.message.kind == envelope.message.kind
+      && candidate.message != envelope.message
     {
-      latest = other
+      latestMatch = candidate
     }
-    return latest?.message
+    return latestMatch?.message
   }
 }
 
 /// Altering one element of C, P, V or O by hand.
 extension World {
   func check(
-    _ set: ViewChangeSet, _ entry: ViewChangeSet.Entry, _ inner: Alteration, in message: Message
+    _ set: ViewChangeSet, _ entry: ViewChangeSet.Entry, _ entryAlteration: Alteration,
+    in message: Message
   ) throws(CommandError) {
     guard message.kind == set.kind else {
       throw CommandError(
@@ -165,19 +168,19 @@ extension World {
         "with MACs, C contains no CHECKPOINT messages to alter",
         help: "use `invent-checkpoint`, or forge a VIEW-CHANGE with `stable n5 bogus`")
     }
-    guard inner == .withheld || inner.field != nil else {
+    guard entryAlteration == .withheld || entryAlteration.field != nil else {
       throw CommandError(
         "this alteration does not apply to an entry of \(set.rawValue)",
         help: "drop the entry or alter one of its fields")
     }
-    if let field = inner.field, !set.fields.contains(field) {
+    if let field = entryAlteration.field, !set.fields.contains(field) {
       let names = set.fields.map(\.rawValue).joined(separator: ", ")
       throw CommandError(
         "an entry of \(set.rawValue) has no \(field.rawValue) field to alter",
         help: "use \(names) or drop")
     }
-    if case .sender(let other) = inner { try check(.replica(other)) }
-    if case .digest(let name) = inner { _ = try resolve(name) }
+    if case .sender(let claimedSender) = entryAlteration { try check(.replica(claimedSender)) }
+    if case .digest(let name) = entryAlteration { _ = try resolve(name) }
     let entries = message.entries(of: set)
     guard entries.contains(entry) else {
       throw CommandError(
@@ -191,9 +194,9 @@ extension World {
   /// with `key`.
   func message(
     _ message: Message, with set: ViewChangeSet, _ entry: ViewChangeSet.Entry,
-    _ inner: Alteration, by key: Signer
+    _ entryAlteration: Alteration, by key: Signer
   ) -> Message {
-    let change = change(inner)
+    let change = fieldChange(entryAlteration)
     /// Alters or removes the target entry if `elements` belong to the target set; otherwise returns
     /// them unchanged.
     func altered<Element: ViewChangeElement>(
@@ -201,21 +204,22 @@ extension World {
     ) -> [Element] {
       guard set == containingSet else { return elements }
       return elements.compactMap { element in
-        element.entry == entry ? change.map { element.altered($0, by: key) } : element
+        element.entryID == entry ? change.map { element.altered($0, by: key) } : element
       }
     }
     switch message {
     case .viewChange(let m):
       if let claims = m.claims {
         return .viewChange(
-          m.claiming(claims.with(prepared: altered(claims.prepared, in: .p)), by: key))
+          m.withClaims(claims.with(prepared: altered(claims.prepared, in: .p)), by: key))
       }
-      let stable = StableProof(
+      let stableProof = StableProof(
         sequence: m.stable.sequence, digest: m.stable.digest,
         checkpoints: altered(m.stable.checkpoints, in: .c))
       return .viewChange(
         ViewChange(
-          view: m.view, stable: stable, prepared: altered(m.prepared, in: .p), replica: m.replica,
+          view: m.view, stable: stableProof, prepared: altered(m.prepared, in: .p),
+          replica: m.replica,
           by: key))
     case .newView(let m):
       return .newView(
@@ -231,10 +235,10 @@ extension ViewChangeSet {
   /// The fields that can be altered in an element of this set.
   fileprivate var fields: [Message.Field] {
     switch self {
-    case .c: Message.Kind.checkpoint.fields
+    case .c: Message.Kind.checkpoint.alterableFields
     case .p: [.view, .sequence, .digest]
-    case .v: Message.Kind.viewChange.fields
-    case .o: Message.Kind.prePrepare.fields
+    case .v: Message.Kind.viewChange.alterableFields
+    case .o: Message.Kind.prePrepare.alterableFields
     }
   }
 }

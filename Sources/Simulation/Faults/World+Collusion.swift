@@ -24,19 +24,21 @@ extension World {
       return sendUnpromptedMessages(of: replica, &traceEvents)
     }
     let accomplices: [ReplicaID] = accomplices(of: primary)
-    update(Equivocator.self, of: primary) { $0.accomplices = accomplices }
+    updateAdversaries(Equivocator.self, of: primary) { $0.accomplices = accomplices }
     guard !accomplices.isEmpty else { return sendUnpromptedMessages(of: replica, &traceEvents) }
     sendUnpromptedMessages(of: primary, &traceEvents)
     let proposals: Equivocator.SentProposals? =
       activeFaults[primary.index].lazy.compactMap { ($0.adversary as? Equivocator)?.sentProposals }
       .first
     for accomplice in accomplices {
-      if let proposals { update(Accomplice.self, of: accomplice) { $0.learn(proposals) } }
+      if let proposals {
+        updateAdversaries(Accomplice.self, of: accomplice) { $0.recordProposals(proposals) }
+      }
       sendUnpromptedMessages(of: accomplice, &traceEvents)
     }
   }
 
-  private mutating func update<Kind: Adversary>(
+  private mutating func updateAdversaries<Kind: Adversary>(
     _ kind: Kind.Type, of replica: ReplicaID, _ change: (inout Kind) -> Void
   ) {
     for index in activeFaults[replica.index].indices {

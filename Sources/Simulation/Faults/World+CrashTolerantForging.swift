@@ -43,8 +43,8 @@ extension World {
     let n = fields.sequence ?? executed.next
     switch kind {
     case .prepare where kind.role(in: settings.protocol) == .elect: return .ask(from: n)
-    case .prepare: return .prepare(try onlyBatch(fields, kind), n, committed: executed)
-    case .accept: return .accept(try onlyBatch(fields, kind), n, committed: executed)
+    case .prepare: return .prepare(try singleBatch(fields, kind), n, committed: executed)
+    case .accept: return .accept(try singleBatch(fields, kind), n, committed: executed)
     case .prepareOk: return .prepareOk(n)
     case .accepted: return .accepted(n)
     case .commit: return .commit(n)
@@ -66,7 +66,7 @@ extension World {
     }
   }
 
-  private func onlyBatch(
+  private func singleBatch(
     _ fields: Forgery.CrashTolerantFields, _ kind: Message.Kind
   ) throws(CommandError) -> Batch {
     guard let name = fields.digests.first, fields.digests.count == 1 else {

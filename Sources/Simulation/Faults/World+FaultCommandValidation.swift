@@ -21,7 +21,7 @@ extension World {
       if let claim = forgery.claim, claim.index >= Forgery.claimableIDCount {
         try check(.replica(claim))
       }
-      if case .failure(let error) = forged(forgery) { throw error }
+      if case .failure(let error) = forgedMessage(forgery) { throw error }
     default: break
     }
   }
@@ -39,7 +39,7 @@ extension World {
     if let partner = plan.partner { try checkCollusion(of: replica, with: partner) }
     for share in plan.shares {
       try check(.client(share.request.client))
-      for other in share.replicas { try check(.replica(other)) }
+      for recipient in share.replicas { try check(.replica(recipient)) }
     }
     if let error = adversaryHost(replica).validationError(for: plan) { throw error }
   }
@@ -58,7 +58,7 @@ extension World {
       (.words, nil):
       break
     case (.client, .client(let client)): try check(.client(client))
-    case (.replica, .replica(let other)): try check(.replica(other))
+    case (.replica, .replica(let namedReplica)): try check(.replica(namedReplica))
     case (.words(let words), .word(let word)) where words.contains(word): break
     case (.none, _):
       throw CommandError(

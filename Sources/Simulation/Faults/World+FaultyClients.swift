@@ -8,10 +8,10 @@ extension World {
     _ message: Message, _ fault: ClientFault, from id: ClientID, to: Principal, isBroadcast: Bool,
     _ traceEvents: inout [TraceEvent]
   ) {
-    let (request, read): (Request, ReadRequest?)
+    let (request, originalRead): (Request, ReadRequest?)
     switch message {
-    case .request(let ordinaryRequest): (request, read) = (ordinaryRequest, nil)
-    case .read(let readRequest): (request, read) = (readRequest.request, readRequest)
+    case .request(let ordinaryRequest): (request, originalRead) = (ordinaryRequest, nil)
+    case .read(let readRequest): (request, originalRead) = (readRequest.request, readRequest)
     default: return
     }
     guard case .replica(let replica) = to else { return }
@@ -20,7 +20,7 @@ extension World {
     // broadcast on its first transmission too.
     let original: ClientFault.OriginalRequest = ClientFault.OriginalRequest(
       request: request, to: replica,
-      isBroadcast: client.retries > 0 || (isBroadcast && settings.hasOptimisations),
+      isBroadcast: client.retryCount > 0 || (isBroadcast && settings.hasOptimisations),
       primary: latestPrimary)
     let requestsToSend: [ClientFault.OutgoingRequest] = fault.outgoing(original, from: client)
     if requestsToSend.isEmpty {
@@ -30,9 +30,10 @@ extension World {
     }
     for outgoing in requestsToSend {
       let substitute: Message =
-        read == nil && !outgoing.isRead
+        originalRead == nil && !outgoing.isRead
         ? .request(outgoing.request)
-        : .read(ReadRequest(outgoing.request, wantsFullReplies: read?.wantsFullReplies ?? false))
+        : .read(
+          ReadRequest(outgoing.request, wantsFullReplies: originalRead?.wantsFullReplies ?? false))
       transmit(
         substitute, from: .client(id), to: .replica(outgoing.to), after: outgoing.delay,
         &traceEvents)
@@ -42,8 +43,8 @@ extension World {
   /// The primary of the latest view in which a correct replica is active, under the current
   /// membership.
   private var latestPrimary: ReplicaID {
-    let first: View = View(0, in: members.epoch)
-    let views: [View] = correct.compactMap(viewStatus).filter(\.isActive).map(\.view)
-    return settings.primary(of: max(first, views.max() ?? first))
+    let firstView: View = View(0, in: members.epoch)
+    let views: [View] = correctReplicas.compactMap(viewStatus).filter(\.isActive).map(\.view)
+    return settings.primary(of: max(firstView, views.max() ?? firstView))
   }
 }

@@ -4,7 +4,7 @@ internal import PBFT
 /// key.
 extension World {
   /// Builds the forged message, or returns the error that prevents it.
-  func forged(_ forgery: Forgery) -> Result<Message, CommandError> {
+  func forgedMessage(_ forgery: Forgery) -> Result<Message, CommandError> {
     do throws(CommandError) {
       return .success(try message(of: forgery))
     } catch {
@@ -38,7 +38,7 @@ extension World {
         Checkpoint(
           sequence: n, digest: try resolve(digest).digest, replica: claimedSender,
           in: forger.members(at: n).epoch,
-          by: forger.state.epochs.contains { $0.since == n } ? key.usingSignatures : key))
+          by: forger.state.memberships.contains { $0.since == n } ? key.usingSignatures : key))
     case .reply(let view, let request, let result):
       let version: SequenceNumber? = readVersion(of: request, for: result)
       return .reply(
@@ -51,15 +51,19 @@ extension World {
       let claims: Claims = try claims(checkpoint, prepared, of: forger)
       return .viewChange(ViewChange(view: view, claims: claims, replica: claimedSender, by: key))
     case .viewChange(let view, let checkpoint, let claims):
-      let stable = try checkpoint.map { claim throws(CommandError) in try proof(claim, by: forger) }
+      let stableProof = try checkpoint.map { claim throws(CommandError) in
+        try proof(claim, by: forger)
+      }
       return .viewChange(
-        try viewChange(view, stable ?? forger.stable, claims, of: forger, in: claimedSender))
-    case .newView(let view, let members, let emptyO):
-      return .newView(try newView(view, members, emptyO, of: forger, in: claimedSender))
+        try viewChange(
+          view, stableProof ?? forger.stableProof, claims, of: forger, in: claimedSender))
+    case .newView(let view, let senders, let omitsPrePrepares):
+      return .newView(try newView(view, senders, omitsPrePrepares, of: forger, in: claimedSender))
     case .status(let view):
       return .status(
         Status(
-          view: view, isActive: true, lowWatermark: forger.low, lastExecuted: forger.lastExecuted,
+          view: view, isActive: true, lowWatermark: forger.lowWatermark,
+          lastExecuted: forger.lastExecuted,
           lacks: [], periods: 0, replica: claimedSender, by: key))
     case .fetch(let n, let digest):
       return .fetch(Fetch(.batch(n, try resolve(digest).digest), replica: claimedSender, by: key))
@@ -76,10 +80,11 @@ extension World {
           "\(forgery.to) is not fetching the state at \(n.label)",
           help: "a replica fetches a state only after it falls behind a checkpoint")
       }
-      var bogus = Snapshot()
-      _ = bogus.store.execute(.put(key: "bogus", value: "state"))
+      var bogusSnapshot = Snapshot()
+      _ = bogusSnapshot.store.execute(.put(key: "bogus", value: "state"))
       return .data(
-        DataMessage(.state(n, transfer.digest), .state(bogus), replica: claimedSender, by: key))
+        DataMessage(
+          .state(n, transfer.digest), .state(bogusSnapshot), replica: claimedSender, by: key))
     case .epoch(let epoch, let members, let signers):
       return .epoch(
         Epoch(
@@ -111,7 +116,7 @@ extension World {
   /// two as matching.
   private func readVersion(of name: RequestName, for result: String) -> SequenceNumber? {
     guard name.client.index < clients.count, clients[name.client.index].isReading,
-      clients[name.client.index].outstanding?.timestamp == name.timestamp
+      clients[name.client.index].outstandingRequest?.timestamp == name.timestamp
     else { return nil }
     let inFlightReplies: [Reply] = inFlight.compactMap {
       if case .reply(let reply) = $0.message, reply.client == name.client { reply } else { nil }
@@ -149,7 +154,8 @@ extension World {
           "with MACs, a VIEW-CHANGE contains no CHECKPOINTs of other replicas",
           help: "remove `from …`")
       }
-      claims = claims.starting(at: checkpoint.sequence, try stateDigest(checkpoint.digest))
+      claims = claims.withStableCheckpoint(
+        at: checkpoint.sequence, try stateDigest(checkpoint.digest))
     }
     let entries: [Claims.Entry] = try prepared.map { claim throws(CommandError) in
       Claims.Entry(claim.sequence, try resolve(claim.digest).digest, in: claim.view)
@@ -175,11 +181,12 @@ extension World {
         "the epoch number or member list of epoch \(epoch) is invalid",
         help: "use epoch 1 or higher and list at least one member, without duplicates")
     }
-    let membership = Membership(epoch: epoch, since: forger.stable.sequence, leading: members)
-    let service = forger.ownCheckpoints.first?.snapshot.serviceDigest ?? Snapshot().serviceDigest
-    let digest = Snapshot.digest(of: service, [membership])
+    let membership = Membership(epoch: epoch, since: forger.stableProof.sequence, leading: members)
+    let serviceDigest =
+      forger.ownCheckpoints.first?.snapshot.serviceDigest ?? Snapshot().serviceDigest
+    let digest = Snapshot.digest(of: serviceDigest, [membership])
     return EpochProof(
-      members: membership, service: service,
+      members: membership, service: serviceDigest,
       checkpoints: signers.map { signer in
         Checkpoint(
           sequence: membership.since, digest: digest, replica: signer, in: epoch - 1,
@@ -213,7 +220,8 @@ extension World {
       let digest = try resolve(claim.digest).digest
       let members = forger.settings.members
       let primary = members.primary(of: claim.view)
-      let backups = members.replicas.filter { $0 != primary }.prefix(settings.needs.prepares)
+      let backups = members.replicas.filter { $0 != primary }.prefix(
+        settings.voteThresholds.prepares)
       proofs.append(
         PreparedProof(
           prePrepare: PrePrepare(
@@ -233,35 +241,36 @@ extension World {
   ///
   /// The forger creates its own VIEW-CHANGE if needed, and must have received the others.
   private func newView(
-    _ view: View, _ members: [ReplicaID], _ emptyO: Bool, of forger: Replica,
+    _ view: View, _ senders: [ReplicaID], _ omitsPrePrepares: Bool, of forger: Replica,
     in claimedSender: ReplicaID
   ) throws(CommandError) -> NewView {
     var viewChanges: [ViewChange] = []
-    for member in members {
+    for sender in senders {
       // Once the forger has built a NEW-VIEW, its received VIEW-CHANGEs are stored in that message.
       let receivedViewChanges = forger.viewChanges + (forger.newView?.viewChanges ?? [])
       if let viewChange = receivedViewChanges.first(where: {
-        $0.replica == member && $0.view == view
+        $0.replica == sender && $0.view == view
       }) {
         viewChanges.append(viewChange)
-      } else if member == forger.id, settings.usesMACs {
+      } else if sender == forger.id, settings.usesMACs {
         let claims: Claims = forger.claims.with(prepared: [])
         viewChanges.append(
-          ViewChange(view: view, claims: claims, replica: member, by: forger.signer))
-      } else if member == forger.id {
+          ViewChange(view: view, claims: claims, replica: sender, by: forger.signer))
+      } else if sender == forger.id {
         viewChanges.append(
           ViewChange(
-            view: view, stable: forger.stable, prepared: [], replica: member, by: forger.signer))
+            view: view, stable: forger.stableProof, prepared: [], replica: sender, by: forger.signer
+          ))
       } else {
         throw CommandError(
-          "\(forger.id) has no VIEW-CHANGE from \(member) for view \(view.name)",
+          "\(forger.id) has no VIEW-CHANGE from \(sender) for view \(view.name)",
           help: "use `run` until that message arrives")
       }
     }
-    let rows = emptyO ? [] : forger.reproposals(from: viewChanges) ?? []
+    let reproposedEntries = omitsPrePrepares ? [] : forger.reproposals(from: viewChanges) ?? []
     return NewView(
       view: view, viewChanges: viewChanges,
-      prePrepares: rows.map {
+      prePrepares: reproposedEntries.map {
         PrePrepare(
           view: view, sequence: $0.sequence, digest: $0.digest, replica: claimedSender,
           by: forger.signer)
@@ -293,9 +302,9 @@ extension World {
   /// Returns the client request with this name, or throws if it has not been sent.
   func find(_ name: RequestName) throws(CommandError) -> Request {
     try check(.client(name.client))
-    let sent = runRecord.requests[name.client.index]
+    let sentRequests = runRecord.requests[name.client.index]
     let index = name.timestamp.number - 1
-    if index >= 0, index < sent.count { return sent[index] }
+    if index >= 0, index < sentRequests.count { return sentRequests[index] }
     throw CommandError(
       "there is no request \(name) yet",
       help: "send one with `request \(name.client) …`")

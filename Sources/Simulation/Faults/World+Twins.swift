@@ -10,15 +10,16 @@ extension World {
 
   /// Whether a participant exchanges messages with a replica or, if `isTwin` is true, with the
   /// replica's twin.
-  public func isConnected(_ other: Principal, to replica: ReplicaID, isTwin: Bool) -> Bool {
-    twins[replica.index]?.connects(other, toSecondCopy: isTwin) ?? true
+  public func isConnected(_ participant: Principal, to replica: ReplicaID, isTwin: Bool) -> Bool {
+    twins[replica.index]?.connects(participant, toSecondCopy: isTwin) ?? true
   }
 
   /// Returns the replica's second copy (its twin) if the participant is connected only to that
   /// copy, and otherwise the original replica.
-  public func copy(of replica: ReplicaID, connectedTo other: Principal) -> Replica {
-    let first = replicas[replica.index]
-    return isConnected(other, to: replica, isTwin: false) ? first : twin(of: replica) ?? first
+  public func copy(of replica: ReplicaID, connectedTo participant: Principal) -> Replica {
+    let original = replicas[replica.index]
+    return isConnected(participant, to: replica, isTwin: false)
+      ? original : twin(of: replica) ?? original
   }
 
   func checkTwin(_ replica: ReplicaID, _ groups: [[Principal]]) throws(CommandError) {
@@ -38,7 +39,7 @@ extension World {
         "the two copies need two groups, not \(groups.count(where: { !$0.isEmpty }))",
         help: "write `twin R3 R1 alice | R0 R2`, or `twin R3` to connect both copies to everyone")
     }
-    var seen: [Principal] = []
+    var seenMembers: [Principal] = []
     for member in groups.joined() {
       try check(member)
       guard member != .replica(replica) else {
@@ -46,12 +47,12 @@ extension World {
           "\(replica) cannot be in one of its own groups",
           help: "list only other replicas and clients")
       }
-      guard !seen.contains(member) else {
+      guard !seenMembers.contains(member) else {
         throw CommandError(
           "\(member) is in two groups",
           help: "leave it out of both groups to connect it to both copies")
       }
-      seen.append(member)
+      seenMembers.append(member)
     }
   }
 
@@ -64,14 +65,14 @@ extension World {
       twins[replica.index]?.groups = groups
       return
     }
-    invariantChecker.service.markFaulty(replica, at: now)
+    invariantChecker.serviceChecker.markFaulty(replica, at: now)
     twins[replica.index] = allReplicas.twin(of: replica, groups: groups)
     hasTwins = true
     for pendingTimer in pendingTimers
     where pendingTimer.owner == .replica(replica) && !pendingTimer.isTwin {
-      var copy = pendingTimer
-      copy.isTwin = true
-      eventQueue.set(twinTimerSlot(replica, pendingTimer.name), copy, due: pendingTimer.due)
+      var twinTimer = pendingTimer
+      twinTimer.isTwin = true
+      eventQueue.set(twinTimerSlot(replica, pendingTimer.name), twinTimer, due: pendingTimer.due)
     }
   }
 
@@ -79,7 +80,7 @@ extension World {
   mutating func endTwin(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     guard twins[replica.index] != nil else { return }
     for name in TimerName.allCases { eventQueue.cancel(twinTimerSlot(replica, name)) }
-    for (slot, pending) in eventQueue.all {
+    for (slot, pending) in eventQueue.allEvents {
       guard case .delivery(let envelope) = pending, envelope.toTwin,
         envelope.to == .replica(replica)
       else { continue }
@@ -87,7 +88,7 @@ extension World {
       emit(envelope.dropEvent(.stopped), &traceEvents)
     }
     twins[replica.index] = nil
-    if links.areFaulty { links.endTwin(of: replica) }
+    if links.hasFaults { links.endTwin(of: replica) }
     hasTwins = twins.contains { $0 != nil }
   }
 
@@ -130,7 +131,7 @@ extension World {
     else { preconditionFailure("a copy for a twin of \(replica) outlived it") }
     actsAsTwin = true
     emit(envelope.receiveEvent(result), &traceEvents)
-    if records.contains(.traceEvents) { recentDeliveries.keep(envelope) }
+    if records.contains(.traceEvents) { recentDeliveries.append(envelope) }
     applyEffects(of: envelope.to, &traceEvents)
     actsAsTwin = false
   }
@@ -157,7 +158,7 @@ extension World {
   }
 
   private mutating func updateTwinClock(_ replica: ReplicaID) {
-    if !skews.isEmpty, !usesOtherProtocol, !settings.usesLegacy(.secondCopyIgnoringChanges) {
+    if !clockSkews.isEmpty, !usesOtherProtocol, !settings.usesLegacy(.secondCopyIgnoringChanges) {
       updateClock(of: replica)
     }
   }

@@ -6,7 +6,7 @@
 /// number of steps that each call replays.
 struct BackwardSearch: Sendable {
   private let conditions: [Condition]
-  private let earliest: Int
+  private let earliestStep: Int
   /// The last step of the snapshot interval that is being searched.
   private(set) var intervalEnd: Int
   /// The simulation and the monitor from which a paused search resumes.
@@ -14,10 +14,10 @@ struct BackwardSearch: Sendable {
   /// The matching step and condition, valid once the search has finished.
   private(set) var match: (step: Int, condition: Condition)?
 
-  init(_ conditions: [Condition], before limit: Int, from earliest: Int = 0) {
-    self.conditions = limit > 0 ? conditions : []
-    self.earliest = earliest
-    intervalEnd = limit - 1
+  init(_ conditions: [Condition], before endStep: Int, from earliestStep: Int = 0) {
+    self.conditions = endStep > 0 ? conditions : []
+    self.earliestStep = earliestStep
+    intervalEnd = endStep - 1
   }
 
   /// The minimum number of steps that one call searches; replaying them takes half a millisecond.
@@ -34,9 +34,9 @@ struct BackwardSearch: Sendable {
         0, (intervalEnd - 1) / History.snapshotInterval * History.snapshotInterval)
       var (world, monitor) = resumePoint ?? begin(at: intervalStart, of: history)
       resumePoint = nil
-      let count = min(intervalEnd - world.step, max(steps, Self.minimumStepsPerCall))
-      steps -= max(count, 1)
-      history.walk(&world, to: world.step + count) { world, _ in
+      let stepCount = min(intervalEnd - world.step, max(steps, Self.minimumStepsPerCall))
+      steps -= max(stepCount, 1)
+      history.walk(&world, to: world.step + stepCount) { world, _ in
         if let condition = monitor.newlyTrueCondition(in: world) { match = (world.step, condition) }
       }
       guard world.step == intervalEnd else {
@@ -44,18 +44,20 @@ struct BackwardSearch: Sendable {
         return false
       }
       if let match {
-        if match.step < earliest { self.match = nil }
+        if match.step < earliestStep { self.match = nil }
         return true
       }
-      if intervalStart <= earliest { return true }
+      if intervalStart <= earliestStep { return true }
       intervalEnd = intervalStart
     }
     return true
   }
 
-  private mutating func begin(at first: Int, of history: History) -> (World, ConditionMonitor) {
-    let start = history.walk(from: first, to: first) { _, _ in }
-    if first == 0, let condition = conditions.first(where: start.holds) { match = (0, condition) }
-    return (start, ConditionMonitor(conditions, start))
+  private mutating func begin(at firstStep: Int, of history: History) -> (World, ConditionMonitor) {
+    let startWorld = history.walk(from: firstStep, to: firstStep) { _, _ in }
+    if firstStep == 0, let condition = conditions.first(where: startWorld.holds) {
+      match = (0, condition)
+    }
+    return (startWorld, ConditionMonitor(conditions, startWorld))
   }
 }

@@ -98,7 +98,7 @@ extension Command {
 
 extension MessageReference {
   fileprivate var branchNameSuffix: String {
-    if case .number(let number) = self { "-\(number)" } else { "" }
+    if case .number(let messageID) = self { "-\(messageID)" } else { "" }
   }
 }
 

@@ -11,7 +11,7 @@ public struct Branch: Sendable {
   /// The index of the branch from which this one forked; nil for the root branch.
   public internal(set) var parent: Int?
   /// The last step that this branch shares with its parent.
-  public let fork: Int
+  public let forkStep: Int
   /// The notes attached to this branch's steps, in step order.
   public internal(set) var notes: [Note] = []
   /// The kinds of event that occurred at each step after the fork.
@@ -45,21 +45,22 @@ public struct Branch: Sendable {
   }
 
   /// The step of the branch's first snapshot.
-  let firstSnapshot: Int
+  let firstSnapshotStep: Int
 
   init(
-    id: Int, name: String, parent: Int?, fork: Int, firstSnapshot: Int = 0, snapshots: [World] = []
+    id: Int, name: String, parent: Int?, forkStep: Int, firstSnapshotStep: Int = 0,
+    snapshots: [World] = []
   ) {
     self.id = id
     self.name = name
     self.parent = parent
-    self.fork = fork
-    self.firstSnapshot = firstSnapshot
+    self.forkStep = forkStep
+    self.firstSnapshotStep = firstSnapshotStep
     self.snapshots = snapshots
   }
 
   /// The last step of the branch.
-  public var end: Int { fork + actions.count }
+  public var end: Int { forkStep + actions.count }
 
   /// Records one step: its action, the kinds of event that occurred, and the view that it started,
   /// if any.
@@ -83,15 +84,15 @@ public struct BranchSummary: Hashable, Sendable {
   public let view: View?
   /// The highest sequence number executed by a correct replica, or by any replica if none is
   /// correct.
-  public let executed: SequenceNumber
-  public let violations: Int
+  public let lastExecuted: SequenceNumber
+  public let violationCount: Int
   public let time: Instant
 
   init(_ world: World) {
-    let replicas = world.correct.isEmpty ? world.members.replicas : world.correct
+    let replicas = world.correctReplicas.isEmpty ? world.members.replicas : world.correctReplicas
     view = replicas.compactMap { world.viewStatus(of: $0)?.view }.max()
-    executed = replicas.map(world.lastExecuted).max() ?? .zero
-    violations = world.violations.count
+    lastExecuted = replicas.map(world.lastExecuted).max() ?? .zero
+    violationCount = world.violations.count
     time = world.now
   }
 }
@@ -107,7 +108,7 @@ extension History {
   /// its ancestors.
   public func owner(of moment: Moment) -> Int {
     var branch = moment.branch
-    while let parent = branches[branch].parent, moment.step <= branches[branch].fork {
+    while let parent = branches[branch].parent, moment.step <= branches[branch].forkStep {
       branch = parent
     }
     return branch
@@ -123,11 +124,11 @@ extension History {
     guard step < end else { return nil }
     let owningBranch = owner(of: step)
     if step < branches[owningBranch].end,
-      branches[owningBranch].actions[step - branches[owningBranch].fork] == action
+      branches[owningBranch].actions[step - branches[owningBranch].forkStep] == action
     {
       return owningBranch
     }
-    return branchIndex[BranchIndex.Origin(parent: owningBranch, fork: step, action: action)]
+    return branchIndex[BranchIndex.Origin(parent: owningBranch, forkStep: step, action: action)]
   }
 
   mutating func openBranch(after step: Int, with action: Action) {
@@ -135,8 +136,8 @@ extension History {
     branches.append(
       Branch(
         id: createdBranchCount, name: branchIndex.uniqueName(action.branchName), parent: parent,
-        fork: step,
-        firstSnapshot: firstSnapshot(after: step)))
+        forkStep: step,
+        firstSnapshotStep: firstSnapshotStep(after: step)))
     createdBranchCount += 1
     branch = branches.count - 1
     branchIndex.add(branches[branch], begunBy: action, at: branch)
@@ -148,7 +149,7 @@ extension History {
   /// therefore taken at least half a snapshot interval after the fork, so that short branches store
   /// none. This minimum does not apply if the previous snapshot is many steps back, as in a long
   /// chain of forks.
-  private func firstSnapshot(after step: Int) -> Int {
+  private func firstSnapshotStep(after step: Int) -> Int {
     let hasRecentSnapshot = step - snapshot(atOrBefore: step).step < 2 * Self.snapshotInterval
     let earliestStep = hasRecentSnapshot ? step + Self.snapshotInterval / 2 : step + 1
     return (earliestStep + Self.snapshotInterval - 1) / Self.snapshotInterval
@@ -167,7 +168,7 @@ extension History {
       right = owner(of: Moment(branch: right, step: step))
       if left.branch == right { return step }
       // Move back to the later of the two fork points.
-      step = max(branches[left.branch].fork, branches[right].fork)
+      step = max(branches[left.branch].forkStep, branches[right].forkStep)
     }
   }
 
@@ -195,7 +196,7 @@ extension History {
     guard step >= 1, step <= end else { return [] }
     // Index into `branches` directly, because copying the branch into a variable would retain its
     // snapshots.
-    let owner = owner(of: step)
-    return branches[owner].marks[step - branches[owner].fork - 1]
+    let owningBranch = owner(of: step)
+    return branches[owningBranch].marks[step - branches[owningBranch].forkStep - 1]
   }
 }

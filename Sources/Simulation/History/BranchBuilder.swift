@@ -12,21 +12,21 @@ package struct BranchBuilder: Sendable {
   private let initialBranchCount: Int
   /// The step at which each command started.
   private var commandStartSteps: [Int] = []
-  private var index: Int = 0
+  private var commandIndex: Int = 0
   private var operation: ResumableOperation?
 
   /// The simulated time that passes when a branch must be extended by one step but has no pending
   /// event.
-  package static let idleStep: Duration = .milliseconds(1)
+  package static let idleWaitDuration: Duration = .milliseconds(1)
 
   /// A note to attach to the step that is `offset` steps after the start of one of the commands.
   package struct StepNote: Hashable, Sendable {
     package let text: String
-    package let command: Int
+    package let commandIndex: Int
     package let offset: Int
 
-    package init(_ text: String, command: Int, offset: Int) {
-      (self.text, self.command, self.offset) = (text, command, offset)
+    package init(_ text: String, commandIndex: Int, offset: Int) {
+      (self.text, self.commandIndex, self.offset) = (text, commandIndex, offset)
     }
   }
 
@@ -49,12 +49,12 @@ package struct BranchBuilder: Sendable {
   /// - Throws: `CommandError` if the history is full.
   package mutating func proceed(for steps: Int) throws(CommandError) -> Bool {
     var remainingSteps: Int = steps
-    while index < commands.count {
+    while commandIndex < commands.count {
       guard remainingSteps > 0 else { return false }
-      if operation == nil { try begin(commands[index]) }
+      if operation == nil { try begin(commands[commandIndex]) }
       remainingSteps -= 1
       guard try operation?.proceed(in: &history, for: &remainingSteps) == true else { return false }
-      (index, operation) = (index + 1, nil)
+      (commandIndex, operation) = (commandIndex + 1, nil)
     }
     addNotes()
     if hasBranched {
@@ -67,16 +67,16 @@ package struct BranchBuilder: Sendable {
   /// Attaches the notes, joining those for the same step and keeping any note that a step already
   /// has.
   private mutating func addNotes() {
-    let last: Int = history.step
-    let texts: [Int: String] = Dictionary(
-      notes.map { (min(commandStartSteps[$0.command] + $0.offset, last), $0.text) }
+    let lastStep: Int = history.step
+    let textsByStep: [Int: String] = Dictionary(
+      notes.map { (min(commandStartSteps[$0.commandIndex] + $0.offset, lastStep), $0.text) }
     ) { "\($0) \($1)" }
-    for (step, text) in texts.sorted(by: <) where history.note(at: step) == nil {
+    for (step, text) in textsByStep.sorted(by: <) where history.note(at: step) == nil {
       history.seek(step)
       // A note that is too long is left out.
       try? history.setNote(text)
     }
-    history.seek(last)
+    history.seek(lastStep)
   }
 
   private mutating func begin(_ command: Command) throws(CommandError) {
@@ -89,7 +89,7 @@ package struct BranchBuilder: Sendable {
     // A branch cannot fork from its parent's last step, so extend the parent by one step first.
     let (step, now): (Int, Instant) = (history.step, history.world.now)
     _ = try history.performAndRecord(
-      history.world.nextDue == nil ? .wait(from: now, to: now + Self.idleStep) : .step)
+      history.world.nextDueTime == nil ? .wait(from: now, to: now + Self.idleWaitDuration) : .step)
     history.seek(step)
   }
 }

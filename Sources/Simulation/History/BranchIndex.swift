@@ -5,7 +5,7 @@ struct BranchIndex: Sendable {
   /// The fork point and first action of a branch.
   struct Origin: Hashable, Sendable {
     let parent: Int
-    let fork: Int
+    let forkStep: Int
     let action: History.Action
   }
 
@@ -24,13 +24,13 @@ struct BranchIndex: Sendable {
   mutating func add(_ branch: Branch, begunBy action: History.Action?, at index: Int) {
     branchesByName[branch.name.lowercased()] = index
     if let parent = branch.parent, let action {
-      branchesByOrigin[Origin(parent: parent, fork: branch.fork, action: action)] = index
+      branchesByOrigin[Origin(parent: parent, forkStep: branch.forkStep, action: action)] = index
     }
   }
 
-  mutating func rename(_ old: String, to new: String, at index: Int) {
-    branchesByName[old.lowercased()] = nil
-    branchesByName[new.lowercased()] = index
+  mutating func rename(_ oldName: String, to newName: String, at index: Int) {
+    branchesByName[oldName.lowercased()] = nil
+    branchesByName[newName.lowercased()] = index
     // The rename may have freed a numeric suffix.
     nextSuffixes = [:]
   }
@@ -43,15 +43,15 @@ struct BranchIndex: Sendable {
 
   /// Returns an unused branch name, truncating `name` and adding a numeric suffix as needed.
   mutating func uniqueName(_ name: String) -> String {
-    let truncated = String(name.prefix(Branch.maxNameLength))
-    guard self[truncated] != nil else { return truncated }
-    var number = nextSuffixes[name] ?? 2
+    let truncatedName = String(name.prefix(Branch.maxNameLength))
+    guard self[truncatedName] != nil else { return truncatedName }
+    var suffixNumber = nextSuffixes[name] ?? 2
     while true {
-      let suffix = "-\(number)"
+      let suffix = "-\(suffixNumber)"
       let candidate = String(name.prefix(Branch.maxNameLength - suffix.count)) + suffix
-      number += 1
+      suffixNumber += 1
       guard self[candidate] != nil else {
-        nextSuffixes[name] = number
+        nextSuffixes[name] = suffixNumber
         return candidate
       }
     }

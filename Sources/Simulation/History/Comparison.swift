@@ -76,17 +76,17 @@ public struct ReplicaFacts: Hashable, Sendable {
   public let view: View
   /// Whether the replica is active in `view`, rather than still changing to it.
   public let isActive: Bool
-  public let executed: SequenceNumber
+  public let lastExecuted: SequenceNumber
   /// The watermarks and the stable checkpoint; zero in a protocol without checkpoints.
-  public let low: SequenceNumber
-  public let high: SequenceNumber
-  public let stable: SequenceNumber
+  public let lowWatermark: SequenceNumber
+  public let highWatermark: SequenceNumber
+  public let stableSequence: SequenceNumber
   /// The log slots that hold a proposal, in order; only the last 200 if the protocol never
   /// truncates its log.
   public let slots: [LogSlot]
-  public let values: [Entry]
+  public let storeEntries: [Entry]
   /// The digest of the replica's service state.
-  public let state: Digest
+  public let stateDigest: Digest
 
   /// The proposal and phase of one sequence number.
   public struct LogSlot: Hashable, Sendable {
@@ -111,13 +111,13 @@ public struct ReplicaFacts: Hashable, Sendable {
     isLeader = replica.isLeader && !isCrashed
     view = replica.view
     isActive = replica.isActive
-    executed = replica.lastExecuted
-    low = replica.watermarks?.lowerBound ?? .zero
-    high = replica.watermarks?.upperBound ?? .zero
-    stable = world.allReplicas.stableCheckpoint(of: id) ?? .zero
+    lastExecuted = replica.lastExecuted
+    lowWatermark = replica.watermarks?.lowerBound ?? .zero
+    highWatermark = replica.watermarks?.upperBound ?? .zero
+    stableSequence = world.allReplicas.stableCheckpoint(of: id) ?? .zero
     slots = Self.log(of: replica, in: world)
-    values = replica.state.store.entries.map { Entry(key: $0.key, value: $0.value) }
-    state = replica.state.digest
+    storeEntries = replica.state.store.entries.map { Entry(key: $0.key, value: $0.value) }
+    stateDigest = replica.state.digest
   }
 
   private static func log(of replica: ReplicaSummary, in world: World) -> [LogSlot] {
@@ -125,7 +125,7 @@ public struct ReplicaFacts: Hashable, Sendable {
       LogSlot(
         sequence: n, digest: digest, phase: phase,
         isExecuted: n <= replica.lastExecuted
-          && world.executed(insteadOf: digest, at: n, by: replica.id) == nil)
+          && world.executedDigest(insteadOf: digest, at: n, by: replica.id) == nil)
     }
   }
 }
@@ -134,21 +134,21 @@ public struct ReplicaFacts: Hashable, Sendable {
 public struct ClientFacts: Hashable, Sendable {
   public let id: ClientID
   /// The request for which the client is awaiting a result.
-  public let outstanding: Request?
+  public let outstandingRequest: Request?
   /// The number of retransmissions of the outstanding request.
-  public let retries: Int
+  public let retryCount: Int
   /// The timestamp of the last request whose result the client accepted.
-  public let accepted: Timestamp?
-  public let result: String?
+  public let acceptedTimestamp: Timestamp?
+  public let acceptedResult: String?
   /// The number of requests queued behind the outstanding one.
-  public let queued: Int
+  public let queuedCount: Int
 
   init(_ client: Client) {
     id = client.id
-    outstanding = client.outstanding
-    retries = client.retries
-    accepted = client.accepted?.timestamp
-    result = client.accepted?.result
-    queued = client.queue.count
+    outstandingRequest = client.outstandingRequest
+    retryCount = client.retryCount
+    acceptedTimestamp = client.lastAcceptedReply?.timestamp
+    acceptedResult = client.lastAcceptedReply?.result
+    queuedCount = client.queue.count
   }
 }

@@ -8,7 +8,7 @@ struct ForwardSearch: Sendable {
   /// The test that decides whether a step matches the search.
   private enum Criterion: Sendable {
     /// An event of the given kind occurs.
-    case target(NavigationTarget)
+    case event(NavigationTarget)
     /// One of several conditions becomes true.
     case condition(ConditionMonitor)
     /// The value of a watch expression differs from its starting value.
@@ -23,7 +23,7 @@ struct ForwardSearch: Sendable {
 
   /// Creates a search for a kind of event, starting after the last recorded step.
   init(for target: NavigationTarget, from history: History) {
-    criterion = .target(target)
+    criterion = .event(target)
     self.history = history
     self.history.seek(history.end)
     stepLimit = history.end + TimeCommand.forwardSearchLimit
@@ -52,7 +52,7 @@ struct ForwardSearch: Sendable {
       if history.step < history.end {
         _ = history.replayNextStep()
       } else {
-        guard history.world.nextDue != nil else {
+        guard history.world.nextDueTime != nil else {
           throw CommandError(
             "no matching event occurs before the cluster goes idle at step \(history.step)",
             help: "send a request to continue")
@@ -68,7 +68,7 @@ struct ForwardSearch: Sendable {
   private var isAtMatch: Bool {
     mutating get {
       switch criterion {
-      case .target(let target): return history.marks(of: history.step).matches(target)
+      case .event(let target): return history.marks(of: history.step).matches(target)
       case .condition(var monitor):
         history.stoppedAt = monitor.newlyTrueCondition(in: history.world)
         criterion = .condition(monitor)

@@ -11,35 +11,37 @@ extension History {
         help: "use 1 to \(Branch.maxNameLength) letters, digits, - or _, but not only digits "
           + "and not start, end, of or off")
     }
-    if let other = index(named: name), other != branch {
+    if let existingIndex = index(named: name), existingIndex != branch {
       throw CommandError("another branch is already called \(name)")
     }
-    let old = branches[branch].name
-    if name == old { return }
+    let oldName = branches[branch].name
+    if name == oldName { return }
     branches[branch].name = name
-    branchIndex.rename(old, to: name, at: branch)
+    branchIndex.rename(oldName, to: name, at: branch)
   }
 
   mutating func deleteBranch(_ name: String) throws(CommandError) {
-    let target = try requireBranch(named: name)
-    guard target != 0 else {
+    let targetIndex = try requireBranch(named: name)
+    guard targetIndex != 0 else {
       throw CommandError(
         "the first branch cannot be deleted because it contains the start of the run")
     }
-    var deleted = Set([target])
+    var deletedIndices = Set([targetIndex])
     // Children come after their parents in the array, so one pass finds all descendants.
     for index in branches.indices {
-      if let parent = branches[index].parent, deleted.contains(parent) { deleted.insert(index) }
+      if let parent = branches[index].parent, deletedIndices.contains(parent) {
+        deletedIndices.insert(index)
+      }
     }
-    guard !deleted.contains(branch) else {
+    guard !deletedIndices.contains(branch) else {
       throw CommandError(
         "the current step depends on branch \(name)", help: "go to another branch first")
     }
     var newIndices: [Int?] = []
     var remainingBranches: [Branch] = []
     for index in branches.indices {
-      newIndices.append(deleted.contains(index) ? nil : remainingBranches.count)
-      if deleted.contains(index) {
+      newIndices.append(deletedIndices.contains(index) ? nil : remainingBranches.count)
+      if deletedIndices.contains(index) {
         stepCount -= branches[index].actions.count
       } else {
         remainingBranches.append(branches[index])

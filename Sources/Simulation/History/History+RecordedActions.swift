@@ -20,22 +20,23 @@ extension History {
   public func recordedActions(of branch: Int, after first: Int, upTo last: Int) -> [RecordedAction]
   {
     let branch = branches[branch]
-    var recorded: [RecordedAction] = []
-    for action in branch.actions[(first - branch.fork)..<(last - branch.fork)] {
-      if action == .step, case .steps(let count)? = recorded.last {
-        recorded[recorded.count - 1] = .steps(count + 1)
+    var result: [RecordedAction] = []
+    for action in branch.actions[(first - branch.forkStep)..<(last - branch.forkStep)] {
+      if action == .step, case .steps(let count)? = result.last {
+        result[result.count - 1] = .steps(count + 1)
       } else {
-        recorded.append(RecordedAction(action))
+        result.append(RecordedAction(action))
       }
     }
-    return recorded
+    return result
   }
 
   /// Returns the actions of the current branch and its ancestors after step `first`, up to step
   /// `last`.
   package func recordedActions(after first: Int = 0, upTo last: Int) -> [RecordedAction] {
-    path(of: branch).filter { max($0.first, first + 1) <= min($0.last, last) }.flatMap {
-      recordedActions(of: $0.branch, after: max($0.first - 1, first), upTo: min($0.last, last))
+    path(of: branch).filter { max($0.firstStep, first + 1) <= min($0.lastStep, last) }.flatMap {
+      recordedActions(
+        of: $0.branch, after: max($0.firstStep - 1, first), upTo: min($0.lastStep, last))
     }
   }
 

@@ -23,10 +23,10 @@ extension History {
     guard keepsPast else { return }
     cacheTip()
     self.branch = branch
-    let replayed = replay(to: target, keeping: Self.cachedStepCount)
-    world = replayed.world
-    recentEvents = replayed.traceEvents
-    recentStart = target - recentEvents.count + 1
+    let replayResult = replay(to: target, keeping: Self.cachedStepCount)
+    world = replayResult.world
+    recentEvents = replayResult.traceEvents
+    firstRecentStep = target - recentEvents.count + 1
     isReplayed = true
   }
 
@@ -54,7 +54,7 @@ extension History {
 
   /// The trace events of one step of this branch.
   public func traceEvents(of step: Int) -> [TraceEvent] {
-    let index = step - recentStart
+    let index = step - firstRecentStep
     if recentEvents.indices.contains(index) { return recentEvents[index] }
     guard step > start, step <= end else { return [] }
     return replay(to: step, keeping: 1).traceEvents.last ?? []
@@ -71,16 +71,16 @@ extension History {
   ///
   /// Events that are not cached are recomputed by replay: 100,000 steps take about 150 ms.
   public func visit(_ steps: ClosedRange<Int>, _ body: ([TraceEvent]) -> Void) {
-    let (first, last) = (max(steps.lowerBound, start + 1), min(steps.upperBound, end))
-    guard first <= last else { return }
-    if recentEvents.indices.contains(first - recentStart),
-      recentEvents.indices.contains(last - recentStart)
+    let (firstStep, lastStep) = (max(steps.lowerBound, start + 1), min(steps.upperBound, end))
+    guard firstStep <= lastStep else { return }
+    if recentEvents.indices.contains(firstStep - firstRecentStep),
+      recentEvents.indices.contains(lastStep - firstRecentStep)
     {
-      recentEvents[(first - recentStart)...(last - recentStart)].forEach(body)
+      recentEvents[(firstStep - firstRecentStep)...(lastStep - firstRecentStep)].forEach(body)
       return
     }
-    _ = walk(from: first - 1, to: last) { world, stepEvents in
-      if world.step >= first { body(stepEvents) }
+    _ = walk(from: firstStep - 1, to: lastStep) { world, stepEvents in
+      if world.step >= firstStep { body(stepEvents) }
     }
   }
 
@@ -129,8 +129,9 @@ extension History {
     let segments = path(of: branch)
     var index = 0
     while world.step < target {
-      while segments[index].last <= world.step { index += 1 }
-      let action = branches[segments[index].branch].actions[world.step + 1 - segments[index].first]
+      while segments[index].lastStep <= world.step { index += 1 }
+      let action = branches[segments[index].branch].actions[
+        world.step + 1 - segments[index].firstStep]
       do throws(CommandError) {
         let stepEvents = try Self.apply(action, on: &world)
         visit(world, stepEvents)
@@ -142,14 +143,15 @@ extension History {
 
   func snapshot(atOrBefore step: Int) -> World {
     var branch: Int? = branch
-    var limit = step
-    while let current = branch {
-      let first = branches[current].firstSnapshot
-      if limit >= first {
-        return branches[current].snapshots[(limit - first) / Self.snapshotInterval]
+    var maxStep = step
+    while let currentBranch = branch {
+      let firstSnapshotStep = branches[currentBranch].firstSnapshotStep
+      if maxStep >= firstSnapshotStep {
+        return branches[currentBranch].snapshots[
+          (maxStep - firstSnapshotStep) / Self.snapshotInterval]
       }
-      limit = min(limit, branches[current].fork)
-      branch = branches[current].parent
+      maxStep = min(maxStep, branches[currentBranch].forkStep)
+      branch = branches[currentBranch].parent
     }
     preconditionFailure("the first branch holds the beginning")
   }

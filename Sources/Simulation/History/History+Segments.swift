@@ -4,12 +4,14 @@ public import PBFT
 public struct BranchSegment: Hashable, Sendable {
   public let branch: Int
   /// The first step of the segment, which is greater than `lastStep` if the segment is empty.
-  public let first: Int
-  public let last: Int
+  public let firstStep: Int
+  public let lastStep: Int
 
   /// Returns the part of `steps` that is within this segment, if any.
   fileprivate func overlap(with steps: ClosedRange<Int>) -> ClosedRange<Int>? {
-    let (lower, upper): (Int, Int) = (max(steps.lowerBound, first), min(steps.upperBound, last))
+    let (lower, upper): (Int, Int) = (
+      max(steps.lowerBound, firstStep), min(steps.upperBound, lastStep)
+    )
     return lower <= upper ? lower...upper : nil
   }
 }
@@ -22,12 +24,13 @@ extension History {
   /// Returns the segments of the path from step 0 to the end of a branch, earliest first.
   public func path(of branch: Int) -> [BranchSegment] {
     var segments: [BranchSegment] = []
-    var (next, last): (Int?, Int) = (branch, branches[branch].end)
-    while let current = next {
-      let fork = branches[current].fork
-      segments.append(BranchSegment(branch: current, first: fork + 1, last: last))
-      last = min(last, fork)
-      next = branches[current].parent
+    var (nextBranch, lastStep): (Int?, Int) = (branch, branches[branch].end)
+    while let currentBranch = nextBranch {
+      let forkStep = branches[currentBranch].forkStep
+      segments.append(
+        BranchSegment(branch: currentBranch, firstStep: forkStep + 1, lastStep: lastStep))
+      lastStep = min(lastStep, forkStep)
+      nextBranch = branches[currentBranch].parent
     }
     return segments.reversed()
   }
@@ -48,7 +51,7 @@ extension History {
       guard let steps = segment.overlap(with: steps) else { return false }
       let actions = branches[segment.branch].actions
       return steps.contains {
-        if case .command(let command) = actions[$0 - segment.first] {
+        if case .command(let command) = actions[$0 - segment.firstStep] {
           predicate(command)
         } else {
           false
@@ -70,7 +73,7 @@ extension History {
   public func notes(along path: [BranchSegment]) -> [Note] {
     path.flatMap { segment in
       branches[segment.branch].notes.filter {
-        ($0.step >= segment.first || $0.step == 0) && $0.step <= segment.last
+        ($0.step >= segment.firstStep || $0.step == 0) && $0.step <= segment.lastStep
       }
     }
   }
@@ -78,15 +81,17 @@ extension History {
   /// Returns the steps after which another branch leaves the path, in ascending order.
   public func forks(along path: [BranchSegment]) -> [Int] {
     var lastStepByBranch: [Int: Int] = [:]
-    for segment in path { lastStepByBranch[segment.branch] = segment.last }
-    var forks = Set(path.filter { $0.last < branches[$0.branch].end }.map(\.last))
+    for segment in path { lastStepByBranch[segment.branch] = segment.lastStep }
+    var forkSteps = Set(path.filter { $0.lastStep < branches[$0.branch].end }.map(\.lastStep))
     for index in branches.indices where lastStepByBranch[index] == nil {
       let branch = branches[index]
-      if let parent = branch.parent, let last = lastStepByBranch[parent], branch.fork <= last {
-        forks.insert(branch.fork)
+      if let parent = branch.parent, let lastStep = lastStepByBranch[parent],
+        branch.forkStep <= lastStep
+      {
+        forkSteps.insert(branch.forkStep)
       }
     }
-    return forks.sorted()
+    return forkSteps.sorted()
   }
 
   /// Counts, for each kind of event in `targets`, the steps with such an event before and after the
@@ -97,8 +102,9 @@ extension History {
     var counts = targets.map { _ in (behind: 0, ahead: 0) }
     for segment in path {
       let marks = branches[segment.branch].marks
-      for step in segment.first..<max(segment.last + 1, segment.first) where step != self.step {
-        let marks = marks[step - segment.first]
+      for step in segment.firstStep..<max(segment.lastStep + 1, segment.firstStep)
+      where step != self.step {
+        let marks = marks[step - segment.firstStep]
         for index in masks.indices where !marks.isDisjoint(with: masks[index]) {
           if step < self.step { counts[index].behind += 1 } else { counts[index].ahead += 1 }
         }
@@ -117,11 +123,11 @@ extension History {
 extension Branch {
   /// Returns the kinds of event that occurred in a range of this branch's own steps.
   fileprivate func marks(in steps: ClosedRange<Int>) -> StepMarks {
-    let (first, last) = (steps.lowerBound - fork - 1, steps.upperBound - fork - 1)
-    var (union, index): (StepMarks, Int) = ([], first)
-    while index <= last {
+    let (firstIndex, lastIndex) = (steps.lowerBound - forkStep - 1, steps.upperBound - forkStep - 1)
+    var (union, index): (StepMarks, Int) = ([], firstIndex)
+    while index <= lastIndex {
       // Use the cached union for each whole chunk, and single steps at the ends of the range.
-      if index % Self.chunkSize == 0, index + Self.chunkSize <= last + 1 {
+      if index % Self.chunkSize == 0, index + Self.chunkSize <= lastIndex + 1 {
         union.formUnion(chunkMarks[index / Self.chunkSize])
         index += Self.chunkSize
       } else {
@@ -133,8 +139,8 @@ extension Branch {
   }
 
   fileprivate func viewEntered(in steps: ClosedRange<Int>) -> View? {
-    let end: Int = enteredViews.partitionPoint { $0.step > steps.upperBound }
-    guard end > 0, enteredViews[end - 1].step >= steps.lowerBound else { return nil }
-    return enteredViews[end - 1].view
+    let endIndex: Int = enteredViews.partitionPoint { $0.step > steps.upperBound }
+    guard endIndex > 0, enteredViews[endIndex - 1].step >= steps.lowerBound else { return nil }
+    return enteredViews[endIndex - 1].view
   }
 }

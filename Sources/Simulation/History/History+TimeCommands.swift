@@ -21,7 +21,7 @@ extension History {
   mutating func performAtOnce(_ command: TimeCommand) throws(CommandError) {
     switch command {
     case .back(let count): try back(count)
-    case .previous(let target): try previous(target)
+    case .previous(let target): try goToPrevious(target)
     case .goTo(let step, let name): try go(step, name)
     case .goToTime(let instant): try go(to: instant)
     case .name(let name): try rename(name)
@@ -66,16 +66,17 @@ extension History {
   /// Returns the last step, up to the current one, whose time is not after `instant`.
   package func latestStep(notAfter instant: Instant) -> Int {
     // Time is monotonic, so a binary search finds the last snapshot not after `instant`.
-    let low: Int =
+    let snapshotIndex: Int =
       (1..<step / Self.snapshotInterval + 1).partitionPoint {
         snapshot(atOrBefore: $0 * Self.snapshotInterval).now > instant
       } - 1
     // A short branch has no snapshot of its own, so the nearest one may be further back.
-    var found = snapshot(atOrBefore: low * Self.snapshotInterval).step
-    _ = walk(from: found, to: min((low + 1) * Self.snapshotInterval, step)) { world, _ in
-      if world.now <= instant { found = world.step }
+    var latestMatchingStep = snapshot(atOrBefore: snapshotIndex * Self.snapshotInterval).step
+    _ = walk(from: latestMatchingStep, to: min((snapshotIndex + 1) * Self.snapshotInterval, step)) {
+      world, _ in
+      if world.now <= instant { latestMatchingStep = world.step }
     }
-    return found
+    return latestMatchingStep
   }
 
   // MARK: Conditions
@@ -94,12 +95,12 @@ extension History {
 
   // MARK: Navigation targets
 
-  private mutating func previous(_ target: NavigationTarget) throws(CommandError) {
+  private mutating func goToPrevious(_ target: NavigationTarget) throws(CommandError) {
     try checkCanGoBack()
     try check(target)
     // Nothing has happened at step 0, but it may have a note.
-    let first = target == .note ? 0 : 1
-    guard let matchingStep = find(target, in: first..<max(step, first), isLast: true) else {
+    let firstStep = target == .note ? 0 : 1
+    guard let matchingStep = find(target, in: firstStep..<max(step, firstStep), isLast: true) else {
       throw CommandError("no matching event occurred before step \(step)")
     }
     seek(matchingStep)
@@ -118,20 +119,21 @@ extension History {
   func find(_ target: NavigationTarget, in steps: Range<Int>, isLast: Bool) -> Int? {
     let segments = path(of: branch)
     if target == .note {
-      let found = notes(along: segments).map(\.step).filter(steps.contains)
-      return isLast ? found.last : found.first
+      let noteSteps = notes(along: segments).map(\.step).filter(steps.contains)
+      return isLast ? noteSteps.last : noteSteps.first
     }
     for segment in isLast ? segments.reversed() : segments {
-      let (first, end) = (
-        max(segment.first, steps.lowerBound), min(segment.last + 1, steps.upperBound)
+      let (firstStep, endStep) = (
+        max(segment.firstStep, steps.lowerBound), min(segment.lastStep + 1, steps.upperBound)
       )
-      guard first < end else { continue }
-      let marks = branches[segment.branch].marks[(first - segment.first)..<(end - segment.first)]
+      guard firstStep < endStep else { continue }
+      let marks = branches[segment.branch].marks[
+        (firstStep - segment.firstStep)..<(endStep - segment.firstStep)]
       let matchesTarget = { (marks: StepMarks) in marks.matches(target) }
       if let offset = isLast
         ? marks.lastIndex(where: matchesTarget) : marks.firstIndex(where: matchesTarget)
       {
-        return segment.first + offset
+        return segment.firstStep + offset
       }
     }
     return nil
@@ -140,14 +142,14 @@ extension History {
   // MARK: The `goto` command
 
   private mutating func go(_ step: Int?, _ name: String?) throws(CommandError) {
-    let target =
+    let targetBranch =
       try name.map { name throws(CommandError) in try requireBranch(named: name) } ?? branch
-    if let step, step > branches[target].end {
+    if let step, step > branches[targetBranch].end {
       throw CommandError(
-        "\(branches[target].name) ends at step \(branches[target].end)",
+        "\(branches[targetBranch].name) ends at step \(branches[targetBranch].end)",
         help: "use `step` to continue from there")
     }
-    if target == branch { seek(step ?? end) } else { go(to: target, step: step) }
+    if targetBranch == branch { seek(step ?? end) } else { go(to: targetBranch, step: step) }
   }
 
   private mutating func go(to instant: Instant) throws(CommandError) {
@@ -155,11 +157,11 @@ extension History {
     // `latestStep(notAfter:)` searches only up to the current step, so move to the end first.
     seek(end)
     // The screen shows rounded times, so accept the rounded end time as the end.
-    guard instant <= world.now || instant.rounded == world.now.rounded else {
+    guard instant <= world.now || instant.roundedSecondsText == world.now.roundedSecondsText else {
       let endTime = world.now
       seek(originalStep)
       throw CommandError(
-        "\(branches[branch].name) ends at \(endTime.rounded) s, before that time",
+        "\(branches[branch].name) ends at \(endTime.roundedSecondsText) s, before that time",
         help: "use `run until time …` to continue from there")
     }
     seek(latestStep(notAfter: instant))

@@ -36,7 +36,7 @@ public struct History: Sendable {
   /// The number of branches ever created, including deleted ones.
   var createdBranchCount = 1
   /// The step to which the first element of `recentEvents` belongs.
-  package var recentStart = 1
+  package var firstRecentStep = 1
   /// Whether the current state was reached by replay, and therefore uses simulated signatures.
   var isReplayed = false
 
@@ -69,7 +69,7 @@ public struct History: Sendable {
     playedBy nodeType: (any Node.Type)? = nil
   ) {
     world = World(configuration, playedBy: nodeType)
-    branches = [Branch(id: 0, name: "main", parent: nil, fork: 0, snapshots: [world.snapshot])]
+    branches = [Branch(id: 0, name: "main", parent: nil, forkStep: 0, snapshots: [world.snapshot])]
     branchIndex = BranchIndex(branches)
     self.limit = limit
     keepsPast = true
@@ -81,7 +81,7 @@ public struct History: Sendable {
   /// It uses only the memory of the simulation and of the records selected by `observing`.
   public init(withoutPast configuration: Configuration, observing: World.Records = .everything) {
     world = World(configuration, observing: observing)
-    branches = [Branch(id: 0, name: "main", parent: nil, fork: 0, snapshots: [])]
+    branches = [Branch(id: 0, name: "main", parent: nil, forkStep: 0, snapshots: [])]
     branchIndex = BranchIndex(branches)
     limit = .max
     keepsPast = false
@@ -134,8 +134,8 @@ public struct History: Sendable {
       onEvents(try performAndRecord(.step))
     default:
       stoppedAt = nil
-      for single in world.singleDeliveries(of: command) ?? [command] {
-        onEvents(try performAndRecord(.command(single)))
+      for singleCommand in world.singleDeliveries(of: command) ?? [command] {
+        onEvents(try performAndRecord(.command(singleCommand)))
       }
     }
   }
@@ -155,7 +155,7 @@ public struct History: Sendable {
       case .step: break
       }
     }
-    guard let due = world.nextDue, due <= end else { return nil }
+    guard let due = world.nextDueTime, due <= end else { return nil }
     return .step
   }
 
@@ -185,10 +185,10 @@ public struct History: Sendable {
     let marks = StepMarks(traceEvents, in: world)
     branches[branch].append(
       action, marks, entering: marks.contains(.view) ? world.latestView : nil)
-    let previous: UInt64 = eventHash(at: Moment(branch: branch, step: previousStep))
-    branches[branch].eventHashes.append(EventHash.after(previous, traceEvents))
+    let previousHash: UInt64 = eventHash(at: Moment(branch: branch, step: previousStep))
+    branches[branch].eventHashes.append(EventHash.extending(previousHash, traceEvents))
     stepCount += 1
-    if world.step % Self.snapshotInterval == 0, world.step >= branches[branch].firstSnapshot {
+    if world.step % Self.snapshotInterval == 0, world.step >= branches[branch].firstSnapshotStep {
       branches[branch].snapshots.append(world.snapshot)
     }
     appendToRecent(traceEvents)
@@ -213,8 +213,8 @@ public struct History: Sendable {
 
   /// Returns the action recorded after a step of the current branch.
   func action(after step: Int) -> Action {
-    let owner = owner(of: step + 1)
-    return branches[owner].actions[step - branches[owner].fork]
+    let owningBranch = owner(of: step + 1)
+    return branches[owningBranch].actions[step - branches[owningBranch].forkStep]
   }
 
   /// Appends the trace events of a step to `recentEvents`, and discards the oldest when that cache
@@ -223,7 +223,7 @@ public struct History: Sendable {
     recentEvents.append(traceEvents)
     if recentEvents.count > 3 * Self.cachedStepCount {
       recentEvents.removeFirst(2 * Self.cachedStepCount)
-      recentStart += 2 * Self.cachedStepCount
+      firstRecentStep += 2 * Self.cachedStepCount
     }
   }
 }
@@ -232,19 +232,19 @@ public struct History: Sendable {
 struct ConditionMonitor: Sendable {
   private let conditions: [Condition]
   private var truthValues: [Bool]
-  private var counts = SentMessageCounts()
+  private var sentCounts = SentMessageCounts()
 
   init(_ conditions: [Condition], _ world: World) {
     self.conditions = conditions
     truthValues = []
-    truthValues = conditions.map { world.holds($0, &counts) }
+    truthValues = conditions.map { world.holds($0, &sentCounts) }
   }
 
   /// Returns the first condition that has become true since the previous check.
   mutating func newlyTrueCondition(in world: World) -> Condition? {
     guard !conditions.isEmpty else { return nil }
     let previousValues = truthValues
-    truthValues = conditions.map { world.holds($0, &counts) }
+    truthValues = conditions.map { world.holds($0, &sentCounts) }
     return conditions.indices.first { truthValues[$0] && !previousValues[$0] }.map {
       conditions[$0]
     }

@@ -44,36 +44,37 @@ public struct HistoryCursor: Sendable {
     let path = path(of: history)
     let commonStep = lastCommonStep(with: path)
     guard history.step > commonStep else {
-      forget(after: commonStep)
+      discardVisitedSteps(after: commonStep)
       return
     }
-    let end =
+    let maxStep =
       intervals.map { (commonStep / History.snapshotInterval + $0) * History.snapshotInterval }
       ?? .max
-    let last = min(history.step, end)
-    visit((commonStep + 1)...last)
+    let lastStep = min(history.step, maxStep)
+    visit((commonStep + 1)...lastStep)
     visitedSegments = path.compactMap { segment in
-      segment.first > last ? nil : (segment.id, segment.first, min(segment.last, last))
+      segment.first > lastStep ? nil : (segment.id, segment.first, min(segment.last, lastStep))
     }
   }
 
   private func path(of history: History) -> [(id: Int, first: Int, last: Int)] {
-    history.path(of: history.branch).filter { $0.first <= $0.last }.map {
-      (id: history.branches[$0.branch].id, first: $0.first, last: $0.last)
+    history.path(of: history.branch).filter { $0.firstStep <= $0.lastStep }.map {
+      (id: history.branches[$0.branch].id, first: $0.firstStep, last: $0.lastStep)
     }
   }
 
   private func lastCommonStep(with path: [(id: Int, first: Int, last: Int)]) -> Int {
     var commonStep = 0
-    for (visited, current) in zip(visitedSegments, path) {
-      guard visited.id == current.id, visited.first == current.first else { break }
-      commonStep = min(visited.last, current.last)
-      if visited.last != current.last { break }
+    for (visitedSegment, currentSegment) in zip(visitedSegments, path) {
+      guard visitedSegment.id == currentSegment.id, visitedSegment.first == currentSegment.first
+      else { break }
+      commonStep = min(visitedSegment.last, currentSegment.last)
+      if visitedSegment.last != currentSegment.last { break }
     }
     return commonStep
   }
 
-  private mutating func forget(after step: Int) {
+  private mutating func discardVisitedSteps(after step: Int) {
     visitedSegments = visitedSegments.compactMap {
       $0.first > step ? nil : ($0.id, $0.first, min($0.last, step))
     }

@@ -12,7 +12,7 @@ public struct MirroredSimulation: Sendable {
   /// The commands that could not be performed in this simulation, with their errors.
   public private(set) var inapplicableCommands: [InapplicableCommand] = []
   /// The number of times that this simulation has restarted because the main history moved back.
-  package private(set) var restarts: Int = 0
+  package private(set) var restartCount: Int = 0
   private var cursor = HistoryCursor()
 
   /// A command that could not be performed in the mirrored simulation, with its step and its error.
@@ -64,7 +64,7 @@ public struct MirroredSimulation: Sendable {
   private mutating func restart() {
     history = History(configuration)
     (inapplicableCommands, cursor, lastCommandStep) = ([], HistoryCursor(), 0)
-    restarts += 1
+    restartCount += 1
   }
 
   private mutating func run(until instant: Instant) {
@@ -93,14 +93,14 @@ extension Configuration {
   /// faults.
   public func adapted(to protocol: ReplicationProtocol) -> Configuration {
     guard `protocol` != settings.protocol else { return self }
-    let faults = settings.cluster.faultsTolerated
+    let toleratedFaultCount = settings.cluster.faultsTolerated
     var newSettings = Settings(of: `protocol`, like: settings)
     // Protocols with the same allowed cluster sizes need the same number of replicas for a given f.
-    let hasSameSizes = settings.protocol.sizes == `protocol`.sizes
+    let hasSameSizes = settings.protocol.supportedSizes == `protocol`.supportedSizes
     newSettings.cluster =
       hasSameSizes
       ? settings.cluster
-      : Cluster(replicaCount: `protocol`.replicas(tolerating: faults), of: `protocol`)
+      : Cluster(replicaCount: `protocol`.replicas(tolerating: toleratedFaultCount), of: `protocol`)
         ?? newSettings.cluster
     var configuration = Configuration(
       settings: newSettings, seed: seed, clientCount: clientCount, leastLatency: leastLatency,

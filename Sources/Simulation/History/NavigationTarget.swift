@@ -117,7 +117,7 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
   private static func marks(_ kind: TraceEvent.Kind, in world: World) -> StepMarks {
     switch kind {
     case .observed(.replica(let replica), .phase(let phase, let view, let n, let digest, _)):
-      world.isFirst(replica, phase, view, n, digest) ? .phase : []
+      world.isFirstToReach(replica, phase, view, n, digest) ? .phase : []
     case .observed(.replica(let replica), .executedBatch(let n, let digest)):
       world.isFirst(replica, toExecute: digest, at: n) ? .phase : []
     case .observed(_, .accepted): .phase
@@ -144,7 +144,7 @@ extension World {
   }
 
   /// Whether no other replica has been in this phase for this digest in this view.
-  fileprivate func isFirst(
+  fileprivate func isFirstToReach(
     _ replica: ReplicaID, _ phase: Phase, _ view: View, _ n: SequenceNumber, _ digest: Digest
   ) -> Bool {
     let otherReplicasMask = ~(UInt16(1) << UInt16(replica.index))
@@ -159,8 +159,8 @@ extension World {
   ) -> Bool {
     let otherReplicasMask = ~(UInt16(1) << UInt16(replica.index))
     let executions =
-      invariantChecker.service.executionRecords.record(of: n.number)?.executions ?? []
-    return !executions.contains { $0.digest == digest && $0.replicas & otherReplicasMask != 0 }
+      invariantChecker.serviceChecker.executionRecords.record(of: n.number)?.executions ?? []
+    return !executions.contains { $0.digest == digest && $0.replicaMask & otherReplicasMask != 0 }
   }
 
   /// Whether no other replica is in this view or a later one.

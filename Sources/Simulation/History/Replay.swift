@@ -10,7 +10,7 @@ public struct Replay: Sendable {
   }
 
   /// The total number of steps to replay.
-  public var steps: Int { history.end }
+  public var stepCount: Int { history.end }
 
   /// Returns the next trace event, or nil at the end of the branch.
   public mutating func next() -> TraceEvent? {

@@ -84,16 +84,16 @@ public struct ResumableOperation: Sendable {
   /// Creates an operation that advances `count` steps, and stops early if one of the conditions
   /// becomes true.
   public init(from history: History, forward count: Int, untilOneOf conditions: [Condition]) {
-    let last = history.step + min(count, .max - history.step)
-    stage = .stepping(to: last, ConditionMonitor(conditions, history.world))
+    let lastStep = history.step + min(count, .max - history.step)
+    stage = .stepping(to: lastStep, ConditionMonitor(conditions, history.world))
   }
 
   /// The operation's destination or search progress; nil before it has started.
   public var goal: Goal? {
     switch stage {
     case .command, .savedCommand, .timeCommand: nil
-    case .running(let run): .time(run.end)
-    case .stepping(let last, _): .step(last)
+    case .running(let run): .time(run.endTime)
+    case .stepping(let lastStep, _): .step(lastStep)
     case .searchingBackward: .past(backwardSearch.intervalEnd)
     case .searchingForward: .future(forwardSearch?.history.step ?? 0)
     case .findingPreviousChange: .past(0)
@@ -137,13 +137,13 @@ public struct ResumableOperation: Sendable {
       let isDone = try run.proceed(in: &history, for: &steps, onEvents)
       stage = .running(run)
       return isDone
-    case .stepping(let last, var monitor):
-      let isDone = try history.step(to: last, for: &steps, &monitor, onEvents)
-      stage = .stepping(to: last, monitor)
+    case .stepping(let lastStep, var monitor):
+      let isDone = try history.step(to: lastStep, for: &steps, &monitor, onEvents)
+      stage = .stepping(to: lastStep, monitor)
       return isDone
-    case .searchingBackward(let target):
+    case .searchingBackward(let fallbackStep):
       guard backwardSearch.proceed(in: history, for: &steps) else { return false }
-      try history.goBack(to: backwardSearch.match, else: target)
+      try history.goBack(to: backwardSearch.match, else: fallbackStep)
       return true
     case .searchingForward:
       guard var search = forwardSearch else { return true }
@@ -163,10 +163,10 @@ public struct ResumableOperation: Sendable {
       }
       // Drop the initial value, which is not a change.
       let changes = watchHistory.pastValues(of: 0, in: history).dropLast()
-      guard let last = changes.first(where: { $0.step < history.step }) else {
+      guard let previousChange = changes.first(where: { $0.step < history.step }) else {
         throw CommandError("the watched value did not change before step \(history.step)")
       }
-      history.seek(last.step)
+      history.seek(previousChange.step)
       return true
     }
   }
@@ -216,11 +216,11 @@ public struct ResumableOperation: Sendable {
     case .backFor(let duration):
       try history.checkCanGoBack()
       let now = history.world.now.microseconds
-      let target = Instant(microseconds: max(0, now - duration.microseconds))
+      let targetTime = Instant(microseconds: max(0, now - duration.microseconds))
       // Go back at least one step, even if that step spans more than the requested time.
-      let earliest = min(history.latestStep(notAfter: target), step - 1)
-      stage = .searchingBackward(fallback: earliest)
-      backwardSearch = BackwardSearch(breakpoints(of: history), before: step, from: earliest)
+      let earliestStep = min(history.latestStep(notAfter: targetTime), step - 1)
+      stage = .searchingBackward(fallback: earliestStep)
+      backwardSearch = BackwardSearch(breakpoints(of: history), before: step, from: earliestStep)
     case .backUntil(let condition):
       try history.checkCanGoBack()
       try history.world.validate(condition)
@@ -254,16 +254,16 @@ extension History {
   package mutating func endOfIdleRun(_ command: Command) -> Instant? {
     guard case .run(let duration) = command, duration.microseconds > 0 else { return nil }
     let end = world.now + duration
-    if let due = world.nextDue, due <= end { return nil }
+    if let due = world.nextDueTime, due <= end { return nil }
     return end
   }
 
   fileprivate mutating func step(
-    to last: Int, for steps: inout Int, _ monitor: inout ConditionMonitor,
+    to lastStep: Int, for steps: inout Int, _ monitor: inout ConditionMonitor,
     _ onEvents: ([TraceEvent]) -> Void
   ) throws(CommandError) -> Bool {
     stoppedAt = nil
-    while step < last, stoppedAt == nil {
+    while step < lastStep, stoppedAt == nil {
       guard steps > 0 else { return false }
       onEvents(step < end ? replayNextStep() : try performAndRecord(.step))
       steps -= 1
@@ -273,13 +273,13 @@ extension History {
   }
 
   fileprivate mutating func goBack(
-    to found: (step: Int, condition: Condition)?, else target: Int?
+    to match: (step: Int, condition: Condition)?, else fallbackStep: Int?
   ) throws(CommandError) {
-    guard let step = found?.step ?? target else {
+    guard let step = match?.step ?? fallbackStep else {
       throw CommandError("the condition did not become true before step \(step)")
     }
     seek(step)
-    stoppedAt = found.flatMap { breakpoints.contains($0.condition) ? $0.condition : nil }
+    stoppedAt = match.flatMap { breakpoints.contains($0.condition) ? $0.condition : nil }
   }
 
   /// Moves to the next recorded step that has an event of the kind `target`, and returns whether

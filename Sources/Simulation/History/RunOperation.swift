@@ -3,25 +3,25 @@ internal import PBFT
 /// Advances a history until an instant or until a condition holds, first along recorded steps and
 /// then with new ones.
 struct RunOperation: Sendable {
-  let end: Instant
+  let endTime: Instant
   /// The condition of a `run until`, with its time limit.
   private let condition: (Condition, limit: Duration?)?
-  private let lastStep: Int
+  private let maxStep: Int
   /// Whether the run forks a new branch instead of replaying the commands that are recorded after
   /// the current step.
   private let ignoresRecordedCommands: Bool
   private var monitor: ConditionMonitor
-  private var counts = SentMessageCounts()
+  private var sentCounts = SentMessageCounts()
 
   /// Creates the operation for a timed run, such as `run 500ms`.
   init(
-    _ history: History, until end: Instant, _ breakpoints: [Condition],
+    _ history: History, until endTime: Instant, _ breakpoints: [Condition],
     ignoringRecordedCommands: Bool = false
   ) {
     ignoresRecordedCommands = ignoringRecordedCommands
-    self.end = end
+    self.endTime = endTime
     condition = nil
-    lastStep = .max
+    maxStep = .max
     monitor = ConditionMonitor(breakpoints, history.world)
   }
 
@@ -31,9 +31,9 @@ struct RunOperation: Sendable {
     _ breakpoints: [Condition], ignoringRecordedCommands: Bool = false
   ) {
     ignoresRecordedCommands = ignoringRecordedCommands
-    end = history.world.now + (limit ?? World.defaultRunTimeLimit)
+    endTime = history.world.now + (limit ?? World.defaultRunTimeLimit)
     self.condition = (condition, limit)
-    lastStep = limit == nil ? history.step + World.defaultRunEventLimit : .max
+    maxStep = limit == nil ? history.step + World.defaultRunEventLimit : .max
     monitor = ConditionMonitor(breakpoints, history.world)
   }
 
@@ -42,20 +42,21 @@ struct RunOperation: Sendable {
   mutating func proceed(
     in history: inout History, for steps: inout Int, _ onEvents: ([TraceEvent]) -> Void
   ) throws(CommandError) -> Bool {
-    while condition.map({ !history.world.holds($0.0, &counts) }) ?? true {
+    while condition.map({ !history.world.holds($0.0, &sentCounts) }) ?? true {
       guard steps > 0 else { return false }
-      if history.step >= lastStep { throw World.tooManyEvents }
+      if history.step >= maxStep { throw World.tooManyEventsError }
       guard
-        let next = history.nextAction(until: end, ignoringRecordedCommands: ignoresRecordedCommands)
+        let nextAction = history.nextAction(
+          until: endTime, ignoringRecordedCommands: ignoresRecordedCommands)
       else {
         if let condition {
-          throw World.timedOut(
-            history.world.nextDue == nil, condition.limit ?? World.defaultRunTimeLimit)
+          throw World.timeoutError(
+            history.world.nextDueTime == nil, condition.limit ?? World.defaultRunTimeLimit)
         }
         try wait(in: &history, onEvents)
         return true
       }
-      onEvents(try history.performAndRecord(next))
+      onEvents(try history.performAndRecord(nextAction))
       steps -= 1
       history.stoppedAt = monitor.newlyTrueCondition(in: history.world)
       if history.stoppedAt != nil { return true }
@@ -70,8 +71,8 @@ struct RunOperation: Sendable {
     // The next recorded step comes after the end of this run, so a wait would only open a needless
     // branch.
     if history.step < history.end, !ignoresRecordedCommands { return }
-    if history.world.now < end {
-      onEvents(try history.performAndRecord(.wait(from: history.world.now, to: end)))
+    if history.world.now < endTime {
+      onEvents(try history.performAndRecord(.wait(from: history.world.now, to: endTime)))
     }
     history.stoppedAt = monitor.newlyTrueCondition(in: history.world)
   }

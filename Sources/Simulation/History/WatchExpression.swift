@@ -60,7 +60,7 @@ extension World {
     case .status: return .status(status(of: replica))
     case .phase(let n):
       if let pbftReplica = pbft(replica.id) {
-        if pbftReplica.tentative?.sequence == n { return .text("tentative") }
+        if pbftReplica.tentativeExecution?.sequence == n { return .text("tentative") }
         if pbftReplica.rollback(of: n) != nil { return .text("rolled-back") }
       }
       return .milestone(

@@ -26,8 +26,8 @@ public struct WatchHistory: Sendable {
   /// first.
   ///
   /// The last element is the initial value. Call ``follow(_:atMost:)`` first.
-  public func pastValues(of watchExpression: Int, in history: History) -> [Change] {
-    changes[watchExpression].prefix { $0.step <= history.step }.reversed()
+  public func pastValues(of expressionIndex: Int, in history: History) -> [Change] {
+    changes[expressionIndex].prefix { $0.step <= history.step }.reversed()
   }
 
   /// Records the values up to the history's current step, covering at most `intervals` snapshot

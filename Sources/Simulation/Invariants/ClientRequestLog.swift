@@ -12,11 +12,11 @@ struct ClientRequestLog: Sendable {
     /// The sequence number at which the request was executed; zero if it has not been executed.
     var sequence = SequenceNumber.zero
     /// The request's position within its batch.
-    var index = 0
+    var indexInBatch = 0
     var result = ""
     /// A bit mask of the replicas that executed the request at this sequence number and batch
     /// index, with this result.
-    var replicas: UInt16 = 0
+    var replicaMask: UInt16 = 0
   }
 
   private(set) var entries = ChunkedList<Entry>()
@@ -57,12 +57,12 @@ struct ClientRequestLog: Sendable {
 
   /// Returns the positions of the entries with this timestamp, in order.
   func positions(of timestamp: Timestamp) -> [Int] {
-    var found: [Int] = []
-    _ = positionIndex.first(Self.key(timestamp)) { position in
-      if entries[position].request.timestamp == timestamp { found.append(position) }
+    var matchingPositions: [Int] = []
+    _ = positionIndex.firstPosition(Self.key(timestamp)) { position in
+      if entries[position].request.timestamp == timestamp { matchingPositions.append(position) }
       return false
     }
-    return found
+    return matchingPositions
   }
 
   /// Records that a replica executed a request, and returns the entry's position; nil if the
@@ -73,17 +73,17 @@ struct ClientRequestLog: Sendable {
   ) -> Int? {
     var unexecutedPosition: Int?
     var wasSentByClient = false
-    let matchingPosition = positionIndex.first(Self.key(request.timestamp)) { position in
+    let matchingPosition = positionIndex.firstPosition(Self.key(request.timestamp)) { position in
       guard areSame(entries[position].request, request) else { return false }
       wasSentByClient = wasSentByClient || entries[position].wasSentByClient
       if unexecutedPosition == nil, entries[position].sequence == .zero {
         unexecutedPosition = position
       }
-      return entries[position].sequence == sequence && entries[position].index == index
+      return entries[position].sequence == sequence && entries[position].indexInBatch == index
         && entries[position].result == result
     }
     if let matchingPosition {
-      entries[matchingPosition].replicas |= replicaBit
+      entries[matchingPosition].replicaMask |= replicaBit
       return matchingPosition
     }
     guard request.timestamp > discardedUpTo else { return nil }
@@ -93,9 +93,9 @@ struct ClientRequestLog: Sendable {
     }
     let entryPosition = unexecutedPosition ?? entries.count - 1
     entries[entryPosition].sequence = sequence
-    entries[entryPosition].index = index
+    entries[entryPosition].indexInBatch = index
     entries[entryPosition].result = result
-    entries[entryPosition].replicas = replicaBit
+    entries[entryPosition].replicaMask = replicaBit
     return entryPosition
   }
 
@@ -104,11 +104,15 @@ struct ClientRequestLog: Sendable {
   /// Does nothing unless that would discard more than 32 entries.
   mutating func forget(upTo n: Int) {
     guard
-      let last = entries.lastIndex(where: { $0.sequence > .zero && $0.sequence.number <= n }),
-      last >= 32
+      let lastDiscardedIndex = entries.lastIndex(where: {
+        $0.sequence > .zero && $0.sequence.number <= n
+      }),
+      lastDiscardedIndex >= 32
     else { return }
-    for entry in entries[...last] { discardedUpTo = max(discardedUpTo, entry.request.timestamp) }
-    let remainingEntries = entries[(last + 1)...]
+    for entry in entries[...lastDiscardedIndex] {
+      discardedUpTo = max(discardedUpTo, entry.request.timestamp)
+    }
+    let remainingEntries = entries[(lastDiscardedIndex + 1)...]
     (entries, positionIndex) = (ChunkedList(), PositionIndex())
     for entry in remainingEntries { append(entry) }
   }

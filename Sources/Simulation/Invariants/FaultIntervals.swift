@@ -14,33 +14,33 @@ struct FaultIntervals: Equatable, Sendable {
   /// When each replica first misbehaved.
   private var misbehavingSince: [Instant?]
   /// The periods during which each replica was down.
-  private var crashes: [[Interval]]
+  private var crashIntervals: [[Interval]]
   /// A bit mask of the replicas that have ever been Byzantine.
   private(set) var byzantineMask: UInt16 = 0
 
   init(replicas count: Int) {
     misbehavingSince = Array(repeating: nil, count: count)
-    crashes = Array(repeating: [], count: count)
+    crashIntervals = Array(repeating: [], count: count)
   }
 
   /// Records that a replica has crashed.
   mutating func crash(_ replica: ReplicaID, at now: Instant) {
-    crashes[replica.index].append(Interval(from: now))
+    crashIntervals[replica.index].append(Interval(from: now))
   }
 
   /// Records that a replica has restarted, which makes it correct again unless it has been
   /// Byzantine.
   mutating func restart(_ replica: ReplicaID, at now: Instant) {
-    guard let last = crashes[replica.index].indices.last,
-      crashes[replica.index][last].until == nil
+    guard let lastIndex = crashIntervals[replica.index].indices.last,
+      crashIntervals[replica.index][lastIndex].until == nil
     else { return }
-    crashes[replica.index][last].until = now
+    crashIntervals[replica.index][lastIndex].until = now
   }
 
   /// Whether a replica counts against f now.
   func isFaulty(_ replica: ReplicaID) -> Bool {
     misbehavingSince[replica.index] != nil
-      || crashes[replica.index].last.map { $0.until == nil } ?? false
+      || crashIntervals[replica.index].last.map { $0.until == nil } ?? false
   }
 
   /// Records the time at which a replica first becomes Byzantine.

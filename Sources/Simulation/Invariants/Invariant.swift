@@ -105,7 +105,7 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
   /// A short title for display.
   public var title: String { documentation.title }
   /// The section of the paper that states the invariant.
-  public var section: String { source.short }
+  public var section: String { source.shortText }
   package var source: Citation { documentation.source }
   /// A one-sentence statement of the invariant.
   public var statement: String { documentation.sentence }

@@ -22,20 +22,20 @@ extension InvariantChecker {
   ///
   /// With MACs, a VIEW-CHANGE lists checkpoints without proof. An invented one must not let a
   /// NEW-VIEW omit the requests below it.
-  func claimedCheckpoint(in newView: NewView, upTo chosen: SequenceNumber) -> SequenceNumber {
-    let records: SequenceTable<ServiceRecord> = service.executionRecords
-    var latest: SequenceNumber = memberHistory.members(of: newView.view).since
+  func claimedCheckpoint(in newView: NewView, upTo maxSequence: SequenceNumber) -> SequenceNumber {
+    let records: SequenceTable<ServiceRecord> = serviceChecker.executionRecords
+    var latestSequence: SequenceNumber = memberHistory.members(of: newView.view).since
     for entry in newView.viewChanges.flatMap({ $0.claims?.checkpoints ?? [] })
-    where entry.sequence > latest && entry.sequence <= chosen {
+    where entry.sequence > latestSequence && entry.sequence <= maxSequence {
       let reports: [ServiceRecord.Report] =
         records.record(of: entry.sequence.number)?.checkpoints ?? []
       if entry.sequence.number <= records.discardedUpTo
         || reports.contains(where: { $0.digest == entry.digest })
       {
-        latest = entry.sequence
+        latestSequence = entry.sequence
       }
     }
-    return latest
+    return latestSequence
   }
 
   /// Checks that f + 1 correct replicas took the checkpoint that a replica declares stable.
@@ -45,12 +45,12 @@ extension InvariantChecker {
     guard !isFaulty(replica), let digest = proof.digest else { return [] }
     let n = proof.sequence
     if isProven(proof) { lowWatermarks[replica.index] = max(lowWatermarks[replica.index], n) }
-    guard n.number > service.executionRecords.discardedUpTo else { return [] }
-    let matchingReport = service.executionRecords.record(of: n.number)?.checkpoints.first {
+    guard n.number > serviceChecker.executionRecords.discardedUpTo else { return [] }
+    let matchingReport = serviceChecker.executionRecords.record(of: n.number)?.checkpoints.first {
       $0.digest == digest
     }
-    let holders = (matchingReport?.replicas ?? 0) & ~faultyMask
-    guard !memberHistory.members(at: n).includesCorrectReplica(ReplicaSet(mask: holders)) else {
+    let holderMask = (matchingReport?.replicaMask ?? 0) & ~faultyMask
+    guard !memberHistory.members(at: n).includesCorrectReplica(ReplicaSet(mask: holderMask)) else {
       return []
     }
     var violations: [Violation] = []
@@ -58,7 +58,7 @@ extension InvariantChecker {
       Violation(
         .stableHeld, n, View(0),
         [.init(replica, digest)]
-          + replicas(holders).filter { $0 != replica }.map { .init($0, digest) }), &violations)
+          + replicas(holderMask).filter { $0 != replica }.map { .init($0, digest) }), &violations)
     return violations
   }
 

@@ -18,22 +18,27 @@ extension InvariantChecker {
   mutating func recordLogEntry(
     _ digest: Digest, at n: SequenceNumber, in view: View, _ replica: ReplicaID, _ phase: Phase
   ) -> [Violation] {
-    let bit = UInt16(1) << UInt16(replica.index)
+    let replicaBit = UInt16(1) << UInt16(replica.index)
     guard let position = phaseRecords.position(of: n.number) else { return [] }
-    let (agreement, others) = phaseRecords[position].recordPhase(phase, view, digest, bit)
-    guard faultyMask & bit == 0, !others.isEmpty else { return [] }
+    let (agreement, otherAgreements) = phaseRecords[position].recordPhase(
+      phase, view, digest, replicaBit)
+    guard faultyMask & replicaBit == 0, !otherAgreements.isEmpty else { return [] }
     var violations: [Violation] = []
-    for other in others {
-      guard other.digest != digest,
-        let witness = replicas(other.reached.prePrepared & ~faultyMask).first
+    for otherAgreement in otherAgreements {
+      guard otherAgreement.digest != digest,
+        let witness = replicas(otherAgreement.phaseMasks.prePrepared & ~faultyMask).first
       else { continue }
-      let witnesses = [Violation.Witness(replica, digest), .init(witness, other.digest)]
-      if other.view == view { report(Violation(.heldOnce, n, view, witnesses), &violations) }
+      let witnesses = [Violation.Witness(replica, digest), .init(witness, otherAgreement.digest)]
+      if otherAgreement.view == view {
+        report(Violation(.heldOnce, n, view, witnesses), &violations)
+      }
       // In Multi-Paxos a quorum of acceptances decides a value; in VR the first execution does.
       guard settings.protocol.decidesOnAcceptance else { continue }
-      let (earlier, later) = agreement.view < other.view ? (agreement, other) : (other, agreement)
-      if earlier.view < later.view, isHeldByQuorum(earlier) {
-        report(Violation(.decidedSurvives, n, later.view, witnesses), &violations)
+      let (earlierAgreement, laterAgreement) =
+        agreement.view < otherAgreement.view
+        ? (agreement, otherAgreement) : (otherAgreement, agreement)
+      if earlierAgreement.view < laterAgreement.view, isHeldByQuorum(earlierAgreement) {
+        report(Violation(.decidedSurvives, n, laterAgreement.view, witnesses), &violations)
       }
     }
     return violations
@@ -42,25 +47,26 @@ extension InvariantChecker {
   /// Whether a quorum of correct replicas holds the value, so that every other quorum includes a
   /// holder.
   private func isHeldByQuorum(_ agreement: VoteRecord.Agreement) -> Bool {
-    (agreement.reached.prePrepared & ~faultyMask).nonzeroBitCount >= settings.cluster.quorum
+    (agreement.phaseMasks.prePrepared & ~faultyMask).nonzeroBitCount >= settings.cluster.quorum
   }
 
   /// Records that a replica considers a value decided, and returns any violations.
   mutating func recordDecision(
     _ digest: Digest, at n: SequenceNumber, in view: View, _ replica: ReplicaID, _ phase: Phase
   ) -> [Violation] {
-    let bit = UInt16(1) << UInt16(replica.index)
+    let replicaBit = UInt16(1) << UInt16(replica.index)
     guard let position = phaseRecords.position(of: n.number) else { return [] }
-    let (agreement, others) = phaseRecords[position].recordPhase(phase, view, digest, bit)
-    guard faultyMask & bit == 0 else { return [] }
+    let (agreement, otherAgreements) = phaseRecords[position].recordPhase(
+      phase, view, digest, replicaBit)
+    guard faultyMask & replicaBit == 0 else { return [] }
     var violations: [Violation] = []
-    let matchingAgreements = [agreement] + others.filter { $0.digest == digest }
+    let matchingAgreements = [agreement] + otherAgreements.filter { $0.digest == digest }
     if !matchingAgreements.contains(where: isHeldByQuorum) {
-      let holders = agreement.reached.prePrepared & ~faultyMask & ~bit
+      let holderMask = agreement.phaseMasks.prePrepared & ~faultyMask & ~replicaBit
       report(
         Violation(
           .decidedMeansHeld, n, view,
-          [.init(replica, digest)] + replicas(holders).map { .init($0, digest) }), &violations)
+          [.init(replica, digest)] + replicas(holderMask).map { .init($0, digest) }), &violations)
     }
     // Views may start out of order, so check the decision only against the logs of higher views.
     for laterView in viewStarts where laterView.view > view {
@@ -80,7 +86,7 @@ extension InvariantChecker {
     var violations: [Violation] = []
     for n in phaseRecords.sequenceNumbers(above: 0) {
       for agreement in phaseRecords.record(of: n)?.agreements ?? [] where agreement.view < view {
-        guard let witness = replicas(agreement.reached.committed & ~faultyMask).first else {
+        guard let witness = replicas(agreement.phaseMasks.committed & ~faultyMask).first else {
           continue
         }
         check(agreement.digest, at: SequenceNumber(n), witness, in: viewStart, &violations)

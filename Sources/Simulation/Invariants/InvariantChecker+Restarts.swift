@@ -18,15 +18,15 @@ struct PreCrashStatements: Equatable, Sendable {
   private(set) var votes: [SentVote] = []
   /// The requests that the replica had prepared within its watermarks, as shown by its COMMITs and
   /// certificates.
-  private(set) var prepared: [SentVote] = []
+  private(set) var preparedVotes: [SentVote] = []
   /// With MACs, the set Q: the requests that the replica had pre-prepared within its watermarks.
-  private(set) var prePrepared: [Claims.Entry] = []
+  private(set) var prePreparedEntries: [Claims.Entry] = []
   /// Whether a later digest may replace an earlier one in the set Q, because the user has disabled
   /// the rule `pre-prepared-set`.
   private var keepsLastDigestOnly: Bool = false
   /// The number of sequence numbers above the low watermark h that a MAC-authenticated VIEW-CHANGE
   /// can report on.
-  private var claimWindow: Int = 0
+  private var reportableSequenceCount: Int = 0
   /// The last NEW-VIEW that the replica sent.
   private(set) var newView: NewView?
   /// The replica's own CHECKPOINTs, from the last stable one onwards.
@@ -39,36 +39,39 @@ struct PreCrashStatements: Equatable, Sendable {
   /// Those from before an earlier crash are kept while a new message could still contradict them.
   mutating func add(_ replica: Replica) {
     view = max(view, replica.view)
-    votes.removeAll { $0.view < view || $0.sequence <= replica.low }
-    prepared.removeAll { $0.sequence <= replica.low }
+    votes.removeAll { $0.view < view || $0.sequence <= replica.lowWatermark }
+    preparedVotes.removeAll { $0.sequence <= replica.lowWatermark }
     if let sentNewView = replica.newView, sentNewView.replica == replica.id {
       newView = sentNewView
     }
-    checkpoints.removeAll { $0.sequence < replica.low }
+    checkpoints.removeAll { $0.sequence < replica.lowWatermark }
     for checkpoint in replica.ownCheckpoints.map(\.message)
     where !checkpoints.contains(where: { $0.sequence == checkpoint.sequence }) {
       checkpoints.append(checkpoint)
     }
-    for entry in replica.state.replies.all {
-      let (client, last) = (entry.client, entry.entry)
-      if last.timestamp > replies[client]?.timestamp ?? Timestamp(0) { replies[client] = last }
+    for entry in replica.state.replies.entriesByClient {
+      let (client, lastReply) = (entry.client, entry.entry)
+      if lastReply.timestamp > replies[client]?.timestamp ?? Timestamp(0) {
+        replies[client] = lastReply
+      }
     }
     // With the rules below disabled, a replica may contradict itself even without a restart, so the
     // affected statements are not recorded.
     let rulesOff = replica.settings.rulesOff
     if replica.settings.usesMACs {
-      prePrepared.removeAll { $0.sequence <= replica.low }
-      prePrepared += replica.claims.prePrepared.filter { !prePrepared.contains($0) }
+      prePreparedEntries.removeAll { $0.sequence <= replica.lowWatermark }
+      prePreparedEntries += replica.claims.prePrepared.filter { !prePreparedEntries.contains($0) }
       keepsLastDigestOnly = rulesOff.contains(.prePreparedSet)
-      claimWindow = replica.settings.ignoresHighWatermark ? .max : replica.settings.logSize
+      reportableSequenceCount =
+        replica.settings.ignoresHighWatermark ? .max : replica.settings.logSize
     }
     for slot in replica.log.slots {
       let ownVotes = Self.votes(of: replica.id, in: slot)
       if !rulesOff.contains(.onePrePrepare) { votes += ownVotes }
       if rulesOff.contains(.proofsInViewChange) { continue }
-      prepared += ownVotes.filter { $0.kind == .commit }
+      preparedVotes += ownVotes.filter { $0.kind == .commit }
       if let proof = slot.certificate {
-        prepared.append(SentVote(kind: .commit, proof.view, proof.sequence, proof.digest))
+        preparedVotes.append(SentVote(kind: .commit, proof.view, proof.sequence, proof.digest))
       }
     }
   }
@@ -107,32 +110,41 @@ struct PreCrashStatements: Equatable, Sendable {
     case .newView(let sentNewView):
       // A primary sends only one NEW-VIEW per view, so that all replicas start with the same O
       // (§4.4).
-      guard let earlier = newView, earlier.view == sentNewView.view, earlier != sentNewView else {
+      guard let earlierNewView = newView, earlierNewView.view == sentNewView.view,
+        earlierNewView != sentNewView
+      else {
         return nil
       }
-      let n = Self.firstDifference(earlier.prePrepares, sentNewView.prePrepares) ?? .zero
+      let n = Self.firstDifference(earlierNewView.prePrepares, sentNewView.prePrepares) ?? .zero
       func digest(_ newView: NewView) -> Digest? {
         newView.prePrepares.first { $0.sequence == n }?.digest
       }
       return Violation(
         .restartConsistent, n, sentNewView.view,
-        [.init(replica, digest(earlier)), .init(replica, digest(sentNewView))], statement: .newView)
+        [.init(replica, digest(earlierNewView)), .init(replica, digest(sentNewView))],
+        statement: .newView)
     case .checkpoint(let checkpoint):
-      guard let earlier = checkpoints.first(where: { $0.sequence == checkpoint.sequence }),
-        earlier.digest != checkpoint.digest
+      guard
+        let earlierCheckpoint = checkpoints.first(where: { $0.sequence == checkpoint.sequence }),
+        earlierCheckpoint.digest != checkpoint.digest
       else { return nil }
       return Violation(
         .restartConsistent, checkpoint.sequence, View(0),
-        [.init(replica, earlier.digest), .init(replica, checkpoint.digest)], statement: .checkpoint)
+        [.init(replica, earlierCheckpoint.digest), .init(replica, checkpoint.digest)],
+        statement: .checkpoint)
     case .reply(let reply):
       // Replicas are deterministic: a request has one result (§4).
-      guard reply.kind == .committed, let earlier = replies[reply.client],
-        earlier.timestamp == reply.timestamp,
-        (reply.isDigest ? Reply.digest(of: earlier.result) : earlier.result) != reply.result
+      guard reply.kind == .committed, let earlierReply = replies[reply.client],
+        earlierReply.timestamp == reply.timestamp,
+        (reply.isDigest ? Reply.digest(of: earlierReply.result) : earlierReply.result)
+          != reply.result
       else { return nil }
       return Violation(
         .restartConsistent, .zero, reply.view,
-        [.init(replica, nil, result: earlier.result), .init(replica, nil, result: reply.result)],
+        [
+          .init(replica, nil, result: earlierReply.result),
+          .init(replica, nil, result: reply.result),
+        ],
         request: RequestName(reply.client, reply.timestamp), statement: .reply)
     default: return nil
     }
@@ -149,27 +161,27 @@ struct PreCrashStatements: Equatable, Sendable {
 
   private func violation(by viewChange: ViewChange) -> Violation? {
     func makeViolation(
-      _ view: View, _ n: SequenceNumber, _ earlier: Digest?, _ current: Digest?
+      _ view: View, _ n: SequenceNumber, _ earlierDigest: Digest?, _ currentDigest: Digest?
     ) -> Violation {
       Violation(
         .restartConsistent, n, view,
-        [.init(viewChange.replica, earlier), .init(viewChange.replica, current)])
+        [.init(viewChange.replica, earlierDigest), .init(viewChange.replica, currentDigest)])
     }
     // A replica must never return to an earlier view.
-    if viewChange.view < view { return makeViolation(view, viewChange.low, nil, nil) }
+    if viewChange.view < view { return makeViolation(view, viewChange.lowWatermark, nil, nil) }
     // P must hold every request above the stable checkpoint for which the replica sent a COMMIT
     // (§4.4). Requests from before the last reconfiguration are exempt, because they are either
     // decided or abandoned.
-    let reported: [Claims.Entry] =
+    let reportedEntries: [Claims.Entry] =
       viewChange.claims?.prepared
       ?? viewChange.prepared.map { Claims.Entry($0.sequence, $0.digest, in: $0.view) }
-    for vote in prepared
-    where vote.sequence > viewChange.low && vote.view < viewChange.view
+    for vote in preparedVotes
+    where vote.sequence > viewChange.lowWatermark && vote.view < viewChange.view
       && vote.view.epoch == viewChange.view.epoch
     {
-      let proof = reported.first { $0.sequence == vote.sequence }
-      if proof == nil || proof.map({ $0.view < vote.view }) == true {
-        return makeViolation(vote.view, vote.sequence, vote.digest, proof?.digest)
+      let reportedEntry = reportedEntries.first { $0.sequence == vote.sequence }
+      if reportedEntry == nil || reportedEntry.map({ $0.view < vote.view }) == true {
+        return makeViolation(vote.view, vote.sequence, vote.digest, reportedEntry?.digest)
       }
     }
     return omissionFromQ(in: viewChange)
@@ -178,31 +190,37 @@ struct PreCrashStatements: Equatable, Sendable {
   /// Returns a violation if Q omits a digest that the replica had pre-prepared (TOCS 2002, §4.5).
   private func omissionFromQ(in viewChange: ViewChange) -> Violation? {
     guard let claims = viewChange.claims else { return nil }
-    for earlier in prePrepared
-    where earlier.sequence > viewChange.low && earlier.view < viewChange.view
-      && earlier.view.epoch == viewChange.view.epoch
+    for earlierEntry in prePreparedEntries
+    where earlierEntry.sequence > viewChange.lowWatermark && earlierEntry.view < viewChange.view
+      && earlierEntry.view.epoch == viewChange.view.epoch
     {
       // Skip entries above this VIEW-CHANGE's high watermark H. Such entries exist because the disk
       // also stores a NEW-VIEW's proposals above H, and because a resent VIEW-CHANGE keeps its old
       // low watermark.
-      guard earlier.sequence <= viewChange.low + claimWindow else { continue }
-      let current: [Claims.Entry] = claims.prePrepared.filter { $0.sequence == earlier.sequence }
-      guard current.isEmpty || !keepsLastDigestOnly,
-        !current.contains(where: { $0.digest == earlier.digest && $0.view >= earlier.view })
+      guard earlierEntry.sequence <= viewChange.lowWatermark + reportableSequenceCount else {
+        continue
+      }
+      let currentEntries: [Claims.Entry] = claims.prePrepared.filter {
+        $0.sequence == earlierEntry.sequence
+      }
+      guard currentEntries.isEmpty || !keepsLastDigestOnly,
+        !currentEntries.contains(where: {
+          $0.digest == earlierEntry.digest && $0.view >= earlierEntry.view
+        })
       else { continue }
       return Violation(
-        .restartConsistent, earlier.sequence, earlier.view,
-        [.init(viewChange.replica, earlier.digest), .init(viewChange.replica, nil)],
+        .restartConsistent, earlierEntry.sequence, earlierEntry.view,
+        [.init(viewChange.replica, earlierEntry.digest), .init(viewChange.replica, nil)],
         statement: .viewChange)
     }
     return nil
   }
 
   private func violation(by vote: SentVote, _ replica: ReplicaID) -> Violation? {
-    func makeViolation(_ earlier: Digest?) -> Violation {
+    func makeViolation(_ earlierDigest: Digest?) -> Violation {
       Violation(
         .restartConsistent, vote.sequence, vote.view,
-        [.init(replica, earlier), .init(replica, vote.digest)])
+        [.init(replica, earlierDigest), .init(replica, vote.digest)])
     }
     // A replica must not vote in a view that it has left.
     if vote.view < view { return makeViolation(nil) }

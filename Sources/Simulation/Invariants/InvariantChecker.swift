@@ -8,10 +8,10 @@ struct InvariantChecker: Equatable, Sendable {
   let settings: Settings
   private(set) var memberHistory: MemberHistory
   /// The checker for the invariants that apply to every protocol.
-  var service: ServiceInvariantChecker
+  var serviceChecker: ServiceInvariantChecker
   /// The checker for ``Invariant/linearizable``; nil if old records are discarded and the settings
   /// do not require that invariant.
-  var linearizability: LinearizabilityChecker?
+  var linearizabilityChecker: LinearizabilityChecker?
   /// The first linearizability violation, if the cluster's settings do not report that invariant.
   ///
   /// It is kept so that the `violated linearizable` condition still works.
@@ -48,49 +48,50 @@ struct InvariantChecker: Equatable, Sendable {
     self.settings = settings
     memberHistory = MemberHistory(settings)
     lowWatermarks = Array(repeating: .zero, count: settings.machineCount)
-    service = ServiceInvariantChecker(
+    serviceChecker = ServiceInvariantChecker(
       settings: settings, clients: clients, discardsOldRecords: discardsOldRecords)
     if !discardsOldRecords || Invariant.linearizable.isChecked(under: settings) {
-      linearizability = LinearizabilityChecker(settings)
+      linearizabilityChecker = LinearizabilityChecker(settings)
     }
     phaseRecords = SequenceTable(discardsOldRecords: discardsOldRecords)
   }
 
   var faultyMask: UInt16 {
-    @inline(__always) get { service.faultyMask }
+    @inline(__always) get { serviceChecker.faultyMask }
   }
 
-  func isFaulty(_ replica: ReplicaID) -> Bool { service.isFaulty(replica) }
+  func isFaulty(_ replica: ReplicaID) -> Bool { serviceChecker.isFaulty(replica) }
 
   mutating func forget(upTo n: Int) {
     phaseRecords.forget(upTo: n)
-    service.forget(upTo: n)
+    serviceChecker.forget(upTo: n)
   }
 
   mutating func report(_ violation: Violation, _ violations: inout [Violation]) {
-    service.report(violation, &violations)
+    serviceChecker.report(violation, &violations)
   }
 
-  func replicas(_ mask: UInt16) -> [ReplicaID] { service.replicas(mask) }
+  func replicas(_ mask: UInt16) -> [ReplicaID] { serviceChecker.replicas(mask) }
 
   /// Records that a replica has reached a phase, and returns any violations.
   mutating func recordPhase(
     _ phase: Phase, _ view: View, _ n: SequenceNumber, _ digest: Digest, _ replica: ReplicaID
   ) -> [Violation] {
-    let bit = UInt16(1) << UInt16(replica.index)
+    let replicaBit = UInt16(1) << UInt16(replica.index)
     guard let position = phaseRecords.position(of: n.number) else { return [] }
-    let (agreement, others) = phaseRecords[position].recordPhase(phase, view, digest, bit)
-    guard phase >= .prepared, faultyMask & bit == 0 else { return [] }
+    let (agreement, otherAgreements) = phaseRecords[position].recordPhase(
+      phase, view, digest, replicaBit)
+    guard phase >= .prepared, faultyMask & replicaBit == 0 else { return [] }
     var violations: [Violation] = []
     if phase == .prepared {
       // No two correct replicas may prepare different requests for one view and sequence number
       // (I1).
-      for other in others where other.view == view {
-        if let witness = replicas(other.reached.prepared & ~faultyMask).first {
+      for otherAgreement in otherAgreements where otherAgreement.view == view {
+        if let witness = replicas(otherAgreement.phaseMasks.prepared & ~faultyMask).first {
           report(
             Violation(
               .preparedUnique, n, view,
-              [.init(replica, digest), .init(witness, other.digest)]), &violations)
+              [.init(replica, digest), .init(witness, otherAgreement.digest)]), &violations)
         }
       }
       // If a request commits after later views have already started, their NEW-VIEWs must contain
@@ -107,7 +108,9 @@ struct InvariantChecker: Equatable, Sendable {
           Violation(
             .committedMeansPrepared, n, view,
             [.init(replica, digest)]
-              + replicas(agreement.reached.prepared & ~faultyMask & ~bit).map { .init($0, digest) }),
+              + replicas(agreement.phaseMasks.prepared & ~faultyMask & ~replicaBit).map {
+                .init($0, digest)
+              }),
           &violations)
       }
     }
@@ -121,7 +124,7 @@ struct InvariantChecker: Equatable, Sendable {
   @inline(__always)
   private func isPreparedInEveryQuorum(_ agreement: VoteRecord.Agreement) -> Bool {
     memberHistory.members(of: agreement.view)
-      .meetsEveryQuorum(ReplicaSet(mask: agreement.reached.prepared & ~faultyMask))
+      .meetsEveryQuorum(ReplicaSet(mask: agreement.phaseMasks.prepared & ~faultyMask))
   }
 
   /// Whether the paper's committed(m, v, n) holds: f + 1 correct replicas have prepared the request
@@ -153,12 +156,12 @@ struct InvariantChecker: Equatable, Sendable {
   /// With MACs, `chosenCheckpoint` is the checkpoint that the replica selected from those listed in
   /// the VIEW-CHANGEs.
   mutating func recordNewView(
-    _ newView: NewView, _ replica: ReplicaID, chosen: SequenceNumber = .zero
+    _ newView: NewView, _ replica: ReplicaID, chosenCheckpoint: SequenceNumber = .zero
   ) -> [Violation] {
     guard !isFaulty(replica) else { return [] }
     let minS: SequenceNumber =
       settings.usesMACs
-      ? claimedCheckpoint(in: newView, upTo: chosen)
+      ? claimedCheckpoint(in: newView, upTo: chosenCheckpoint)
       : newView.viewChanges.map(\.stable).filter(isProven).map(\.sequence).max() ?? .zero
     let contents = NewViewContents(view: newView.view, minS: minS, proposals: newView.prePrepares)
     if acceptedNewViews.contains(contents) { return [] }
@@ -182,7 +185,7 @@ struct InvariantChecker: Equatable, Sendable {
     guard n > laterView.minS else { return }
     let reproposedDigest = laterView.digest(at: n)
     guard reproposedDigest != agreement.digest,
-      let witness = replicas(agreement.reached.prepared & ~faultyMask).first
+      let witness = replicas(agreement.phaseMasks.prepared & ~faultyMask).first
     else { return }
     report(
       Violation(

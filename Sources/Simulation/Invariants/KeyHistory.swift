@@ -35,14 +35,14 @@ struct KeyHistory: Equatable, Sendable {
   /// The invocations and acceptances that have not been discarded; the first has position
   /// `firstEventPosition`.
   private var events: ChunkedList<Event> = ChunkedList()
-  private var offset: Int = 0
+  private var firstEventPosition: Int = 0
   /// The position of each invocation whose result is awaited.
-  private var pending: [RequestName: Int] = [:]
+  private var pendingPositions: [RequestName: Int] = [:]
   /// The search state saved before each invocation whose result is still pending, oldest first.
   private var savedFrontiers: [LinearizationFrontier] = []
   private var frontier: LinearizationFrontier = LinearizationFrontier()
   /// The most recent call whose result a client accepted.
-  private var lastAccepted: Violation.Call?
+  private var lastAcceptedCall: Violation.Call?
   private var lastAcceptancePosition: Int = -1
 
   init(key: String) { self.key = key }
@@ -50,26 +50,26 @@ struct KeyHistory: Equatable, Sendable {
   var eventCount: Int { events.count }
 
   /// The number of accepted results that the search has not checked yet.
-  var deferredResults: Int {
+  var uncheckedResultCount: Int {
     guard isSearchActive else { return 0 }
-    return events[(frontier.position - offset)...].count {
+    return events[(frontier.position - firstEventPosition)...].count {
       if case .acceptance = $0 { true } else { false }
     }
   }
 
   private var isSearchActive: Bool { status == .checking || status == .blocked }
-  private var end: Int { offset + events.count }
+  private var endPosition: Int { firstEventPosition + events.count }
 
   /// Records that a client has invoked an operation, whose result will later be passed to
   /// `recordResult(_:for:)`.
-  mutating func send(_ operation: Operation, as name: RequestName) {
+  mutating func recordInvocation(_ operation: Operation, as name: RequestName) {
     guard isSearchActive else { return }
-    pending[name] = end
+    pendingPositions[name] = endPosition
     append(operation, name, isPending: true)
   }
 
   /// Adds an operation whose result will never be known.
-  mutating func sendUnobserved(_ operation: Operation, as name: RequestName) {
+  mutating func recordUnobservedInvocation(_ operation: Operation, as name: RequestName) {
     if isSearchActive { append(operation, name, isPending: false) }
   }
 
@@ -77,7 +77,7 @@ struct KeyHistory: Equatable, Sendable {
     events.append(
       .invocation(
         LinearizationFrontier.Call(
-          position: end, name: name, operation: operation, predecessor: lastAccepted,
+          position: endPosition, name: name, operation: operation, predecessor: lastAcceptedCall,
           isPending: isPending)))
   }
 
@@ -85,35 +85,37 @@ struct KeyHistory: Equatable, Sendable {
   ///
   /// If the history is then not linearizable, returns a call whose result fits no order of the
   /// operations.
-  mutating func accept(_ result: String?, for name: RequestName) -> LinearizationFrontier.Call? {
-    guard let position = pending.removeValue(forKey: name),
-      case .invocation(var call) = events[position - offset]
+  mutating func recordResult(_ result: String?, for name: RequestName) -> LinearizationFrontier
+    .Call?
+  {
+    guard let position = pendingPositions.removeValue(forKey: name),
+      case .invocation(var call) = events[position - firstEventPosition]
     else { return nil }
     let isOnlyUncheckedResult: Bool = lastAcceptancePosition < frontier.position && result != nil
     call.isPending = false
     if let result {
-      (call.result, call.deadline) = (result, end)
-      lastAccepted = Violation.Call(request: name, operation: call.operation, result: result)
-      lastAcceptancePosition = end
+      (call.result, call.acceptancePosition) = (result, endPosition)
+      lastAcceptedCall = Violation.Call(request: name, operation: call.operation, result: result)
+      lastAcceptancePosition = endPosition
       events.append(.acceptance(of: position))
     }
-    events[position - offset] = .invocation(call)
+    events[position - firstEventPosition] = .invocation(call)
     if let index = savedFrontiers.firstIndex(where: { $0.position == position }) {
       frontier = savedFrontiers[index]
       savedFrontiers.removeSubrange(index...)
       status = .checking
     }
-    guard let unexplained = search() else { return nil }
-    close(as: .violated)
+    guard let unexplainedCall = search() else { return nil }
+    endSearch(as: .violated)
     // If the history was linearizable until now, the new result is the one that does not fit.
-    return isOnlyUncheckedResult ? call : unexplained
+    return isOnlyUncheckedResult ? call : unexplainedCall
   }
 
   /// Advances the search as far as the limits allow; returns a call whose result no linearization
   /// explains, if it finds one.
   private mutating func search() -> LinearizationFrontier.Call? {
-    while status == .checking, frontier.position < end {
-      switch events[frontier.position - offset] {
+    while status == .checking, frontier.position < endPosition {
+      switch events[frontier.position - firstEventPosition] {
       case .invocation(let call):
         if call.isPending {
           guard mayAdvance(past: call) else { return nil }
@@ -123,9 +125,9 @@ struct KeyHistory: Equatable, Sendable {
       case .acceptance(let position):
         switch frontier.complete(position) {
         case .explained: discardSettledEvents()
-        case .unexplained: return frontier.calls.first { $0.position == position }
+        case .unexplained: return frontier.openCalls.first { $0.position == position }
         case .tooManyStates:
-          if savedFrontiers.isEmpty { close(as: .abandoned) } else { status = .blocked }
+          if savedFrontiers.isEmpty { endSearch(as: .abandoned) } else { status = .blocked }
         }
       }
     }
@@ -133,21 +135,21 @@ struct KeyHistory: Equatable, Sendable {
   }
 
   private func mayAdvance(past call: LinearizationFrontier.Call) -> Bool {
-    frontier.calls.count < Self.maxConcurrentCalls
+    frontier.openCalls.count < Self.maxConcurrentCalls
       && (call.isRead
-        || frontier.calls.count { $0.isPending && !$0.isRead } < Self.maxPendingWrites)
+        || frontier.openCalls.count { $0.isPending && !$0.isRead } < Self.maxPendingWrites)
   }
 
   /// Discards the events that the search will never revisit, once they make up at least half of the
   /// list.
   private mutating func discardSettledEvents() {
-    let first: Int = savedFrontiers.first?.position ?? frontier.position
-    guard 2 * (first - offset) >= events.count else { return }
-    events = ChunkedList(events[(first - offset)...])
-    offset = first
+    let firstNeededPosition: Int = savedFrontiers.first?.position ?? frontier.position
+    guard 2 * (firstNeededPosition - firstEventPosition) >= events.count else { return }
+    events = ChunkedList(events[(firstNeededPosition - firstEventPosition)...])
+    firstEventPosition = firstNeededPosition
   }
 
-  private mutating func close(as status: Status) {
+  private mutating func endSearch(as status: Status) {
     self = KeyHistory(key: key)
     self.status = status
   }

@@ -8,7 +8,7 @@ struct LinearizabilityChecker: Equatable, Sendable {
   /// The history of operations on each key of the store, in the order in which the keys were first
   /// used.
   private var histories: ChunkedList<KeyHistory> = ChunkedList()
-  private var historyIndex: [String: Int] = [:]
+  private var historyIndexByKey: [String: Int] = [:]
   /// The index in `histories` for each request whose result a client is awaiting.
   private var historyIndexByPendingRequest: [RequestName: Int] = [:]
   /// The requests of faulty clients, each of which is added once however often it is sent.
@@ -22,28 +22,30 @@ struct LinearizabilityChecker: Equatable, Sendable {
   var backlog: LinearizabilityBacklog {
     LinearizabilityBacklog(
       abandonedKeys: histories.filter { $0.status == .abandoned }.map(\.key),
-      deferredResults: histories.reduce(0) { $0 + $1.deferredResults })
+      uncheckedResultCount: histories.reduce(0) { $0 + $1.uncheckedResultCount })
   }
 
   /// The largest number of events stored for any key.
-  var longestHistory: Int { histories.map(\.eventCount).max() ?? 0 }
+  var longestHistoryLength: Int { histories.map(\.eventCount).max() ?? 0 }
 
   /// Records that a correct client has sent a request.
   mutating func recordRequest(_ request: Request) {
     let name: RequestName = RequestName(request)
-    guard historyIndexByPendingRequest[name] == nil, let index = history(of: request.operation)
+    guard historyIndexByPendingRequest[name] == nil,
+      let index = indexOfHistory(of: request.operation)
     else { return }
     historyIndexByPendingRequest[name] = index
-    histories[index].send(request.operation, as: name)
+    histories[index].recordInvocation(request.operation, as: name)
   }
 
   /// Records a faulty client's request, which may take effect at any later time, or never.
   mutating func recordFaultyRequest(_ request: Request) {
     if case .get = request.operation { return }
-    guard faultyRequests.insert(request.digest), let index = history(of: request.operation) else {
+    guard faultyRequests.insert(request.digest), let index = indexOfHistory(of: request.operation)
+    else {
       return
     }
-    histories[index].sendUnobserved(request.operation, as: RequestName(request))
+    histories[index].recordUnobservedInvocation(request.operation, as: RequestName(request))
   }
 
   /// Records an accepted result, and returns any violation.
@@ -51,7 +53,7 @@ struct LinearizabilityChecker: Equatable, Sendable {
   /// The result is nil if the client has become faulty.
   mutating func recordResult(_ result: String?, for name: RequestName) -> Violation? {
     guard let index = historyIndexByPendingRequest.removeValue(forKey: name),
-      let call = histories[index].accept(result, for: name)
+      let call = histories[index].recordResult(result, for: name)
     else { return nil }
     return Violation(
       unexplained: Violation.Call(
@@ -62,12 +64,12 @@ struct LinearizabilityChecker: Equatable, Sendable {
   /// Returns the index of the history for the operation's key, creating the history if needed.
   ///
   /// Returns nil for membership changes and for the clock key, which are not checked.
-  private mutating func history(of operation: Operation) -> Int? {
+  private mutating func indexOfHistory(of operation: Operation) -> Int? {
     if case .members = operation { return nil }
     let key: String = operation.key
     guard key != clockKey else { return nil }
-    if let index = historyIndex[key] { return index }
-    historyIndex[key] = histories.count
+    if let index = historyIndexByKey[key] { return index }
+    historyIndexByKey[key] = histories.count
     histories.append(KeyHistory(key: key))
     return histories.count - 1
   }
@@ -78,12 +80,12 @@ public struct LinearizabilityBacklog: Hashable, Sendable {
   /// The keys that are no longer checked, because their operations had too many possible orders.
   public let abandonedKeys: [String]
   /// The number of results whose check is waiting for concurrent operations to complete.
-  public let deferredResults: Int
+  public let uncheckedResultCount: Int
 }
 
 extension World {
   /// The results that ``Invariant/linearizable`` leaves unchecked; nil if the invariant does not apply.
   public var linearizabilityBacklog: LinearizabilityBacklog? {
-    invariants.contains(.linearizable) ? invariantChecker.linearizability?.backlog : nil
+    invariants.contains(.linearizable) ? invariantChecker.linearizabilityChecker?.backlog : nil
   }
 }

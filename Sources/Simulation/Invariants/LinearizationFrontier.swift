@@ -21,7 +21,7 @@ struct LinearizationFrontier: Equatable, Sendable {
     /// While it is nil, the call may take effect with any result, or not at all.
     var result: String?
     /// The position in the history at which the call's result was accepted.
-    var deadline: Int = .max
+    var acceptancePosition: Int = .max
 
     var isRead: Bool { if case .get = operation { true } else { false } }
     /// Whether the call's result will never be known.
@@ -37,12 +37,12 @@ struct LinearizationFrontier: Equatable, Sendable {
     var store: KeyValueStore = KeyValueStore()
     /// The positions of the calls that have taken effect but have not completed, in ascending
     /// order.
-    var applied: [Int] = []
+    var appliedPositions: [Int] = []
 
     mutating func markApplied(_ position: Int) {
-      let index: Int = applied.partitionPoint { $0 >= position }
-      if index == applied.count || applied[index] != position {
-        applied.insert(position, at: index)
+      let index: Int = appliedPositions.partitionPoint { $0 >= position }
+      if index == appliedPositions.count || appliedPositions[index] != position {
+        appliedPositions.insert(position, at: index)
       }
     }
   }
@@ -56,7 +56,7 @@ struct LinearizationFrontier: Equatable, Sendable {
   /// The position, in the key's history, of the next invocation or acceptance to examine.
   private(set) var position: Int = 0
   /// The calls that have been invoked but not completed at this position, in order of completion.
-  private(set) var calls: [Call] = []
+  private(set) var openCalls: [Call] = []
   private var states: Set<State> = [State()]
 
   /// Advances past the invocation of a call.
@@ -64,63 +64,66 @@ struct LinearizationFrontier: Equatable, Sendable {
     position += 1
     // A read constrains nothing if its result will never be known.
     if call.isRead, call.isUnobserved { return }
-    calls.insert(call, at: calls.partitionPoint { $0.deadline > call.deadline })
+    openCalls.insert(
+      call, at: openCalls.partitionPoint { $0.acceptancePosition > call.acceptancePosition })
   }
 
   /// Advances past the completion of the call that was invoked at `callPosition`.
   ///
   /// The set of possible states changes only if the outcome is `.explained`.
-  mutating func complete(_ target: Int) -> Outcome {
-    guard calls.count(where: \.isUnobserved) <= Self.maxUnobservedWrites else {
+  mutating func complete(_ callPosition: Int) -> Outcome {
+    guard openCalls.count(where: \.isUnobserved) <= Self.maxUnobservedWrites else {
       return .tooManyStates
     }
-    var visited: Set<State> = Set(states.map(applyingReads))
-    var unexplored: [State] = Array(visited)
-    var reached: Set<State> = []
+    var visitedStates: Set<State> = Set(states.map(applyingReads))
+    var unexploredStates: [State] = Array(visitedStates)
+    var reachedStates: Set<State> = []
     // Neither the outcome nor the states reached depend on the order in which a set is visited.
-    while var state = unexplored.popLast() {
-      guard visited.count <= Self.maxStates + calls.count else { return .tooManyStates }
-      if let index = state.applied.firstIndex(of: target) {
-        state.applied.remove(at: index)
-        reached.insert(state)
+    while var state = unexploredStates.popLast() {
+      guard visitedStates.count <= Self.maxStates + openCalls.count else { return .tooManyStates }
+      if let index = state.appliedPositions.firstIndex(of: callPosition) {
+        state.appliedPositions.remove(at: index)
+        reachedStates.insert(state)
         continue
       }
-      for next in successors(of: state) where visited.insert(next).inserted {
-        unexplored.append(next)
+      for nextState in successors(of: state) where visitedStates.insert(nextState).inserted {
+        unexploredStates.append(nextState)
       }
     }
-    guard !reached.isEmpty else { return .unexplained }
+    guard !reachedStates.isEmpty else { return .unexplained }
     // Stop tracking a write without a result once it has taken effect in every possible state.
-    let settledWrites: [Int] = calls.filter { call in
-      call.isUnobserved && reached.allSatisfy { $0.applied.contains(call.position) }
+    let settledWrites: [Int] = openCalls.filter { call in
+      call.isUnobserved && reachedStates.allSatisfy { $0.appliedPositions.contains(call.position) }
     }.map(\.position)
     states =
       settledWrites.isEmpty
-      ? reached
+      ? reachedStates
       : Set(
-        reached.map {
-          State(store: $0.store, applied: $0.applied.filter { !settledWrites.contains($0) })
+        reachedStates.map {
+          State(
+            store: $0.store,
+            appliedPositions: $0.appliedPositions.filter { !settledWrites.contains($0) })
         })
-    calls.removeAll { $0.position == target || settledWrites.contains($0.position) }
+    openCalls.removeAll { $0.position == callPosition || settledWrites.contains($0.position) }
     position += 1
     return .explained
   }
 
   /// Returns the states reachable by applying one more write.
   private func successors(of state: State) -> [State] {
-    var tried: [Call] = []
+    var triedCalls: [Call] = []
     var successors: [State] = []
-    for call in calls where !call.isRead && !state.applied.contains(call.position) {
-      var next: State = state
-      let result: String = next.store.execute(call.operation)
+    for call in openCalls where !call.isRead && !state.appliedPositions.contains(call.position) {
+      var nextState: State = state
+      let result: String = nextState.store.execute(call.operation)
       // Calls with the same operation and result are interchangeable, so try only the one that
       // completes first.
       guard call.result == nil || call.result == result,
-        !tried.contains(where: { $0.operation == call.operation && $0.result == call.result })
+        !triedCalls.contains(where: { $0.operation == call.operation && $0.result == call.result })
       else { continue }
-      tried.append(call)
-      next.markApplied(call.position)
-      successors.append(applyingReads(next))
+      triedCalls.append(call)
+      nextState.markApplied(call.position)
+      successors.append(applyingReads(nextState))
     }
     return successors
   }
@@ -130,8 +133,8 @@ struct LinearizationFrontier: Equatable, Sendable {
   /// A read changes nothing, so it can be applied as early as possible.
   private func applyingReads(_ state: State) -> State {
     var state: State = state
-    let value: String = state.store.entries.first?.value ?? KeyValueStore.missing
-    for call in calls where call.isRead && call.result == value {
+    let value: String = state.store.entries.first?.value ?? KeyValueStore.missingKeyResult
+    for call in openCalls where call.isRead && call.result == value {
       state.markApplied(call.position)
     }
     return state

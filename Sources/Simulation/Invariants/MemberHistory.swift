@@ -29,21 +29,21 @@ struct MemberHistory: Equatable, Sendable {
   /// Later executions of the same request by other replicas are ignored.
   mutating func recordExecution(_ request: Request, at n: SequenceNumber, under settings: Settings)
   {
-    guard case .members(let change) = request.operation, let last = epochs.last,
-      request.client.isAdministrator, change.epoch == last.epoch,
-      last.since < n || last.epoch == 0
+    guard case .members(let change) = request.operation, let currentMembership = epochs.last,
+      request.client.isAdministrator, change.epoch == currentMembership.epoch,
+      currentMembership.since < n || currentMembership.epoch == 0
     else { return }
-    let staying = last.leaders.filter { !change.leaving.contains($0) }
-    guard staying.count + change.leaving.count == last.leaders.count,
-      !change.joining.contains(where: last.contains)
+    let remainingMembers = currentMembership.primaryOrder.filter { !change.leaving.contains($0) }
+    guard remainingMembers.count + change.leaving.count == currentMembership.primaryOrder.count,
+      !change.joining.contains(where: currentMembership.contains)
     else { return }
-    let (members, interval) = (staying + change.joining, settings.checkpointInterval)
+    let (members, interval) = (remainingMembers + change.joining, settings.checkpointInterval)
     guard members.count >= 4 || settings.rulesOff.contains(.leastMembers), !members.isEmpty else {
       return
     }
     epochs.append(
       Membership(
-        epoch: last.epoch + 1,
+        epoch: currentMembership.epoch + 1,
         since: SequenceNumber((n.number + interval - 1) / interval * interval),
         leading: members))
   }

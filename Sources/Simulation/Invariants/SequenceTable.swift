@@ -115,10 +115,12 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
   }
 
   private mutating func grow(to count: Int) {
-    let old = ring
+    let oldRing = ring
     ring = Array(repeating: Record(), count: max(64, 2 * count))
-    guard !old.isEmpty, highestSequence > discardedUpTo else { return }
-    for n in discardedUpTo + 1...highestSequence { ring[n % ring.count] = old[n % old.count] }
+    guard !oldRing.isEmpty, highestSequence > discardedUpTo else { return }
+    for n in discardedUpTo + 1...highestSequence {
+      ring[n % ring.count] = oldRing[n % oldRing.count]
+    }
   }
 
   /// Allows the table to discard the records up to n, which every correct replica's low watermark

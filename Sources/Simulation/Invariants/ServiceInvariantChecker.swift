@@ -12,12 +12,12 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   /// The requests of each client and their executions, by client index.
   var requestLogs: [ClientRequestLog]
   /// A bit mask of the clients that have ever been faulty.
-  private(set) var faultyClients: UInt64 = 0
+  private(set) var faultyClientMask: UInt64 = 0
   private(set) var faultIntervals: FaultIntervals
   private(set) var violations: [Violation] = []
   /// The results that replicas have sent for tentative executions and read-only requests; nil if
   /// both optimisations are off.
-  var uncommitted: UncommittedResults?
+  var uncommittedResults: UncommittedResults?
 
   /// Whether a request is genuine only if it carries its client's signature.
   ///
@@ -31,7 +31,7 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     requestLogs = Array(
       repeating: ClientRequestLog(comparesDigests: settings.requestsUseMACs), count: clients)
     if settings.executesTentatively || settings.hasFastReads {
-      uncommitted = UncommittedResults(clients: clients)
+      uncommittedResults = UncommittedResults(clients: clients)
     }
     executionRecords = SequenceTable(discardsOldRecords: discardsOldRecords)
     faultIntervals = FaultIntervals(replicas: machineCount)
@@ -64,9 +64,9 @@ struct ServiceInvariantChecker: Equatable, Sendable {
 
   /// Marks a client as faulty, after which it may sign requests that it never submitted, and accept
   /// any result.
-  mutating func markFaulty(_ client: ClientID) { faultyClients |= 1 << UInt64(client.index) }
+  mutating func markFaulty(_ client: ClientID) { faultyClientMask |= 1 << UInt64(client.index) }
 
-  func isFaulty(_ client: ClientID) -> Bool { faultyClients & (1 << UInt64(client.index)) != 0 }
+  func isFaulty(_ client: ClientID) -> Bool { faultyClientMask & (1 << UInt64(client.index)) != 0 }
 
   /// Allows the checker to discard its records up to sequence number n.
   mutating func forget(upTo n: Int) {
@@ -82,16 +82,18 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   mutating func recordBatchExecution(
     _ n: SequenceNumber, _ digest: Digest, _ replica: ReplicaID
   ) -> [Violation] {
-    let bit = UInt16(1) << UInt16(replica.index)
+    let replicaBit = UInt16(1) << UInt16(replica.index)
     guard let position = executionRecords.position(of: n.number) else { return [] }
-    let others = executionRecords[position].addExecution(digest, by: bit)
-    guard faultyMask & bit == 0, !others.isEmpty || awaitsCommits else { return [] }
+    let conflictingReports = executionRecords[position].addExecution(digest, by: replicaBit)
+    guard faultyMask & replicaBit == 0, !conflictingReports.isEmpty || hasUncommittedAcceptedResults
+    else { return [] }
     var newViolations: [Violation] = []
-    for other in others {
-      if let witness = replicas(other.replicas & ~faultyMask).first {
+    for conflictingReport in conflictingReports {
+      if let witness = replicas(conflictingReport.replicaMask & ~faultyMask).first {
         report(
           Violation(
-            .agreement, n, View(0), [.init(replica, digest), .init(witness, other.digest)]),
+            .agreement, n, View(0),
+            [.init(replica, digest), .init(witness, conflictingReport.digest)]),
           &newViolations)
       }
     }
@@ -100,8 +102,8 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   }
 
   /// Whether a client has accepted a result that has not committed yet.
-  private var awaitsCommits: Bool {
-    @inline(__always) get { uncommitted?.accepted.isEmpty == false }
+  private var hasUncommittedAcceptedResults: Bool {
+    @inline(__always) get { uncommittedResults?.acceptedEntries.isEmpty == false }
   }
 
   /// Records a replica's checkpoint, and checks that it equals those of the other correct replicas
@@ -112,14 +114,15 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     guard !isFaulty(replica), let position = executionRecords.position(of: n.number) else {
       return []
     }
-    let others = executionRecords[position].addCheckpoint(
+    let conflictingReports = executionRecords[position].addCheckpoint(
       digest, by: UInt16(1) << UInt16(replica.index))
     var newViolations: [Violation] = []
-    for other in others {
-      if let witness = replicas(other.replicas & ~faultyMask).first {
+    for conflictingReport in conflictingReports {
+      if let witness = replicas(conflictingReport.replicaMask & ~faultyMask).first {
         report(
           Violation(
-            .checkpointsEqual, n, View(0), [.init(witness, other.digest), .init(replica, digest)]),
+            .checkpointsEqual, n, View(0),
+            [.init(witness, conflictingReport.digest), .init(replica, digest)]),
           &newViolations)
       }
     }
@@ -158,7 +161,7 @@ extension ServiceInvariantChecker {
   /// Records that a client has sent a request.
   mutating func recordRequest(_ request: Request) {
     requestLogs[request.client.index].recordRequest(request)
-    uncommitted?.recordRequest(request)
+    uncommittedResults?.recordRequest(request)
   }
 
   /// Records that a replica executed a request, and returns any violations.
@@ -167,35 +170,37 @@ extension ServiceInvariantChecker {
   mutating func recordRequestExecution(
     _ n: SequenceNumber, _ index: Int, _ request: Request, _ result: String, _ replica: ReplicaID
   ) -> [Violation] {
-    let bit = UInt16(1) << UInt16(replica.index)
-    let isCorrect = faultyMask & bit == 0
-    let client = request.client.index
+    let replicaBit = UInt16(1) << UInt16(replica.index)
+    let isCorrect = faultyMask & replicaBit == 0
+    let clientIndex = request.client.index
     var newViolations: [Violation] = []
-    guard client < requestLogs.count else {
+    guard clientIndex < requestLogs.count else {
       if isCorrect { report(forgedRequestViolation(n, request, replica, result), &newViolations) }
       return newViolations
     }
-    if isCorrect, awaitsCommits {
+    if isCorrect, hasUncommittedAcceptedResults {
       checkAcceptedResult(
         of: request, against: .init(replica, request.digest, result: result, at: n), &newViolations)
     }
-    guard let position = requestLogs[client].recordExecution(request, n, index, result, bit),
+    guard
+      let position = requestLogs[clientIndex].recordExecution(
+        request, n, index, result, replicaBit),
       isCorrect
     else {
       return newViolations
     }
     // A request signed by a faulty client counts as requested, however it reached the replica.
-    if !requestLogs[client].entries[position].wasSentByClient,
+    if !requestLogs[clientIndex].entries[position].wasSentByClient,
       needsSignatures
         ? !request.isFromClaimedSender || !isFaulty(request.client)
-        : !mayHaveBeenSent(request, client)
+        : !mayHaveBeenSent(request, clientIndex)
     {
       report(forgedRequestViolation(n, request, replica, result), &newViolations)
     }
-    guard requestLogs[client].hasAnomaly else { return newViolations }
-    for otherPosition in requestLogs[client].positions(of: request.timestamp)
+    guard requestLogs[clientIndex].hasAnomaly else { return newViolations }
+    for otherPosition in requestLogs[clientIndex].positions(of: request.timestamp)
     where otherPosition != position {
-      compareExecutions(client, position, otherPosition, replica, &newViolations)
+      compareExecutions(clientIndex, position, otherPosition, replica, &newViolations)
     }
     return newViolations
   }
@@ -203,10 +208,10 @@ extension ServiceInvariantChecker {
   /// Whether the client sent a request with this digest, regardless of its authenticator.
   ///
   /// A faulty client may have sent anything.
-  private func mayHaveBeenSent(_ request: Request, _ client: Int) -> Bool {
+  private func mayHaveBeenSent(_ request: Request, _ clientIndex: Int) -> Bool {
     isFaulty(request.client)
-      || requestLogs[client].positions(of: request.timestamp).contains { position in
-        let entry = requestLogs[client].entries[position]
+      || requestLogs[clientIndex].positions(of: request.timestamp).contains { position in
+        let entry = requestLogs[clientIndex].entries[position]
         return entry.wasSentByClient && entry.request.digest == request.digest
       }
   }
@@ -214,40 +219,42 @@ extension ServiceInvariantChecker {
   /// Compares two executions of a request, and reports a repeated execution or differing results.
   @inline(__always)
   private mutating func compareExecutions(
-    _ client: Int, _ position: Int, _ otherPosition: Int, _ replica: ReplicaID,
+    _ clientIndex: Int, _ position: Int, _ otherPosition: Int, _ replica: ReplicaID,
     _ newViolations: inout [Violation]
   ) {
-    guard requestLogs[client].entries[otherPosition].sequence > .zero,
-      requestLogs[client].areSame(
-        requestLogs[client].entries[otherPosition].request,
-        requestLogs[client].entries[position].request)
+    guard requestLogs[clientIndex].entries[otherPosition].sequence > .zero,
+      requestLogs[clientIndex].areSame(
+        requestLogs[clientIndex].entries[otherPosition].request,
+        requestLogs[clientIndex].entries[position].request)
     else { return }
-    let (current, earlier) = (
-      requestLogs[client].entries[position], requestLogs[client].entries[otherPosition]
+    let (currentEntry, earlierEntry) = (
+      requestLogs[clientIndex].entries[position], requestLogs[clientIndex].entries[otherPosition]
     )
-    let bit = UInt16(1) << UInt16(replica.index)
+    let replicaBit = UInt16(1) << UInt16(replica.index)
     func witness(_ replica: ReplicaID, _ entry: ClientRequestLog.Entry) -> Violation.Witness {
       .init(replica, entry.request.digest, result: entry.result, at: entry.sequence)
     }
     // A request whose timestamp has been executed is not executed again (§4.1).
-    if earlier.replicas & bit != 0,
-      earlier.sequence != current.sequence || earlier.index != current.index
+    if earlierEntry.replicaMask & replicaBit != 0,
+      earlierEntry.sequence != currentEntry.sequence
+        || earlierEntry.indexInBatch != currentEntry.indexInBatch
     {
       report(
         Violation(
-          .exactlyOnce, current.sequence, View(0),
-          [witness(replica, earlier), witness(replica, current)],
-          request: RequestName(current.request)), &newViolations)
+          .exactlyOnce, currentEntry.sequence, View(0),
+          [witness(replica, earlierEntry), witness(replica, currentEntry)],
+          request: RequestName(currentEntry.request)), &newViolations)
     }
     // Replicas are deterministic and start in the same state, so the same order must give the same
     // results (§4).
-    if earlier.result != current.result, let holder = replicas(earlier.replicas & ~faultyMask).first
+    if earlierEntry.result != currentEntry.result,
+      let earlierReplica = replicas(earlierEntry.replicaMask & ~faultyMask).first
     {
       report(
         Violation(
-          .oneResult, current.sequence, View(0),
-          [witness(holder, earlier), witness(replica, current)],
-          request: RequestName(current.request)), &newViolations)
+          .oneResult, currentEntry.sequence, View(0),
+          [witness(earlierReplica, earlierEntry), witness(replica, currentEntry)],
+          request: RequestName(currentEntry.request)), &newViolations)
     }
   }
 
@@ -266,20 +273,23 @@ extension ServiceInvariantChecker {
     _ timestamp: Timestamp, _ result: String, _ client: ClientID
   ) -> [Violation] {
     let clientIndex = client.index
-    let entry: UncommittedResults.Entry? = uncommitted?.remove(RequestName(client, timestamp))
+    let entry: UncommittedResults.Entry? = uncommittedResults?.remove(
+      RequestName(client, timestamp))
     guard !isFaulty(client), timestamp > requestLogs[clientIndex].discardedUpTo else { return [] }
     var conflictingWitnesses: [Violation.Witness] = []
     for index in requestLogs[clientIndex].positions(of: timestamp) {
       let entry = requestLogs[clientIndex].entries[index]
-      let holders = entry.replicas & ~faultyMask
-      if holders == 0 { continue }
+      let correctReplicaMask = entry.replicaMask & ~faultyMask
+      if correctReplicaMask == 0 { continue }
       if entry.result == result { return [] }
-      guard let replica = replicas(holders).first else { continue }
+      guard let replica = replicas(correctReplicaMask).first else { continue }
       conflictingWitnesses.append(
         .init(replica, entry.request.digest, result: entry.result, at: entry.sequence))
     }
     if let entry {
-      guard let witnesses = contradiction(of: result, entry, committed: conflictingWitnesses) else {
+      guard
+        let witnesses = contradictingWitnesses(of: result, entry, committed: conflictingWitnesses)
+      else {
         return []
       }
       conflictingWitnesses = witnesses

@@ -7,7 +7,7 @@ struct ServiceRecord: SequenceRecord {
   struct Report: Equatable, Sendable {
     let digest: Digest
     /// A bit mask of the replicas that reported the digest.
-    var replicas: UInt16
+    var replicaMask: UInt16
   }
 
   /// One report for each batch digest executed at this sequence number.
@@ -23,23 +23,23 @@ struct ServiceRecord: SequenceRecord {
   /// Records that replicas executed a batch, and returns the reports of conflicting batches,
   /// normally none.
   @inline(__always)
-  mutating func addExecution(_ digest: Digest, by replicas: UInt16) -> [Report] {
-    executions.add(digest, by: replicas)
+  mutating func addExecution(_ digest: Digest, by replicaMask: UInt16) -> [Report] {
+    executions.add(digest, by: replicaMask)
   }
 
   /// Records that replicas took a checkpoint, and returns the reports of conflicting checkpoints.
-  mutating func addCheckpoint(_ digest: Digest, by replicas: UInt16) -> [Report] {
-    checkpoints.add(digest, by: replicas)
+  mutating func addCheckpoint(_ digest: Digest, by replicaMask: UInt16) -> [Report] {
+    checkpoints.add(digest, by: replicaMask)
   }
 }
 
 extension [ServiceRecord.Report] {
   /// Adds the replicas to the digest's report, and returns the reports for all other digests.
   @inline(__always)
-  fileprivate mutating func add(_ digest: Digest, by replicas: UInt16) -> [Element] {
+  fileprivate mutating func add(_ digest: Digest, by replicaMask: UInt16) -> [Element] {
     let index = firstIndex { $0.digest == digest } ?? count
-    if index == count { append(Element(digest: digest, replicas: 0)) }
-    self[index].replicas |= replicas
+    if index == count { append(Element(digest: digest, replicaMask: 0)) }
+    self[index].replicaMask |= replicaMask
     return count == 1 ? [] : filter { $0.digest != digest }
   }
 }

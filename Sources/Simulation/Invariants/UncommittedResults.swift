@@ -16,7 +16,7 @@ struct UncommittedResults: Equatable, Sendable {
   /// The requests that each client is waiting for.
   private var pendingRequests: [[Entry]]
   /// The requests whose accepted results are backed only by tentative executions.
-  var accepted: [Entry] = []
+  var acceptedEntries: [Entry] = []
 
   init(clients: Int) { pendingRequests = Array(repeating: [], count: clients) }
 
@@ -28,16 +28,16 @@ struct UncommittedResults: Equatable, Sendable {
 
   /// Records a replica's result for a request, if its client is still waiting.
   mutating func add(_ witness: Violation.Witness, for request: Request) {
-    let client: Int = request.client.index
-    guard client < pendingRequests.count,
-      let index = pendingRequests[client].firstIndex(where: {
+    let clientIndex: Int = request.client.index
+    guard clientIndex < pendingRequests.count,
+      let index = pendingRequests[clientIndex].firstIndex(where: {
         $0.name.timestamp == request.timestamp
       })
     else { return }
-    let list: WritableKeyPath<Entry, [Violation.Witness]> =
+    let witnessesKeyPath: WritableKeyPath<Entry, [Violation.Witness]> =
       witness.isTentative ? \.executions : \.reads
-    if !pendingRequests[client][index][keyPath: list].contains(witness) {
-      pendingRequests[client][index][keyPath: list].append(witness)
+    if !pendingRequests[clientIndex][index][keyPath: witnessesKeyPath].contains(witness) {
+      pendingRequests[clientIndex][index][keyPath: witnessesKeyPath].append(witness)
     }
   }
 
@@ -54,7 +54,7 @@ extension ServiceInvariantChecker {
   mutating func recordTentativeExecution(_ execution: TentativeExecution, by replica: ReplicaID) {
     for outcome in execution.outcomes where !outcome.isSkipped {
       guard let result = outcome.result else { continue }
-      uncommitted?.add(
+      uncommittedResults?.add(
         Violation.Witness(
           tentative: replica, outcome.request.digest, result: result, at: execution.sequence),
         for: outcome.request)
@@ -62,44 +62,47 @@ extension ServiceInvariantChecker {
   }
 
   mutating func recordReadResult(_ request: Request, _ result: String, by replica: ReplicaID) {
-    uncommitted?.add(Violation.Witness(replica, request.digest, result: result), for: request)
+    uncommittedResults?.add(
+      Violation.Witness(replica, request.digest, result: result), for: request)
   }
 
   /// Checks an accepted result that no correct replica has committed.
   ///
   /// Returns the executions that contradict it, or nil if it is correct so far.
-  mutating func contradiction(
+  mutating func contradictingWitnesses(
     of result: String, _ entry: UncommittedResults.Entry, committed: [Violation.Witness]
   ) -> [Violation.Witness]? {
     let reads: [Violation.Witness] = entry.reads.filter { !isFaulty($0.replica) }
     if reads.contains(where: { $0.result == result }) { return nil }
     guard committed.isEmpty else { return committed }
     let executions: [Violation.Witness] = entry.executions.filter { !isFaulty($0.replica) }
-    let matching: [Violation.Witness] = executions.filter { $0.result == result }
-    guard !matching.isEmpty else { return Array((executions + reads).prefix(1)) }
-    guard !areSuperseded(matching) else { return matching }
-    uncommitted?.accepted.append(UncommittedResults.Entry(name: entry.name, executions: matching))
+    let matchingExecutions: [Violation.Witness] = executions.filter { $0.result == result }
+    guard !matchingExecutions.isEmpty else { return Array((executions + reads).prefix(1)) }
+    guard !areSuperseded(matchingExecutions) else { return matchingExecutions }
+    uncommittedResults?.acceptedEntries.append(
+      UncommittedResults.Entry(name: entry.name, executions: matchingExecutions))
     return nil
   }
 
   /// Checks a newly committed result against the tentative result that the client accepted, if any.
   mutating func checkAcceptedResult(
-    of request: Request, against committed: Violation.Witness, _ newViolations: inout [Violation]
+    of request: Request, against committedExecution: Violation.Witness,
+    _ newViolations: inout [Violation]
   ) {
     let name: RequestName = RequestName(request)
-    guard let index = uncommitted?.accepted.firstIndex(where: { $0.name == name }),
-      let entry = uncommitted?.accepted.remove(at: index),
-      entry.executions[0].result != committed.result
+    guard let index = uncommittedResults?.acceptedEntries.firstIndex(where: { $0.name == name }),
+      let entry = uncommittedResults?.acceptedEntries.remove(at: index),
+      entry.executions[0].result != committedExecution.result
     else { return }
-    reportAccepted(entry, against: [committed], &newViolations)
+    reportWrongAcceptedResult(entry, against: [committedExecution], &newViolations)
   }
 
   /// Reports a violation for each tentative result that a client accepted, if different batches
   /// have since committed wherever the request was executed.
   mutating func checkAcceptedResults(_ newViolations: inout [Violation]) {
-    for entry in uncommitted?.accepted ?? [] where areSuperseded(entry.executions) {
-      uncommitted?.accepted.removeAll { $0.name == entry.name }
-      reportAccepted(entry, against: entry.executions, &newViolations)
+    for entry in uncommittedResults?.acceptedEntries ?? [] where areSuperseded(entry.executions) {
+      uncommittedResults?.acceptedEntries.removeAll { $0.name == entry.name }
+      reportWrongAcceptedResult(entry, against: entry.executions, &newViolations)
     }
   }
 
@@ -111,13 +114,13 @@ extension ServiceInvariantChecker {
     executions.compactMap(\.sequence).allSatisfy { n in
       n.number <= executionRecords.discardedUpTo
         || executionRecords.record(of: n.number)?.executions.contains {
-          $0.replicas & ~faultyMask != 0
+          $0.replicaMask & ~faultyMask != 0
         }
           == true
     }
   }
 
-  private mutating func reportAccepted(
+  private mutating func reportWrongAcceptedResult(
     _ entry: UncommittedResults.Entry, against witnesses: [Violation.Witness],
     _ newViolations: inout [Violation]
   ) {

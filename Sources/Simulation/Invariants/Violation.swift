@@ -15,11 +15,11 @@ public struct Violation: Hashable, Sendable {
   /// The request concerned, if any.
   public let request: RequestName?
   /// The result that the client accepted, if the violation concerns a client.
-  public let accepted: String?
+  public let acceptedResult: String?
   /// The replica's watermarks, if the violation is a sequence number outside them.
   public let window: Window?
   /// The kind of message in which a restarted replica contradicted itself; nil for a vote.
-  public let statement: Message.Kind?
+  public let contradictingMessageKind: Message.Kind?
   /// The operation whose accepted result is not linearizable.
   public private(set) var operation: Operation?
   /// The last operation on the same key that a client had accepted before ``operation`` was sent.
@@ -34,7 +34,7 @@ public struct Violation: Hashable, Sendable {
     case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .checkpointsEqual, .stableHeld,
       .clientAgrees, .linearizable:
       true
-    default: statement == .checkpoint
+    default: contradictingMessageKind == .checkpoint
     }
   }
 
@@ -95,9 +95,9 @@ public struct Violation: Hashable, Sendable {
     self.view = view
     self.witnesses = witnesses
     self.request = request
-    self.accepted = accepted
+    self.acceptedResult = accepted
     self.window = window
-    self.statement = statement
+    self.contradictingMessageKind = statement
   }
 
   /// Creates a violation of ``Invariant/linearizable``, which names no replicas because only

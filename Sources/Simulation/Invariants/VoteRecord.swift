@@ -7,19 +7,19 @@ struct VoteRecord: SequenceRecord {
     let view: View
     let digest: Digest
     /// For each phase, a bit mask of the replicas that have reached it.
-    var reached: (prePrepared: UInt16, prepared: UInt16, committed: UInt16) = (0, 0, 0)
+    var phaseMasks: (prePrepared: UInt16, prepared: UInt16, committed: UInt16) = (0, 0, 0)
 
     static func == (lhs: Self, rhs: Self) -> Bool {
-      lhs.view == rhs.view && lhs.digest == rhs.digest && lhs.reached == rhs.reached
+      lhs.view == rhs.view && lhs.digest == rhs.digest && lhs.phaseMasks == rhs.phaseMasks
     }
 
     func mask(_ phase: Phase) -> UInt16 {
       switch phase {
       case .empty: 0
-      case .prePrepared: reached.prePrepared
-      case .prepared: reached.prepared
-      case .committed, .chosen: reached.committed
-      case .logged, .accepted: reached.prePrepared
+      case .prePrepared: phaseMasks.prePrepared
+      case .prepared: phaseMasks.prepared
+      case .committed, .chosen: phaseMasks.committed
+      case .logged, .accepted: phaseMasks.prePrepared
       }
     }
   }
@@ -34,22 +34,22 @@ struct VoteRecord: SequenceRecord {
   /// digests, of which there are normally none.
   @inline(__always)
   mutating func recordPhase(
-    _ phase: Phase, _ view: View, _ digest: Digest, _ replicas: UInt16
-  ) -> (own: Agreement, others: [Agreement]) {
+    _ phase: Phase, _ view: View, _ digest: Digest, _ replicaMask: UInt16
+  ) -> (updated: Agreement, others: [Agreement]) {
     let index = indexOfAgreement(view, digest)
     switch phase {
     case .empty: break
-    case .prePrepared: agreements[index].reached.prePrepared |= replicas
-    case .prepared: agreements[index].reached.prepared |= replicas
-    case .committed, .chosen: agreements[index].reached.committed |= replicas
-    case .logged, .accepted: agreements[index].reached.prePrepared |= replicas
+    case .prePrepared: agreements[index].phaseMasks.prePrepared |= replicaMask
+    case .prepared: agreements[index].phaseMasks.prepared |= replicaMask
+    case .committed, .chosen: agreements[index].phaseMasks.committed |= replicaMask
+    case .logged, .accepted: agreements[index].phaseMasks.prePrepared |= replicaMask
     }
-    var others: [Agreement] = []
+    var otherAgreements: [Agreement] = []
     if agreements.count > 1 {
-      others = agreements
-      others.remove(at: index)
+      otherAgreements = agreements
+      otherAgreements.remove(at: index)
     }
-    return (agreements[index], others)
+    return (agreements[index], otherAgreements)
   }
 
   /// Returns the index of the agreement for this view and digest, adding one if needed.

@@ -57,20 +57,20 @@ extension World {
   ) {
     switch observation {
     case .requested(let request):
-      invariantChecker.service.recordRequest(request)
+      invariantChecker.serviceChecker.recordRequest(request)
       if isFaulty(client) {
         // Even if the client withholds the request, a Byzantine replica can obtain and forward it.
-        invariantChecker.linearizability?.recordFaultyRequest(request)
+        invariantChecker.linearizabilityChecker?.recordFaultyRequest(request)
       } else {
-        invariantChecker.linearizability?.recordRequest(request)
+        invariantChecker.linearizabilityChecker?.recordRequest(request)
       }
     case .accepted(let timestamp, let result, _):
       reportViolations(
-        invariantChecker.service.recordAcceptedResult(timestamp, result, client),
+        invariantChecker.serviceChecker.recordAcceptedResult(timestamp, result, client),
         at: .client(client),
         &traceEvents)
       let trustedResult: String? = isFaulty(client) ? nil : result
-      if let violation = invariantChecker.linearizability?.recordResult(
+      if let violation = invariantChecker.linearizabilityChecker?.recordResult(
         trustedResult, for: RequestName(client, timestamp))
       {
         guard invariants.contains(.linearizable) else {
@@ -102,8 +102,9 @@ extension World {
   mutating func recordForLinearizability(ofFaultyClient message: Message) {
     guard records.contains(.invariants) else { return }
     switch message {
-    case .request(let request): invariantChecker.linearizability?.recordFaultyRequest(request)
-    case .read(let read): invariantChecker.linearizability?.recordFaultyRequest(read.request)
+    case .request(let request):
+      invariantChecker.linearizabilityChecker?.recordFaultyRequest(request)
+    case .read(let read): invariantChecker.linearizabilityChecker?.recordFaultyRequest(read.request)
     default: break
     }
   }
@@ -118,13 +119,15 @@ extension World {
       if !skipped {
         invariantChecker.trackMembershipChange(request, at: n, by: replica)
         reportViolations(
-          invariantChecker.service.recordRequestExecution(n, index, request, result, replica),
+          invariantChecker.serviceChecker.recordRequestExecution(
+            n, index, request, result, replica),
           at: .replica(replica),
           &traceEvents)
       }
     case .executedBatch(let n, let digest):
       reportViolations(
-        invariantChecker.service.recordBatchExecution(n, digest, replica), at: .replica(replica),
+        invariantChecker.serviceChecker.recordBatchExecution(n, digest, replica),
+        at: .replica(replica),
         &traceEvents)
     default: break
     }
@@ -148,9 +151,9 @@ extension World {
           n, replicas[replica.index].view, replica, discardsLog: false),
         at: .replica(replica), &traceEvents)
     case .executedTentatively(let execution):
-      invariantChecker.service.recordTentativeExecution(execution, by: replica)
+      invariantChecker.serviceChecker.recordTentativeExecution(execution, by: replica)
     case .answeredRead(let request, let result, _):
-      invariantChecker.service.recordReadResult(request, result, by: replica)
+      invariantChecker.serviceChecker.recordReadResult(request, result, by: replica)
     case .stable(let proof, _, _):
       reportViolations(
         invariantChecker.checkStableCheckpoint(proof, at: replica), at: .replica(replica),
@@ -159,7 +162,7 @@ extension World {
     case .view(_, _, let viewEntry?):
       reportViolations(
         invariantChecker.recordNewView(
-          viewEntry.newView, replica, chosen: viewEntry.selection.minS),
+          viewEntry.newView, replica, chosenCheckpoint: viewEntry.selection.minS),
         at: .replica(replica), &traceEvents)
     default: break
     }
@@ -205,7 +208,7 @@ extension World {
       case .client(let client): clients[client.index].view
       }
     for violation in violations {
-      let violationWithView: Violation = invariantChecker.service.assignView(
+      let violationWithView: Violation = invariantChecker.serviceChecker.assignView(
         to: violation, detectedIn: view)
       emit(.violation(violationWithView), &traceEvents)
     }
@@ -215,8 +218,10 @@ extension World {
   /// watermark has passed.
   private mutating func discardOldRecords() {
     guard !records.contains(.memory) else { return }
-    var low = Int.max
-    for replica in replicas where !isFaulty(replica.id) { low = min(low, replica.low.number) }
-    if low < .max { invariantChecker.forget(upTo: low) }
+    var minLowWatermark = Int.max
+    for replica in replicas where !isFaulty(replica.id) {
+      minLowWatermark = min(minLowWatermark, replica.lowWatermark.number)
+    }
+    if minLowWatermark < .max { invariantChecker.forget(upTo: minLowWatermark) }
   }
 }

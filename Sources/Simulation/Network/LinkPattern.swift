@@ -25,7 +25,7 @@ public struct MessageFilter: Hashable, Sendable {
   /// The views to match; nil matches any message.
   public let views: ClosedRange<View>?
   /// The sequence numbers to match; nil matches any message.
-  public let numbers: ClosedRange<SequenceNumber>?
+  public let sequences: ClosedRange<SequenceNumber>?
 
   public static let everything = MessageFilter()
 
@@ -35,7 +35,7 @@ public struct MessageFilter: Hashable, Sendable {
   ) {
     self.kind = kind
     self.views = views
-    self.numbers = numbers
+    self.sequences = numbers
   }
 
   public func matches(_ message: Message) -> Bool {
@@ -44,7 +44,7 @@ public struct MessageFilter: Hashable, Sendable {
 
   func matches(_ kind: Message.Kind, _ view: View?, _ n: SequenceNumber?) -> Bool {
     (self.kind == nil || self.kind == kind) && Self.rangeAllows(views, view)
-      && Self.rangeAllows(numbers, n)
+      && Self.rangeAllows(sequences, n)
   }
 
   private static func rangeAllows<Value>(_ range: ClosedRange<Value>?, _ value: Value?) -> Bool {
@@ -55,14 +55,14 @@ public struct MessageFilter: Hashable, Sendable {
   /// Whether this filter matches every message that `other` matches.
   func covers(_ other: MessageFilter) -> Bool {
     (kind == nil || kind == other.kind) && Self.covers(views, other.views)
-      && Self.covers(numbers, other.numbers)
+      && Self.covers(sequences, other.sequences)
   }
 
   /// Whether some message could match both filters.
   func overlaps(_ other: MessageFilter) -> Bool {
     (kind == nil || other.kind == nil || kind == other.kind)
       && (views.map { range in other.views.map(range.overlaps) ?? true } ?? true)
-      && (numbers.map { range in other.numbers.map(range.overlaps) ?? true } ?? true)
+      && (sequences.map { range in other.sequences.map(range.overlaps) ?? true } ?? true)
   }
 
   private static func covers<Value>(
@@ -83,7 +83,7 @@ public struct LinkPattern: Hashable, Sendable {
   /// Whether the pattern also matches the opposite direction.
   public let bothWays: Bool
   /// The filter that selects among the messages on the matching links.
-  public let only: MessageFilter
+  public let filter: MessageFilter
   /// Whether the pattern matches only the sender's twin (second copy), as in `R3'>R1`.
   ///
   /// Otherwise it matches both copies.
@@ -98,7 +98,7 @@ public struct LinkPattern: Hashable, Sendable {
     self.from = from
     self.to = to
     self.bothWays = bothWays
-    self.only = only
+    self.filter = only
     self.fromTwin = fromTwin
     self.toTwin = toTwin
   }
@@ -118,6 +118,6 @@ public struct LinkPattern: Hashable, Sendable {
 
   /// Whether the pattern matches both the envelope's link and its message.
   func matches(_ envelope: Envelope) -> Bool {
-    matches(envelope.link) && only.matches(envelope.message)
+    matches(envelope.link) && filter.matches(envelope.message)
   }
 }

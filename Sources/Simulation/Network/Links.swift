@@ -94,11 +94,11 @@ package struct Links: Hashable, Sendable {
     self.replicaCount = replicaCount
     self.hasAdministrator = hasAdministrator
     self.clientCount = clientCount
-    let width = 2 * replicaCount + clientCount
-    states = Array(repeating: LinkState(), count: width * width)
+    let totalEndpointCount = 2 * replicaCount + clientCount
+    states = Array(repeating: LinkState(), count: totalEndpointCount * totalEndpointCount)
   }
 
-  package var areFaulty: Bool { !faults.isEmpty }
+  package var hasFaults: Bool { !faults.isEmpty }
 
   /// The number of replicas and clients.
   ///
@@ -116,9 +116,9 @@ package struct Links: Hashable, Sendable {
   }
 
   private func linkIndex(of link: Link) -> Int {
-    let from = index(of: link.from) + (link.fromTwin ? endpointCount : 0)
-    let to = index(of: link.to) + (link.toTwin ? endpointCount : 0)
-    return from * endpointCountWithTwins + to
+    let senderIndex = index(of: link.from) + (link.fromTwin ? endpointCount : 0)
+    let recipientIndex = index(of: link.to) + (link.toTwin ? endpointCount : 0)
+    return senderIndex * endpointCountWithTwins + recipientIndex
   }
 
   /// Returns the link with this index, or nil if both its ends are the same replica or client.
@@ -141,13 +141,13 @@ package struct Links: Hashable, Sendable {
   package func state(of link: Link) -> LinkState { states[linkIndex(of: link)] }
 
   /// Returns the combined effect of the faults that apply to this message on a link.
-  package func treatment(of message: Message, on link: Link) -> LinkState {
+  package func faultEffects(for message: Message, on link: Link) -> LinkState {
     state(of: link) { $0.matches(message) }
   }
 
   /// Returns the combined effect of the faults that apply to every message of a kind on a link,
   /// whatever its view and sequence number.
-  package func treatment(of kind: Message.Kind, on link: Link) -> LinkState {
+  package func faultEffects(for kind: Message.Kind, on link: Link) -> LinkState {
     state(of: link) { $0.covers(MessageFilter(kind)) }
   }
 
@@ -184,11 +184,11 @@ package struct Links: Hashable, Sendable {
       }
     }
     // A zero effect, such as `lose R1>R2 0%`, is stored only if it overrides an overlapping fault.
-    let isException = faults.contains { fault in
+    let overridesAnotherFault = faults.contains { fault in
       fault.effect.kindID == effect.kindID && fault.filter.overlaps(only)
         && affectedLinks.indices.contains { affectedLinks[$0] && fault.affectedLinks[$0] }
     }
-    if effect.amount > 0 || isException {
+    if effect.amount > 0 || overridesAnotherFault {
       faults.append(
         LinkFault(command: command, effect: effect, filter: only, affectedLinks: affectedLinks))
     }
@@ -201,7 +201,7 @@ package struct Links: Hashable, Sendable {
   mutating func heal(_ pattern: LinkPattern) {
     for linkIndex in states.indices {
       guard let link = link(at: linkIndex), pattern.matches(link) else { continue }
-      for index in faults.indices where pattern.only.covers(faults[index].filter) {
+      for index in faults.indices where pattern.filter.covers(faults[index].filter) {
         faults[index].affectedLinks[linkIndex] = false
       }
     }
@@ -238,7 +238,7 @@ package struct Links: Hashable, Sendable {
   }
 
   /// The states of all links that do not involve a twin (the second copy of a replica).
-  var statesOfFirstCopies: [LinkState] {
+  var nonTwinLinkStates: [LinkState] {
     (0..<endpointCount).flatMap {
       states[($0 * endpointCountWithTwins)..<($0 * endpointCountWithTwins + endpointCount)]
     }
@@ -246,7 +246,7 @@ package struct Links: Hashable, Sendable {
 
   /// The index and state of each link of a twin (the second copy of a replica) that differs from
   /// the original replica's link.
-  var statesOfSecondCopies: [(linkIndex: Int, state: LinkState)] {
+  var differingTwinLinkStates: [(linkIndex: Int, state: LinkState)] {
     states.indices.compactMap { linkIndex in
       guard let link = link(at: linkIndex), link.fromTwin || link.toTwin else { return nil }
       let originalIndex = self.linkIndex(of: Link(link.from, link.to))
@@ -257,7 +257,7 @@ package struct Links: Hashable, Sendable {
   /// The links that have a fault on all their messages, excluding the links of twins (second copies
   /// of replicas).
   var faultyLinks: [(from: Principal, to: Principal, state: LinkState)] {
-    guard areFaulty else { return [] }
+    guard hasFaults else { return [] }
     return states.indices.compactMap { linkIndex in
       guard states[linkIndex].isFaulty, let link = link(at: linkIndex), !link.fromTwin, !link.toTwin
       else {

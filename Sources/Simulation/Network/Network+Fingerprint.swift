@@ -42,13 +42,13 @@ extension LinkState: Fingerprintable {
 
 extension Links: Fingerprintable {
   package func combine(into fingerprint: inout Fingerprint) {
-    let firstCopies = areFaulty ? statesOfFirstCopies : []
-    let isFaulty = firstCopies.contains(where: \.isFaulty)
+    let linkStates = hasFaults ? nonTwinLinkStates : []
+    let isFaulty = linkStates.contains(where: \.isFaulty)
     fingerprint.combine(replicaCount, clientCount, isFaulty)
     // Fault-free links are all identical, so their states need not be hashed.
-    if isFaulty { fingerprint.combine(firstCopies) }
-    guard areFaulty else { return }
-    for (linkIndex, state) in statesOfSecondCopies { fingerprint.combine(linkIndex, state) }
+    if isFaulty { fingerprint.combine(linkStates) }
+    guard hasFaults else { return }
+    for (linkIndex, state) in differingTwinLinkStates { fingerprint.combine(linkIndex, state) }
     for fault in faults where fault.filter != .everything {
       fingerprint.combine(
         fault.effect.kindID, fault.effect.amount, fault.filter, fault.affectedLinks)
@@ -69,7 +69,7 @@ extension RandomStreams: Fingerprintable {
 extension MessageFilter: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(kind?.rawValue, views?.lowerBound, views?.upperBound)
-    fingerprint.combine(numbers?.lowerBound, numbers?.upperBound)
+    fingerprint.combine(sequences?.lowerBound, sequences?.upperBound)
   }
 }
 

@@ -35,8 +35,8 @@ extension World {
   /// Whether both ends of the link exist; the second copy of a replica (its twin) exists only while
   /// it is running.
   private func endpointsExist(_ link: Link) -> Bool {
-    func exists(_ end: Principal, _ isTwin: Bool) -> Bool {
-      guard isTwin, case .replica(let replica) = end else { return true }
+    func exists(_ endpoint: Principal, _ isTwin: Bool) -> Bool {
+      guard isTwin, case .replica(let replica) = endpoint else { return true }
       return twins[replica.index] != nil
     }
     return exists(link.from, link.fromTwin) && exists(link.to, link.toTwin)

@@ -6,29 +6,29 @@ internal import PBFT
 /// The buffer is bounded, so that a simulation does not grow as it runs.
 struct RecentDeliveries: Sendable {
   /// The maximum number of messages kept.
-  static let size = 128
+  static let capacity = 128
 
   private var ring: [Envelope] = []
-  private var oldest = 0
+  private var oldestIndex = 0
 
-  mutating func keep(_ envelope: Envelope) {
-    if ring.count < Self.size {
+  mutating func append(_ envelope: Envelope) {
+    if ring.count < Self.capacity {
       ring.append(envelope)
     } else {
-      ring[oldest] = envelope
-      oldest = (oldest + 1) % Self.size
+      ring[oldestIndex] = envelope
+      oldestIndex = (oldestIndex + 1) % Self.capacity
     }
   }
 
   /// The stored messages, in order of delivery.
-  var envelopes: [Envelope] { Array(ring[oldest...] + ring[..<oldest]) }
+  var envelopes: [Envelope] { Array(ring[oldestIndex...] + ring[..<oldestIndex]) }
 }
 
 extension RecentDeliveries: Equatable {
   /// Two buffers are equal if they hold the same messages in the same order, wherever their rings
   /// start.
   static func == (lhs: RecentDeliveries, rhs: RecentDeliveries) -> Bool {
-    lhs.oldest == rhs.oldest ? lhs.ring == rhs.ring : lhs.envelopes == rhs.envelopes
+    lhs.oldestIndex == rhs.oldestIndex ? lhs.ring == rhs.ring : lhs.envelopes == rhs.envelopes
   }
 }
 
@@ -36,7 +36,7 @@ extension RecentDeliveries: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(ring.count)
     for index in ring.indices {
-      ring[(oldest + index) % ring.count].combine(into: &fingerprint)
+      ring[(oldestIndex + index) % ring.count].combine(into: &fingerprint)
     }
   }
 }

@@ -31,8 +31,8 @@ struct SentMessageLog: Equatable, Sendable {
       UInt16(principal.encodedID) | (isTwin ? 0x8000 : 0)
     }
 
-    private static func principal(_ number: UInt16) -> Principal {
-      Principal(encodedID: Int(number & 0x7FFF))
+    private static func principal(_ encodedID: UInt16) -> Principal {
+      Principal(encodedID: Int(encodedID & 0x7FFF))
     }
 
     private var link: Link {
@@ -42,7 +42,7 @@ struct SentMessageLog: Equatable, Sendable {
     }
 
     func matches(_ pattern: LinkPattern) -> Bool {
-      pattern.only.matches(
+      pattern.filter.matches(
         kind, view < 0 ? nil : View(Int(view & 0xFF_FFFF), in: Int(view >> 24)),
         sequence < 0 ? nil : SequenceNumber(Int(sequence)))
         && pattern.matches(link)
@@ -55,7 +55,7 @@ struct SentMessageLog: Equatable, Sendable {
   mutating func add(_ message: Message, on link: Link) { rows.append(Row(message, on: link)) }
 
   /// A running count of the sent messages that match a pattern.
-  struct Count: Sendable {
+  struct Counter: Sendable {
     let pattern: LinkPattern
     private(set) var matchCount = 0
     /// The number of log rows examined so far.
@@ -78,12 +78,12 @@ struct SentMessageLog: Equatable, Sendable {
 /// Each evaluation examines only the newly sent messages. The counts are valid for one forward run,
 /// so create a new instance after going back in time.
 struct SentMessageCounts: Sendable {
-  private var counters: [SentMessageLog.Count] = []
+  private var counters: [SentMessageLog.Counter] = []
 
   /// Returns the number of sent messages that match a pattern.
   mutating func count(_ pattern: LinkPattern, in log: SentMessageLog) -> Int {
     let index = counters.firstIndex { $0.pattern == pattern } ?? counters.count
-    if index == counters.count { counters.append(SentMessageLog.Count(of: pattern)) }
+    if index == counters.count { counters.append(SentMessageLog.Counter(of: pattern)) }
     counters[index].update(from: log)
     return counters[index].matchCount
   }
@@ -98,6 +98,6 @@ extension World {
   /// Returns the number of sent messages that match a pattern, including lost ones.
   public func copiesSent(like pattern: LinkPattern) -> Int {
     var counts = SentMessageCounts()
-    return counts.count(pattern, in: runRecord.sent)
+    return counts.count(pattern, in: runRecord.sentMessages)
   }
 }

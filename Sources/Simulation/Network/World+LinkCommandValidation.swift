@@ -28,13 +28,14 @@ extension World {
   }
 
   func check(_ pattern: LinkPattern) throws(CommandError) {
-    for (end, isTwin) in [(pattern.from, pattern.fromTwin), (pattern.to, pattern.toTwin)] {
-      guard let end else { continue }
-      try check(end)
+    for (endpoint, isTwin) in [(pattern.from, pattern.fromTwin), (pattern.to, pattern.toTwin)] {
+      guard let endpoint else { continue }
+      try check(endpoint)
       guard isTwin else { continue }
-      guard case .replica(let replica) = end, twins[replica.index] != nil else {
+      guard case .replica(let replica) = endpoint, twins[replica.index] != nil else {
         throw CommandError(
-          "\(end) does not run as two copies", help: "start a second copy with `twin \(end)`")
+          "\(endpoint) does not run as two copies",
+          help: "start a second copy with `twin \(endpoint)`")
       }
     }
     if let from = pattern.from, from == pattern.to {
@@ -50,19 +51,19 @@ extension World {
       throw CommandError(
         "one of the groups is empty", help: "put at least one replica or client in each group")
     }
-    var seen: [Principal] = []
+    var seenMembers: [Principal] = []
     for group in groups {
       for (index, member) in group.enumerated() {
         try check(member)
         // A client, unlike a replica, may be listed in several groups.
         let isClientNewToGroup =
           if case .client = member { !group[..<index].contains(member) } else { false }
-        guard isClientNewToGroup || !seen.contains(member) else {
+        guard isClientNewToGroup || !seenMembers.contains(member) else {
           throw CommandError(
             "\(member) is named twice",
             help: "put each replica in only one group, and do not repeat a name within a group")
         }
-        seen.append(member)
+        seenMembers.append(member)
       }
     }
   }

@@ -25,7 +25,7 @@ extension World {
   }
 
   private mutating func add(_ effect: LinkEffect, _ pattern: LinkPattern, _ command: Command) {
-    links.add(effect, only: pattern.only, by: command) { pattern.matches($0) }
+    links.add(effect, only: pattern.filter, by: command) { pattern.matches($0) }
   }
 
   /// Restores the matching links, and releases their held messages in sending order.
@@ -44,10 +44,10 @@ extension World {
     let oldLinks = links
     links.heal(pattern)
     emit(.fault(command), &traceEvents)
-    for (slot, pending) in eventQueue.all {
+    for (slot, pending) in eventQueue.allEvents {
       if case .delivery(let envelope) = pending, envelope.heldByLink, envelope.isHeld,
         pattern.matches(envelope),
-        !links.treatment(of: envelope.message, on: envelope.link).isHeld
+        !links.faultEffects(for: envelope.message, on: envelope.link).isHeld
       {
         release(at: slot, envelope, &traceEvents)
       }
@@ -59,15 +59,17 @@ extension World {
   private mutating func reconnect(since oldLinks: Links, _ traceEvents: inout [TraceEvent]) {
     for first in machines {
       for second in machines where second > first {
-        let (a, b) = (Principal.replica(first), Principal.replica(second))
-        let bothDirections = [Link(a, b), Link(b, a)]
+        let (firstEndpoint, secondEndpoint) = (Principal.replica(first), Principal.replica(second))
+        let bothDirections = [
+          Link(firstEndpoint, secondEndpoint), Link(secondEndpoint, firstEndpoint),
+        ]
         guard bothDirections.contains(where: { oldLinks.isDown($0) && !links.isDown($0) }) else {
           continue
         }
         let isUpBothWays = !bothDirections.contains { links.isDown($0) }
-        for (end, peer) in [(first, second), (second, first)] where !isCrashed(end) {
-          step(.reconnected(peer, isWhole: isUpBothWays), at: end)
-          applyEffects(of: .replica(end), &traceEvents)
+        for (replica, peer) in [(first, second), (second, first)] where !isCrashed(replica) {
+          step(.reconnected(peer, isWhole: isUpBothWays), at: replica)
+          applyEffects(of: .replica(replica), &traceEvents)
         }
       }
     }
@@ -101,10 +103,10 @@ extension World {
   ///
   /// An unlisted replica belongs to the first group, and an unlisted client belongs to all groups.
   private static func isWithinOneGroup(_ link: Link, in groups: [[Principal]]) -> Bool {
-    func belongs(_ principal: Principal, to group: Int) -> Bool {
-      if groups[group].contains(principal) { return true }
+    func belongs(_ principal: Principal, to groupIndex: Int) -> Bool {
+      if groups[groupIndex].contains(principal) { return true }
       if groups.contains(where: { $0.contains(principal) }) { return false }
-      return if case .client = principal { true } else { group == 0 }
+      return if case .client = principal { true } else { groupIndex == 0 }
     }
     return groups.indices.contains { belongs(link.from, to: $0) && belongs(link.to, to: $0) }
   }

@@ -10,8 +10,9 @@ extension World {
     // is a recipient.
     guard case .replica(let sender) = from, byzantineMask == 0, !hasTwins, !links.hasAdministrator
     else {
-      for other in broadcastRecipients(to: message, of: from) where .replica(other) != from {
-        send(message, from: from, to: .replica(other), isBroadcast: true, &traceEvents)
+      for recipient in broadcastRecipients(to: message, of: from) where .replica(recipient) != from
+      {
+        send(message, from: from, to: .replica(recipient), isBroadcast: true, &traceEvents)
       }
       return
     }
@@ -34,7 +35,7 @@ extension World {
     // After more than two retries, a client tries every machine, not only the members that it
     // knows.
     case .client(let client):
-      clients[client.index].retries > 2
+      clients[client.index].retryCount > 2
         ? machines : clients[client.index].settings.members.replicas
     }
   }
@@ -89,14 +90,14 @@ extension World {
     assignRequestLabel(message)
     let fromTwin = isFromTwin(from)
     if records.contains(.memory) {
-      runRecord.sent.add(message, on: Link(from, to, fromTwin: fromTwin, toTwin: toTwin))
+      runRecord.sentMessages.add(message, on: Link(from, to, fromTwin: fromTwin, toTwin: toTwin))
     }
     let latency = drawLatency() + delay.microseconds + voteDelay
     let due: Instant = now + Duration(microseconds: latency)
     let envelope: Envelope = Envelope(
       message: message, id: id, sent: now, due: due, from: from, to: to, heldByLink: false,
       toTwin: toTwin, fromTwin: fromTwin)
-    guard !links.areFaulty else { return transmit(envelope, latency, &traceEvents) }
+    guard !links.hasFaults else { return transmit(envelope, latency, &traceEvents) }
     eventQueue.add(envelope)
     emit(.send(id: id, message, from: from, to: to, arrives: due), &traceEvents)
   }
@@ -106,27 +107,29 @@ extension World {
     _ original: Envelope, _ latency: Int, _ traceEvents: inout [TraceEvent]
   ) {
     let (id, message, from, to) = (original.id, original.message, original.from, original.to)
-    let link = links.treatment(of: message, on: original.link)
-    let isLost = link.lossPercent > 0 && randomStreams.loss.below(100) < link.lossPercent
-    if link.isCut || isLost {
+    let linkState = links.faultEffects(for: message, on: original.link)
+    let isLost = linkState.lossPercent > 0 && randomStreams.loss.below(100) < linkState.lossPercent
+    if linkState.isCut || isLost {
       emit(.send(id: id, message, from: from, to: to, arrives: nil), &traceEvents)
       emit(
-        .drop(id: id, message, from: from, to: to, link.isCut ? .cut : .lossy), &traceEvents)
+        .drop(id: id, message, from: from, to: to, linkState.isCut ? .cut : .lossy), &traceEvents)
       return
     }
-    var latency = latency + link.delay.microseconds
-    if link.jitter > .seconds(0) {
-      latency += randomStreams.jitter.below(link.jitter.microseconds + 1)
+    var latency = latency + linkState.delay.microseconds
+    if linkState.jitter > .seconds(0) {
+      latency += randomStreams.jitter.below(linkState.jitter.microseconds + 1)
     }
-    let due = link.isHeld ? nil : now + Duration(microseconds: latency)
+    let due = linkState.isHeld ? nil : now + Duration(microseconds: latency)
     let envelope = Envelope(
-      message: message, id: id, sent: now, due: due, from: from, to: to, heldByLink: link.isHeld,
+      message: message, id: id, sent: now, due: due, from: from, to: to,
+      heldByLink: linkState.isHeld,
       toTwin: original.toTwin, fromTwin: original.fromTwin)
     eventQueue.add(envelope)
     emit(.send(id: id, message, from: from, to: to, arrives: due), &traceEvents)
     // A held message is not duplicated; it is delivered once, when the link is healed.
-    if link.isHeld { return emit(.hold(id: id, message, from: from, to: to), &traceEvents) }
-    guard link.duplicatePercent > 0, randomStreams.duplication.below(100) < link.duplicatePercent
+    if linkState.isHeld { return emit(.hold(id: id, message, from: from, to: to), &traceEvents) }
+    guard linkState.duplicatePercent > 0,
+      randomStreams.duplication.below(100) < linkState.duplicatePercent
     else {
       return
     }
@@ -134,7 +137,7 @@ extension World {
     let randomOffset = randomStreams.duplication.below(
       maxLatency.microseconds - minLatency.microseconds + 1)
     let duplicateLatency = Duration(
-      microseconds: minLatency.microseconds + randomOffset + link.delay.microseconds)
+      microseconds: minLatency.microseconds + randomOffset + linkState.delay.microseconds)
     scheduleDuplicate(envelope, due: now + duplicateLatency, &traceEvents)
   }
 
@@ -168,14 +171,14 @@ extension World {
   @inline(__always)
   mutating func assignRequestLabel(_ message: Message) {
     guard records.contains(.memory) else { return }
-    let proposed: Digest
+    let proposedDigest: Digest
     switch message {
-    case .prePrepare(let prePrepare, _): proposed = prePrepare.digest
+    case .prePrepare(let prePrepare, _): proposedDigest = prePrepare.digest
     case .benign(let message):
       guard let digest = message.digest else { return }
-      proposed = digest
+      proposedDigest = digest
     default: return
     }
-    if proposed != Batch.null.digest { runRecord.requestLabels.insert(proposed) }
+    if proposedDigest != Batch.null.digest { runRecord.requestLabels.insert(proposedDigest) }
   }
 }

@@ -32,13 +32,13 @@ extension Node {
     if let builtIn { return builtIn.summary(ofLast: count) }
     let fullSummary: NodeSummary = portrait
     return NodeSummary(
-      leads: fullSummary.leads, role: fullSummary.role, columns: fullSummary.columns,
-      numbers: fullSummary.numbers.suffix(count))
+      leads: fullSummary.isLeader, role: fullSummary.role, columns: fullSummary.columns,
+      numbers: fullSummary.logRows.suffix(count))
   }
 
   /// Returns the display row for one sequence number; nil if the log has no entry there.
   func logRow(at n: SequenceNumber) -> NodeSummary.LogRow? {
     if let builtIn { return builtIn.row(at: n) }
-    return portrait.numbers.first { $0.sequence == n }
+    return portrait.logRows.first { $0.sequence == n }
   }
 }

@@ -38,7 +38,7 @@ extension ViewstampedReplica: Node, BuiltInNode {
   func row(at n: SequenceNumber) -> NodeSummary.LogRow? {
     guard n > .zero, n <= logEnd else { return nil }
     let tally: NodeSummary.Cell = .tally(
-      have: acknowledgementCount(for: n), need: settings.needs.prepares)
+      have: acknowledgementCount(for: n), need: settings.voteThresholds.prepares)
     return NodeSummary.LogRow(
       n, entries[n.number - 1].digest,
       n <= executed
@@ -68,14 +68,14 @@ extension PaxosReplica: Node, BuiltInNode {
   /// The ballot that the replica has promised, reported as its view.
   ///
   /// The replica counts as active unless it is a candidate for leader.
-  public var stand: ViewStatus? { ViewStatus(promised, isActive: role != .candidate) }
+  public var stand: ViewStatus? { ViewStatus(promisedBallot, isActive: role != .candidate) }
 
   /// A summary of the replica and its whole log, for display.
   public var portrait: NodeSummary { summary(ofLast: .max) }
 
   func summary(ofLast count: Int) -> NodeSummary {
     NodeSummary(
-      leads: isLeader, role: role.word, columns: ["accepted", "chosen", "exec"],
+      leads: isLeader, role: role.name, columns: ["accepted", "chosen", "exec"],
       numbers: entries.suffix(count).map(row))
   }
 
@@ -83,7 +83,7 @@ extension PaxosReplica: Node, BuiltInNode {
 
   private func row(_ entry: AcceptedEntry) -> NodeSummary.LogRow {
     let tally: NodeSummary.Cell? = votes(for: entry.sequence).map {
-      .tally(have: $0.count, need: settings.needs.quorum)
+      .tally(have: $0.count, need: settings.voteThresholds.quorum)
     }
     return NodeSummary.LogRow(
       entry.sequence, entry.batch.digest,

@@ -64,21 +64,21 @@ extension Node {
 /// The role and log of a ``Node`` for display, in the terms of its own protocol.
 public struct NodeSummary: Hashable, Sendable {
   /// Whether the replica is the leader.
-  public let leads: Bool
+  public let isLeader: Bool
   /// The name of the replica's role, such as `leader`.
   public let role: String
   /// The column headings of the log table, one for each element of a row's `cells`.
   public let columns: [String]
   /// The rows of the sequence numbers in use, in order.
-  public let numbers: [LogRow]
+  public let logRows: [LogRow]
 
   public init(
     leads: Bool, role: String, columns: [String], numbers: [LogRow]
   ) {
-    self.leads = leads
+    self.isLeader = leads
     self.role = role
     self.columns = columns
-    self.numbers = numbers
+    self.logRows = numbers
   }
 
   /// One sequence number of the log: its digest and its progress.

@@ -64,7 +64,7 @@ extension World {
 
   /// Whether the only activity is the leader's heartbeats and the timers that wait for them.
   var hasOnlyHeartbeats: Bool {
-    settings.heartbeat != nil && clients.allSatisfy { $0.outstanding == nil }
+    settings.heartbeat != nil && clients.allSatisfy { $0.outstandingRequest == nil }
       && inFlight.allSatisfy { $0.message.kind == .commit }
       && pendingTimers.allSatisfy { $0.name == .idle || $0.name == .viewChange }
   }
@@ -75,7 +75,7 @@ extension World {
     if usesOtherProtocol {
       nodes[replica.index].node.step(event, into: &pendingEffects)
     } else {
-      if !skews.isEmpty { updateClock(of: replica) }
+      if !clockSkews.isEmpty { updateClock(of: replica) }
       replicas[replica.index].step(event, into: &pendingEffects)
     }
   }
@@ -125,11 +125,11 @@ extension ReplicationProtocol {
   /// Returns the error for a condition that this protocol does not support, with a suggested
   /// alternative.
   fileprivate func unsupportedError(for condition: Condition) -> CommandError {
-    let phases = Phase.all(in: self).filter { $0 != .empty }.map(\.word).joined(separator: ", ")
+    let phases = Phase.all(in: self).filter { $0 != .empty }.map(\.name).joined(separator: ", ")
     switch condition {
     case .phase(let phase, _, _, _):
       return CommandError(
-        "\(name) has no \(phase.word) phase", help: "its phases are \(phases) and executed")
+        "\(name) has no \(phase.name) phase", help: "its phases are \(phases) and executed")
     case .stable, .measure:
       return CommandError(
         "\(name) has no checkpoints",

@@ -66,15 +66,15 @@ extension ParticipantArray: ReplicaCollection where Member == Replica {
   }
 
   func currentTimeout(of replica: ReplicaID) -> Duration? { self[replica.index].timeout }
-  func lowWatermark(of replica: ReplicaID) -> SequenceNumber? { self[replica.index].low }
+  func lowWatermark(of replica: ReplicaID) -> SequenceNumber? { self[replica.index].lowWatermark }
 
   func stableCheckpoint(of replica: ReplicaID) -> SequenceNumber? {
-    self[replica.index].stable.sequence
+    self[replica.index].stableProof.sequence
   }
 
   func epochSigner(of replica: ReplicaID) -> Signer? { self[replica.index].signer }
   func servesSuccessors(_ replica: ReplicaID) -> Bool {
-    self[replica.index].successorsWithState != nil
+    self[replica.index].newMembersWithState != nil
   }
 
   func hasReached(
@@ -131,14 +131,14 @@ extension [AnyNode]: ReplicaCollection {
     in protocol: ReplicationProtocol?
   ) -> Bool {
     if n <= lastExecuted(of: replica) { return true }
-    guard let column = `protocol`.flatMap({ Milestone.all(in: $0).firstIndex(of: milestone) })
+    guard let columnIndex = `protocol`.flatMap({ Milestone.all(in: $0).firstIndex(of: milestone) })
     else { return false }
-    return self[replica.index].node.logRow(at: n)?.cells[column] == .reached
+    return self[replica.index].node.logRow(at: n)?.cells[columnIndex] == .reached
   }
 
   func proposals(of replica: ReplicaID, in protocol: ReplicationProtocol?) -> [Proposal] {
     let phases: [Phase] = `protocol`?.phases ?? []
-    return self[replica.index].node.truncatedSummary(ofLast: 200).numbers.compactMap { row in
+    return self[replica.index].node.truncatedSummary(ofLast: 200).logRows.compactMap { row in
       let phase: Phase = zip(phases, row.cells).filter { $1 == .reached }.last?.0 ?? .empty
       return row.digest.map { (row.sequence, $0, phase) }
     }

@@ -33,15 +33,15 @@ public struct ReplicaSummary: Hashable, Sendable {
       replica.log.slots.last {
         $0.prePrepare != nil || !$0.prepares.isEmpty || !$0.commits.isEmpty
       }?.sequence ?? .zero
-    watermarks = replica.low...replica.high
+    watermarks = replica.lowWatermark...replica.highWatermark
   }
 
   init(_ node: any Node, as id: ReplicaID) {
     let summary: NodeSummary = node.truncatedSummary(ofLast: 1)
     (self.id, view, isActive) = (id, node.stand?.view ?? View(0), node.stand?.isActive ?? true)
-    (isLeader, role) = (summary.leads, summary.role)
+    (isLeader, role) = (summary.isLeader, summary.role)
     (lastExecuted, state) = (node.executed, node.state)
-    lastLoggedSequence = summary.numbers.last?.sequence ?? .zero
+    lastLoggedSequence = summary.logRows.last?.sequence ?? .zero
     watermarks = nil
     isRecovering = (node as? ViewstampedReplica)?.status == .recovering
   }

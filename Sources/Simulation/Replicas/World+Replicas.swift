@@ -24,7 +24,8 @@ extension World {
   /// The highest view that any correct replica has requested, and the highest in which any is
   /// active.
   package var highestViews: (requested: View, entered: View?) {
-    var statuses: [ViewStatus] = (correct.isEmpty ? machines : correct).compactMap(viewStatus)
+    var statuses: [ViewStatus] = (correctReplicas.isEmpty ? machines : correctReplicas).compactMap(
+      viewStatus)
     // Ignore views that belong to a different membership (epoch) than the current one.
     if settings.protocol.hasReconfiguration {
       statuses.removeAll { $0.view.epoch != members.epoch }

@@ -13,9 +13,9 @@ struct EventHash {
   private var fingerprint: Fingerprint = Fingerprint()
 
   /// Returns the previous hash extended with the events of one step.
-  static func after(_ previous: UInt64, _ events: [TraceEvent]) -> UInt64 {
+  static func extending(_ previousHash: UInt64, _ events: [TraceEvent]) -> UInt64 {
     var hash: EventHash = EventHash()
-    hash.fingerprint.combine(previous)
+    hash.fingerprint.combine(previousHash)
     for index in events.indices { hash.add(events[index].kind, at: events[index].time) }
     return hash.fingerprint.bits
   }
@@ -66,7 +66,7 @@ extension History {
   /// Returns the hash of all observable events from step 0 up to the given branch and step.
   package func eventHash(at moment: Moment) -> UInt64 {
     guard moment.step > 0 else { return 0 }
-    let owner: Int = owner(of: moment)
-    return branches[owner].eventHashes[moment.step - branches[owner].fork - 1]
+    let owningBranch: Int = owner(of: moment)
+    return branches[owningBranch].eventHashes[moment.step - branches[owningBranch].forkStep - 1]
   }
 }

@@ -97,7 +97,7 @@ public struct TraceEvent: Hashable, Sendable {
     }
 
     /// Whether this event sends, drops or holds a message.
-    var isSend: Bool {
+    var isTransmission: Bool {
       switch self {
       case .send, .drop, .hold: true
       default: false

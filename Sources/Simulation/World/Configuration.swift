@@ -56,24 +56,24 @@ public struct Configuration: Hashable, Sendable {
     if leastLatency < Duration(microseconds: 1) || mostLatency < leastLatency
       || mostLatency > .seconds(3_600)
     {
-      return "latency = \(leastLatency.inLargestUnit) to \(mostLatency.inLargestUnit): "
+      return "latency = \(leastLatency.textInLargestUnit) to \(mostLatency.textInLargestUnit): "
         + "expected values from 1 us to 3600 s, with the smaller one first"
     }
     if settings.usesMACs, let period = settings.keyRefresh,
       period.microseconds <= 4 * mostLatency.microseconds
     {
       return
-        "key-refresh = \(period.inLargestUnit): keys would expire while messages are in flight "
-        + "(use more than 4 times the latency of \(mostLatency.inLargestUnit), or off)"
+        "key-refresh = \(period.textInLargestUnit): keys would expire while messages are in flight "
+        + "(use more than 4 times the latency of \(mostLatency.textInLargestUnit), or off)"
     }
     if voteWait > .seconds(3_600) {
-      return "vote-wait = \(voteWait.inLargestUnit): expected at most 3600 s"
+      return "vote-wait = \(voteWait.textInLargestUnit): expected at most 3600 s"
     }
     if !(0...100).contains(timerSpread) {
       return "timer-spread = \(timerSpread)%: expected 0% to 100%"
     }
     if skew > .seconds(3_600) {
-      return "skew = \(skew.inLargestUnit): expected at most 3600 s"
+      return "skew = \(skew.textInLargestUnit): expected at most 3600 s"
     }
     return nil
   }

@@ -53,7 +53,7 @@ public struct ParticipantArray<Member: Participant>: Sendable {
   mutating func searchKeyBits(at index: Int) -> UInt64 {
     // A cache hit does not write, so the entry stays shared. On a miss the entry has just changed
     // and is unshared, so writing copies nothing.
-    if let cached = entries[index][0].searchKeyBits { return cached }
+    if let cachedBits = entries[index][0].searchKeyBits { return cachedBits }
     return entries[index][0].computeSearchKeyBits()
   }
 }

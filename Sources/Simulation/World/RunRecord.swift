@@ -18,7 +18,7 @@ struct RunRecord: Equatable, Sendable {
   /// other events.
   var coverages: [Coverage]
   /// The log of sent messages, filled only if the simulation records `.memory`.
-  var sent = SentMessageLog()
+  var sentMessages = SentMessageLog()
   /// The last VIEW-CHANGE that each replica produced, before any adversary changed it.
   var lastViewChanges: [ViewChange?]
   /// The tentative executions and rollbacks of each sequence number.

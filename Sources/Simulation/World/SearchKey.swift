@@ -18,37 +18,39 @@ extension World {
   /// Partial results are cached and shared with copies, so after a step only what has changed is
   /// recomputed.
   public mutating func searchKey() -> SearchKey {
-    var bits = Fingerprint()
-    for index in replicas.indices { bits.combine(replicas.searchKeyBits(at: index)) }
-    if usesOtherProtocol { bits.combine(nodes) }
-    for index in clients.indices { bits.combine(clients.searchKeyBits(at: index)) }
-    bits.combine(eventQueue.searchKeyBitsOfMessages())
-    bits.combine(load?.interval, load.map { $0.next % configuration.clientCount })
-    combineFaults(into: &bits)
-    return SearchKey(bits: bits.bits)
+    var fingerprint = Fingerprint()
+    for index in replicas.indices { fingerprint.combine(replicas.searchKeyBits(at: index)) }
+    if usesOtherProtocol { fingerprint.combine(nodes) }
+    for index in clients.indices { fingerprint.combine(clients.searchKeyBits(at: index)) }
+    fingerprint.combine(eventQueue.searchKeyBitsOfMessages())
+    fingerprint.combine(
+      load?.interval, load.map { $0.nextRequestIndex % configuration.clientCount })
+    combineFaults(into: &fingerprint)
+    return SearchKey(bits: fingerprint.bits)
   }
 
   /// Adds the crashes, link faults, Byzantine faults and violations to the hash of the state.
-  private func combineFaults(into bits: inout Fingerprint) {
-    for index in crashed.indices where crashed[index] {
+  private func combineFaults(into fingerprint: inout Fingerprint) {
+    for index in crashedFlags.indices where crashedFlags[index] {
       // Only a crashed replica's disk is hashed, because a running replica holds the same data in
       // memory.
-      bits.combine(index, disks[index])
+      fingerprint.combine(index, disks[index])
     }
-    bits.combine(
-      links.areFaulty, hasTwins, Int(byzantineMask), Int(invariantChecker.service.faultyMask),
-      invariantChecker.service.faultyClients)
-    if links.areFaulty { bits.combine(links) }
+    fingerprint.combine(
+      links.hasFaults, hasTwins, Int(byzantineMask),
+      Int(invariantChecker.serviceChecker.faultyMask),
+      invariantChecker.serviceChecker.faultyClientMask)
+    if links.hasFaults { fingerprint.combine(links) }
     if hasTwins {
       for case let twin? in twins {
         let twinBits = twin.replica?.situation ?? Fingerprint.bits { $0.combine(twin.anyNode) }
-        bits.combine(twinBits, twin.firstGroup, twin.secondGroup)
+        fingerprint.combine(twinBits, twin.firstGroup, twin.secondGroup)
       }
     }
-    if byzantineMask != 0 { bits.combine(activeFaults) }
-    if invariantChecker.service.faultyClients != 0 { bits.combine(clientFaults) }
-    if !invariantChecker.service.violations.isEmpty {
-      bits.combine(invariantChecker.service.violations)
+    if byzantineMask != 0 { fingerprint.combine(activeFaults) }
+    if invariantChecker.serviceChecker.faultyClientMask != 0 { fingerprint.combine(clientFaults) }
+    if !invariantChecker.serviceChecker.violations.isEmpty {
+      fingerprint.combine(invariantChecker.serviceChecker.violations)
     }
   }
 }

@@ -17,12 +17,12 @@ extension World: Equatable {
     var adjustedConfiguration = configuration
     adjustedConfiguration.scheme = other.configuration.scheme
     return adjustedConfiguration == other.configuration && settings == other.settings
-      && records == other.records && load == other.load && skews == other.skews
+      && records == other.records && load == other.load && clockSkews == other.clockSkews
   }
 
   private func hasSameParticipants(as other: World) -> Bool {
     replicas == other.replicas && nodes == other.nodes && clients == other.clients
-      && crashed == other.crashed
+      && crashedFlags == other.crashedFlags
       && disks == other.disks && twins == other.twins && hasTwins == other.hasTwins
       && actsAsTwin == other.actsAsTwin && byzantineMask == other.byzantineMask
       && activeFaults == other.activeFaults && clientFaults == other.clientFaults

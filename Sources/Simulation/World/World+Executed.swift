@@ -12,7 +12,7 @@ extension World {
   /// The result is nil if the replica executed `digest`, or if no execution is on record. A replica
   /// may accept a different proposal for `n` in a later view if a rule is disabled or more than f
   /// replicas are faulty.
-  public func executed(
+  public func executedDigest(
     insteadOf digest: Digest?, at n: SequenceNumber, by replica: ReplicaID
   ) -> Digest? {
     guard let digest else { return nil }
@@ -22,15 +22,15 @@ extension World {
 
   /// Returns the digest that a replica last executed at sequence number `n`, or nil if none is on
   /// record.
-  public func executed(at n: SequenceNumber, by replica: ReplicaID) -> Digest? {
+  public func executedDigest(at n: SequenceNumber, by replica: ReplicaID) -> Digest? {
     executedDigests(at: n, by: replica).last
   }
 
   private func executedDigests(at n: SequenceNumber, by replica: ReplicaID) -> [Digest] {
     guard n <= lastExecuted(of: replica) else { return [] }
-    let bit = UInt16(1) << UInt16(replica.index)
+    let replicaBit = UInt16(1) << UInt16(replica.index)
     let executions =
-      invariantChecker.service.executionRecords.record(of: n.number)?.executions ?? []
-    return executions.filter { $0.replicas & bit != 0 }.map(\.digest)
+      invariantChecker.serviceChecker.executionRecords.record(of: n.number)?.executions ?? []
+    return executions.filter { $0.replicaMask & replicaBit != 0 }.map(\.digest)
   }
 }

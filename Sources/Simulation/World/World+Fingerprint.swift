@@ -26,17 +26,18 @@ extension World {
     fingerprint.combine(configuration.settings, configuration.seed, configuration.clientCount)
     fingerprint.combine(configuration.leastLatency, configuration.mostLatency)
     if configuration.voteWait > .seconds(0) { fingerprint.combine(configuration.voteWait) }
-    if !skews.isEmpty { fingerprint.combine(skews) }
+    if !clockSkews.isEmpty { fingerprint.combine(clockSkews) }
     if configuration.timerSpread != 5 { fingerprint.combine(configuration.timerSpread) }
     fingerprint.combine(Int(records.rawValue), settings, now)
-    fingerprint.combine(replicas, twins, crashed, disks)
-    fingerprint.combine(clients, load?.interval, load?.next)
+    fingerprint.combine(replicas, twins, crashedFlags, disks)
+    fingerprint.combine(clients, load?.interval, load?.nextRequestIndex)
     fingerprint.combine(links, randomStreams, eventQueue, lastMessageID, recentDeliveries)
     if usesOtherProtocol { fingerprint.combine(nodes) }
     fingerprint.combine(Int(byzantineMask), activeFaults, clientFaults)
     fingerprint.combine(
-      Int(invariantChecker.service.faultyMask), invariantChecker.service.faultyClients,
-      invariantChecker.service.violations)
+      Int(invariantChecker.serviceChecker.faultyMask),
+      invariantChecker.serviceChecker.faultyClientMask,
+      invariantChecker.serviceChecker.violations)
   }
 }
 
@@ -45,8 +46,10 @@ extension Violation: Fingerprintable {
     // Hash view 0 for a violation that has no view of its own, so that the hashes in session files
     // of format 1 stay valid.
     fingerprint.combine(invariant.name, sequence, takesViewOfDetection ? View(0) : view, witnesses)
-    fingerprint.combine(request, accepted, window?.low, window?.high)
-    if let statement, !fingerprint.usesLegacyLayout { fingerprint.combine(statement.rawValue) }
+    fingerprint.combine(request, acceptedResult, window?.low, window?.high)
+    if let contradictingMessageKind, !fingerprint.usesLegacyLayout {
+      fingerprint.combine(contradictingMessageKind.rawValue)
+    }
     if let operation { fingerprint.combine(operation, predecessor?.request) }
   }
 }

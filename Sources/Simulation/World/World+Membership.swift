@@ -11,7 +11,7 @@ extension World {
   public var pendingMembers: Membership? {
     guard canChangeMembers else { return nil }
     let epoch = members.epoch
-    return correct.lazy.compactMap { replicas[$0.index].pendingMembers }
+    return correctReplicas.lazy.compactMap { replicas[$0.index].pendingMembers }
       .first { $0.epoch > epoch }
   }
 
@@ -69,7 +69,7 @@ extension World {
   public var administrator: ClientID? { clients.last { $0.id.isAdministrator }?.id }
 
   /// Returns the change that removes `replica` if it is a member, and otherwise adds it.
-  public func change(of replica: ReplicaID) -> MembershipChange {
+  public func membershipChange(toggling replica: ReplicaID) -> MembershipChange {
     let isMember = members.contains(replica)
     return MembershipChange(
       for: members.epoch, joining: isMember ? [] : [replica], leaving: isMember ? [replica] : [])

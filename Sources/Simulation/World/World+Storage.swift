@@ -13,8 +13,8 @@ extension World {
 
   /// Restarts a crashed replica from its disk.
   mutating func restart(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
-    crashed[replica.index] = false
-    if !mustRecover(replica) { invariantChecker.service.recordRestart(of: replica, at: now) }
+    crashedFlags[replica.index] = false
+    if !mustRecover(replica) { invariantChecker.serviceChecker.recordRestart(of: replica, at: now) }
     emit(.restart(replica), &traceEvents)
     if records.contains(.storage) { restore(replica, &traceEvents) }
     resume(replica, &traceEvents)
@@ -27,11 +27,11 @@ extension World {
   /// earlier messages.
   mutating func restartEmpty(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     if !settings.protocol.hasRecovery {
-      invariantChecker.service.markFaulty(replica, at: now, hasAmnesia: true)
+      invariantChecker.serviceChecker.markFaulty(replica, at: now, hasAmnesia: true)
     }
-    crashed[replica.index] = false
+    crashedFlags[replica.index] = false
     disks[replica.index] = disks[replica.index].erased(under: settings)
-    if !mustRecover(replica) { invariantChecker.service.recordRestart(of: replica, at: now) }
+    if !mustRecover(replica) { invariantChecker.serviceChecker.recordRestart(of: replica, at: now) }
     emit(.fault(.restartEmpty(replica)), &traceEvents)
     restore(replica, &traceEvents)
     resume(replica, &traceEvents)
@@ -64,7 +64,7 @@ extension World {
     reportForgottenCommitments(disk.durabilityViolations(of: crashedReplica), replica, &traceEvents)
     invariantChecker.recordStatements(of: crashedReplica)
     // A tentative execution is not saved to disk, so the restart rolls it back.
-    if let lostExecution = crashedReplica.tentative {
+    if let lostExecution = crashedReplica.tentativeExecution {
       pendingEffects.append(.observed(.rolledBack(lostExecution)))
     }
     replicas[replica.index] = Replica(
@@ -88,7 +88,7 @@ extension World {
 
   /// Corrupts a value in a replica's memory and marks the replica as faulty.
   mutating func corruptState(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
-    invariantChecker.service.markFaulty(replica, at: now)
+    invariantChecker.serviceChecker.markFaulty(replica, at: now)
     emit(.fault(.corruptState(replica)), &traceEvents)
     replicas[replica.index].corruptState()
   }

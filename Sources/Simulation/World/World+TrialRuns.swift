@@ -4,7 +4,7 @@ package import PBFT
 extension World {
   /// The reason why ``processEvents(dueBy:orUntil:maxEvents:)`` stopped.
   package enum StopReason: Sendable {
-    case noEventDue, reachedGoal, usedAllEvents
+    case noEventDue, reachedGoal, reachedEventLimit
   }
 
   /// Returns a faster copy that behaves identically.
@@ -27,13 +27,13 @@ extension World {
     dueBy end: Instant, orUntil goal: Condition?, maxEvents: Int
   ) -> StopReason {
     var traceEvents: [TraceEvent] = []
-    var counts: SentMessageCounts = SentMessageCounts()
+    var sentCounts: SentMessageCounts = SentMessageCounts()
     var eventsLeft: Int = maxEvents
-    while let due = nextDue, due <= end {
-      guard eventsLeft > 0 else { return .usedAllEvents }
+    while let due = nextDueTime, due <= end {
+      guard eventsLeft > 0 else { return .reachedEventLimit }
       eventsLeft -= 1
       _ = processNextEvent(&traceEvents)
-      if let goal, holds(goal, &counts) { return .reachedGoal }
+      if let goal, holds(goal, &sentCounts) { return .reachedGoal }
       if !traceEvents.isEmpty { traceEvents.removeAll(keepingCapacity: true) }
     }
     return .noEventDue
@@ -41,8 +41,8 @@ extension World {
 
   /// Processes the next event and returns it; nil if none is pending.
   package mutating func processOneEvent() -> PendingEvent? {
-    guard let index = eventQueue.next()?.slot else { return nil }
-    let event: PendingEvent? = eventQueue.pending(at: index)
+    guard let slot = eventQueue.next()?.slot else { return nil }
+    let event: PendingEvent? = eventQueue.pendingEvent(at: slot)
     var traceEvents: [TraceEvent] = []
     _ = processNextEvent(&traceEvents)
     return event

@@ -10,33 +10,33 @@ extension World {
   /// - Returns: The number of messages delivered.
   public mutating func runLoad(requests: Int) -> Int {
     var traceEvents: [TraceEvent] = []
-    var submitted = 0
-    while submitted < min(requests, clients.count) {
-      submit(Self.loadOperation(submitted), by: clients[submitted].id, &traceEvents)
-      submitted += 1
+    var submittedCount = 0
+    while submittedCount < min(requests, clients.count) {
+      submit(Self.loadOperation(submittedCount), by: clients[submittedCount].id, &traceEvents)
+      submittedCount += 1
     }
-    var deliveries = 0
-    while let (due, index) = eventQueue.next() {
+    var deliveryCount = 0
+    while let (due, slot) = eventQueue.next() {
       now = max(now, due)
       step += 1
-      guard eventQueue.isMessage(index) else {
-        if clients.allSatisfy({ $0.outstanding == nil }) { break }
-        process(eventQueue.takeNextTimer(at: index), &traceEvents)
+      guard eventQueue.isMessage(slot) else {
+        if clients.allSatisfy({ $0.outstandingRequest == nil }) { break }
+        process(eventQueue.takeNextTimer(at: slot), &traceEvents)
         continue
       }
-      let envelope = eventQueue.takeNextMessage(at: index)
+      let envelope = eventQueue.takeNextMessage(at: slot)
       let recipient = envelope.to
       deliver(envelope, &traceEvents)
-      deliveries += 1
-      if case .client(let client) = recipient, submitted < requests,
-        clients[client.index].outstanding == nil
+      deliveryCount += 1
+      if case .client(let client) = recipient, submittedCount < requests,
+        clients[client.index].outstandingRequest == nil
       {
-        submit(Self.loadOperation(submitted), by: client, &traceEvents)
-        submitted += 1
+        submit(Self.loadOperation(submittedCount), by: client, &traceEvents)
+        submittedCount += 1
       }
       if !traceEvents.isEmpty { traceEvents.removeAll(keepingCapacity: true) }
     }
-    return deliveries
+    return deliveryCount
   }
 
   private static func loadOperation(_ index: Int) -> Operation {

@@ -21,7 +21,7 @@ public struct World: Sendable {
   package var links: Links
   var randomStreams: RandomStreams
   var lastMessageID = 0
-  var crashed: [Bool]
+  var crashedFlags: [Bool]
   var disks: [StableStorage]
   var activeFaults: [[ActiveFault]]
   /// Bit i is set while replica i has an active Byzantine fault.
@@ -32,7 +32,7 @@ public struct World: Sendable {
   var voteDelay = 0
   /// How far ahead each replica's clock runs, in milliseconds; empty if the settings have no clock
   /// bound.
-  private(set) var skews: [Int] = []
+  private(set) var clockSkews: [Int] = []
   /// The storage of ``runRecord``.
   var sharedRunRecord: CopyOnWrite<RunRecord>
   /// For each replica, its twin if it has one: a second instance with the same identity, which
@@ -81,7 +81,7 @@ public struct World: Sendable {
   /// A background workload that submits requests at a fixed interval.
   struct Load: Hashable, Sendable {
     let interval: Duration
-    var next = 0
+    var nextRequestIndex = 0
   }
 
   /// Creates a simulation in its initial state.
@@ -116,7 +116,7 @@ public struct World: Sendable {
       hasAdministrator: settings.isReconfigurable)
     randomStreams = RandomStreams(seed: configuration.seed)
     sharedRunRecord = CopyOnWrite(wrappedValue: RunRecord(configuration, observing: records))
-    crashed = Array(repeating: false, count: machines.count)
+    crashedFlags = Array(repeating: false, count: machines.count)
     disks = Array(repeating: StableStorage(), count: machines.count)
     activeFaults = Array(repeating: [], count: machines.count)
     clientFaults = Array(repeating: nil, count: clients.count)
@@ -126,7 +126,7 @@ public struct World: Sendable {
     eventQueue = EventQueue(
       timers: (2 * machines.count + clients.count) * TimerName.count + 1)
     if settings.clockBound != nil {
-      skews = machines.map { _ in
+      clockSkews = machines.map { _ in
         randomStreams.clocks.below(configuration.skew.microseconds / 1_000 + 1)
       }
     }
@@ -171,19 +171,23 @@ public struct World: Sendable {
   /// The IDs of all replicas, including those that are not currently members.
   public var machines: [ReplicaID] { (0..<settings.machineCount).map { ReplicaID($0) } }
 
-  public func isCrashed(_ replica: ReplicaID) -> Bool { crashed[replica.index] }
+  public func isCrashed(_ replica: ReplicaID) -> Bool { crashedFlags[replica.index] }
 
   /// Returns the contents of a replica's stable storage.
   public func disk(of replica: ReplicaID) -> StableStorage { disks[replica.index] }
 
   /// Whether the replica is, or has ever been, Byzantine.
-  public func isFaulty(_ replica: ReplicaID) -> Bool { invariantChecker.service.isFaulty(replica) }
+  public func isFaulty(_ replica: ReplicaID) -> Bool {
+    invariantChecker.serviceChecker.isFaulty(replica)
+  }
 
   /// Whether the client is, or has ever been, Byzantine.
   ///
   /// A faulty client does not count against f, because replicas tolerate any number of faulty
   /// clients.
-  public func isFaulty(_ client: ClientID) -> Bool { invariantChecker.service.isFaulty(client) }
+  public func isFaulty(_ client: ClientID) -> Bool {
+    invariantChecker.serviceChecker.isFaulty(client)
+  }
 
   public func fault(of client: ClientID) -> ClientFault? { clientFaults[client.index] }
 
@@ -202,21 +206,21 @@ public struct World: Sendable {
   /// A crashed replica is correct again once it restarts from its disk. The user interface and
   /// conditions use this definition. Invariants cover everything that a replica did while it was
   /// correct, even if it crashed later.
-  public var correct: [ReplicaID] {
-    members.replicas.filter { !invariantChecker.service.faultIntervals.isFaulty($0) }
+  public var correctReplicas: [ReplicaID] {
+    members.replicas.filter { !invariantChecker.serviceChecker.faultIntervals.isFaulty($0) }
   }
 
   /// Whether a replica has lost its record of the messages that it sent, and so counts as faulty.
   public func hasForgotten(_ replica: ReplicaID) -> Bool {
-    invariantChecker.service.amnesiaMask & 1 << UInt16(replica.index) != 0
+    invariantChecker.serviceChecker.amnesiaMask & 1 << UInt16(replica.index) != 0
   }
 
   /// The number of members that count against f because they are down or have ever misbehaved.
-  public var faultCount: Int { cluster.replicaCount - correct.count }
+  public var faultCount: Int { cluster.replicaCount - correctReplicas.count }
 
   /// The messages in flight in order of arrival, followed by the messages that are held back.
   public var inFlight: [Envelope] {
-    eventQueue.all.compactMap {
+    eventQueue.allEvents.compactMap {
       if case .delivery(let envelope) = $0.pending { envelope } else { nil }
     }
   }
@@ -225,7 +229,7 @@ public struct World: Sendable {
   public var pendingTimers: [PendingTimer] { eventQueue.pendingTimers }
 
   /// The next event, or nil if no event is scheduled.
-  public var next: PendingEvent? { eventQueue.first }
+  public var nextEvent: PendingEvent? { eventQueue.first }
 
   /// The interval between automatically generated requests, or nil if there is no background load.
   public var loadInterval: Duration? { load?.interval }
@@ -234,7 +238,7 @@ public struct World: Sendable {
   /// affect only some messages.
   public var linkFaults: [(from: Principal, to: Principal, state: LinkState)] { links.faultyLinks }
 
-  public var violations: [Violation] { invariantChecker.service.violations }
+  public var violations: [Violation] { invariantChecker.serviceChecker.violations }
 
   /// The most serious violation: the first violation of agreement, or else the first of any
   /// invariant.
@@ -276,7 +280,7 @@ public struct World: Sendable {
     guard records.contains(.traceEvents) else { return }
     let kind = kind()
     recordCoverage(kind)
-    let reportedKind = actsAsTwin && !kind.isSend ? TraceEvent.Kind.ofTwin(kind) : kind
+    let reportedKind = actsAsTwin && !kind.isTransmission ? TraceEvent.Kind.ofTwin(kind) : kind
     traceEvents.append(TraceEvent(step: step, time: now, kind: reportedKind))
   }
 }
@@ -290,12 +294,13 @@ extension Configuration {
 extension World: CustomStringConvertible, CustomReflectable {
   /// A one-line summary, because the full state is too long to read.
   public var description: String {
-    let views = machines.map { replica in
+    let replicaTexts = machines.map { replica in
       let status = viewStatus(of: replica)
-      let view = status.map { "\($0.isActive ? "in" : "changing to") view \($0.view.name) " } ?? ""
-      return "\(replica) \(view)has executed \(lastExecuted(of: replica).number)"
+      let viewText =
+        status.map { "\($0.isActive ? "in" : "changing to") view \($0.view.name) " } ?? ""
+      return "\(replica) \(viewText)has executed \(lastExecuted(of: replica).number)"
     }
-    return "step \(step) at \(now.microseconds) us: \(views.joined(separator: ", "))"
+    return "step \(step) at \(now.microseconds) us: \(replicaTexts.joined(separator: ", "))"
   }
 
   public var customMirror: Mirror { Mirror(self, children: []) }

@@ -3,9 +3,9 @@ internal import Simulation
 
 extension Command {
   /// The highest sequence number that the command writes into a forged or altered message.
-  var claimedSequence: SequenceNumber? {
+  var highestForgedSequence: SequenceNumber? {
     switch self {
-    case .among(_, let inner), .ifAny(let inner): inner.claimedSequence
+    case .among(_, let inner), .ifAny(let inner): inner.highestForgedSequence
     case .alter(_, let alteration): alteration.sequence
     case .forge(let forgery): forgery.content.sequence
     default: nil

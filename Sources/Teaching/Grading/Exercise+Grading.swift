@@ -16,7 +16,7 @@ extension Exercise {
   private func grade(_ lines: [Submission.Line], named name: String) -> Grade {
     var run: SubmissionRun = SubmissionRun(self)
     run.play(lines)
-    run.wait()
+    run.runUntilSettled()
     return run.grade(named: name)
   }
 
@@ -33,16 +33,16 @@ extension Exercise {
   package enum Resemblance: Comparable, Sendable {
     case unreadable
     /// A text that does not begin with a command, or a session of another exercise.
-    case other
+    case unrelated
     case answer
   }
 
   package func resemblance(of submission: Submission) -> Resemblance {
     switch submission.content {
     case .unreadable: .unreadable
-    case .session(let session): isScenario(of: session) ? .answer : .other
+    case .session(let session): matchesScenario(of: session) ? .answer : .unrelated
     case .lines(let lines):
-      (try? lines.first?.action.parsed(in: history.world)) == nil ? .other : .answer
+      (try? lines.first?.action.parsed(in: history.world)) == nil ? .unrelated : .answer
     }
   }
 
@@ -56,11 +56,11 @@ extension Exercise {
     let start: Instant = history.world.now
     let instants: [Instant] = assignment.goals.flatMap(\.condition.instants)
       .filter { $0 > start && $0 <= start + assignment.timeLimit }.sorted()
-    let waits: [Submission.Line] = zip([start] + instants, instants).map { from, to in
+    let runLines: [Submission.Line] = zip([start] + instants, instants).map { from, to in
       let time: Duration = Duration(microseconds: to.microseconds - from.microseconds)
       return Submission.Line(number: 1, action: .command(.run(time)))
     }
-    let results: [Grade.Goal] = grade(waits, named: "").goals
+    let results: [Grade.Goal] = grade(runLines, named: "").goals
     let lineNumbers: [Int] = scenario.lines.dropFirst(scenario.exercise?.line ?? 0).compactMap {
       line in
       switch line.statement {
@@ -68,9 +68,11 @@ extension Exercise {
       default: nil
       }
     }
-    let hasGoal: Bool = assignment.goals.contains { !$0.isKept }
+    let hasOrdinaryGoal: Bool = assignment.goals.contains { !$0.mustHoldThroughout }
     return assignment.goals.enumerated()
-      .filter { results[$0.offset].isReached && !($0.element.isKept && hasGoal) }
+      .filter {
+        results[$0.offset].isReached && !($0.element.mustHoldThroughout && hasOrdinaryGoal)
+      }
       .map { (lineNumbers[$0.offset], $0.element) }
   }
 }

@@ -9,7 +9,7 @@ internal import Simulation
 extension Exercise {
   /// Returns whether the session belongs to this exercise, even if it was saved with an older or
   /// newer version of the exercise.
-  func isScenario(of session: SubmittedSession) -> Bool {
+  func matchesScenario(of session: SubmittedSession) -> Bool {
     guard let task = session.scenario.exercise?.assignment else { return false }
     return (scenario.title != nil && session.scenario.title == scenario.title)
       || task.text == assignment.text
@@ -21,21 +21,23 @@ extension Exercise {
   /// If the student solved the task and then rewound before saving, the solved run is graded
   /// instead.
   func grade(_ session: SubmittedSession, named name: String) -> Grade {
-    guard isScenario(of: session) else {
+    guard matchesScenario(of: session) else {
       let kind: String = session.scenario.exercise == nil ? "scenario" : "exercise"
-      let other: String = session.scenario.title.map { ", \"\($0)\"" } ?? ""
+      let titleSuffix: String = session.scenario.title.map { ", \"\($0)\"" } ?? ""
       let text: String =
-        "this is a session of another \(kind)\(other); "
+        "this is a session of another \(kind)\(titleSuffix); "
         + "hand in a session of \"\(title)\", or its commands, one on each line"
       return rejectionGrade(name, Grade.Problem(line: 1, text: text))
     }
-    let saved: [SubmittedSession.Move] = session.moves.compactMap {
-      $0.part(after: 0, upTo: session.savedStep)
+    let movesBeforeSave: [SubmittedSession.Move] = session.moves.compactMap {
+      $0.trimmed(after: 0, upTo: session.savedStep)
     }
-    var run: SubmissionRun = replay(saved, of: session)
-    run.wait()
-    let undone: [SubmittedSession.Move] = session.moves.filter { $0.end > session.savedStep }
-    if !run.attempt.isSolved, !undone.isEmpty {
+    var run: SubmissionRun = replay(movesBeforeSave, of: session)
+    run.runUntilSettled()
+    let undoneMoves: [SubmittedSession.Move] = session.moves.filter {
+      $0.endStep > session.savedStep
+    }
+    if !run.attempt.isSolved, !undoneMoves.isEmpty {
       // The student may have solved the task and then rewound to review it before saving.
       let fullRun: SubmissionRun = replay(session.moves, of: session)
       if fullRun.attempt.isSolved { run = fullRun }
@@ -45,7 +47,7 @@ extension Exercise {
       grade.hasFullMarks
       ? nil
       : run.problem ?? session.problem.map(Grade.Problem.init)
-        ?? Self.problem(undone: undone, at: session.savedStep)
+        ?? Self.problem(undone: undoneMoves, at: session.savedStep)
     return grade
   }
 
@@ -71,7 +73,7 @@ extension Exercise {
       case .skipped: nil
       }
     }
-    var run: SubmissionRun = SubmissionRun(self, isRecorded: true)
+    var run: SubmissionRun = SubmissionRun(self, isSavedSession: true)
     run.play(withMessageDescriptions(lines, recordedWith: session.scenario.configuration.seed))
     return run
   }
@@ -85,9 +87,9 @@ extension Exercise {
     -> [Submission.Line]
   {
     guard seed != history.world.configuration.seed,
-      let original = try? Exercise(scenario, seed: seed)
+      let exerciseWithRecordedSeed = try? Exercise(scenario, seed: seed)
     else { return lines }
-    var run: SubmissionRun = SubmissionRun(original, isRecorded: true)
+    var run: SubmissionRun = SubmissionRun(exerciseWithRecordedSeed, isSavedSession: true)
     return lines.map { line in
       defer { run.play([line]) }
       guard run.problem == nil, case .command(let command) = line.action else { return line }

@@ -21,13 +21,13 @@ package struct Exercise: Sendable {
   ///   - seed: A seed that replaces the scenario's own.
   /// - Throws: `LanguageError` if the scenario has no task or does not reach it.
   package init(_ scenario: Scenario, seed: UInt64? = nil) throws(LanguageError) {
-    guard let (line, assignment) = scenario.exercise, !assignment.goals.isEmpty else {
+    guard let (taskIndex, assignment) = scenario.exercise, !assignment.goals.isEmpty else {
       throw LanguageError(
         line: 1, column: 1, problem: "this scenario has no task with a goal",
         expected: "lines such as `task \"…\"` and `goal R1 executed 1`")
     }
     var setup = scenario
-    setup.lines = Array(scenario.lines[..<line])
+    setup.lines = Array(scenario.lines[..<taskIndex])
     setup.session = nil
     if let seed { setup.configuration.seed = seed }
     // Use simulated signatures: they give the same results, and real ones would take nearly all of
@@ -35,13 +35,14 @@ package struct Exercise: Sendable {
     setup.configuration.scheme = .ideal
     var player = ScenarioPlayer(setup, limit: 10 * Self.maxSteps)
     try player.play()
-    if let failed = player.outcomes.first(where: { !$0.passed }) {
+    if let failedOutcome = player.outcomes.first(where: { !$0.passed }) {
       throw LanguageError(
-        line: failed.line, column: 1,
-        problem: "`\(failed.text)` failed before the task started: \(failed.failure ?? "")")
+        line: failedOutcome.line, column: 1,
+        problem:
+          "`\(failedOutcome.text)` failed before the task started: \(failedOutcome.failure ?? "")")
     }
-    if let problem = assignment.impossibleCondition(in: player.history.world) {
-      throw LanguageError(line: scenario.lines[line].number, column: 1, problem: problem)
+    if let problem = assignment.impossibleConditionReason(in: player.history.world) {
+      throw LanguageError(line: scenario.lines[taskIndex].number, column: 1, problem: problem)
     }
     title = scenario.title ?? "exercise"
     self.assignment = assignment

@@ -9,7 +9,7 @@ package struct Grade: Hashable, Sendable {
   /// task.
   package internal(set) var problem: Problem?
   /// The number of commands that the submission used.
-  package let commands: Int
+  package let commandCount: Int
 
   package struct Goal: Hashable, Sendable {
     package let text: String

@@ -4,7 +4,7 @@ internal import FileFormats
 extension GradeReport {
   /// A header, then one row for each student, with a column of points for each goal.
   var csv: String {
-    let goals: [String] = (grades.first?.goals ?? []).enumerated().map {
+    let goalHeadings: [String] = (grades.first?.goals ?? []).enumerated().map {
       "goal \($0.offset + 1): \($0.element.text)".escapedForCSV
     }
     let header: [String] = ["student", "points", "max_points", "commands", "file", "problem"]
@@ -12,9 +12,9 @@ extension GradeReport {
       let problem: String = grade.problem.map { "line \($0.line): \($0.text)" } ?? ""
       return [
         (grade.student ?? grade.name).escapedForCSV, "\(grade.points)", "\(grade.maxPoints)",
-        "\(grade.commands)", grade.name.escapedForCSV, problem.escapedForCSV,
+        "\(grade.commandCount)", grade.name.escapedForCSV, problem.escapedForCSV,
       ] + grade.goals.map { "\($0.isReached ? $0.points : 0)" }
     }
-    return ([header + goals] + rows).map { $0.joined(separator: ",") + "\r\n" }.joined()
+    return ([header + goalHeadings] + rows).map { $0.joined(separator: ",") + "\r\n" }.joined()
   }
 }

@@ -6,7 +6,7 @@ extension GradeReport {
   var json: JSON {
     .object([
       ("format", .string("pbftscope-grades")), ("version", .number(1)),
-      ("exercise", .string(exercise)),
+      ("exercise", .string(exerciseTitle)),
       (
         "grades",
         .array(
@@ -15,7 +15,7 @@ extension GradeReport {
               [
                 ("name", .string(grade.name)), ("points", .number(grade.points)),
                 ("most_points", .number(grade.maxPoints)),
-                ("commands", .number(grade.commands)),
+                ("commands", .number(grade.commandCount)),
                 (
                   "problem",
                   grade.problem.map {
@@ -46,21 +46,22 @@ extension GradeReport {
     let problem = grade.problem.map { "line \($0.line): \($0.text)" } ?? ""
     // Request plain-text output. Gradescope renders HTML by default, and the output quotes the
     // student's submission.
-    let text: JSON = .string("text")
+    let plainTextFormat: JSON = .string("text")
     return .object([
       ("score", .number(grade.points)), ("output", .string(problem)),
-      ("output_format", text), ("test_output_format", text), ("test_name_format", text),
+      ("output_format", plainTextFormat), ("test_output_format", plainTextFormat),
+      ("test_name_format", plainTextFormat),
       ("visibility", .string("visible")),
       (
         "tests",
         .array(
           grade.goals.map { goal in
             .object([
-              ("name", .string(goal.text)), ("name_format", text),
+              ("name", .string(goal.text)), ("name_format", plainTextFormat),
               ("score", .number(goal.isReached ? goal.points : 0)),
               ("max_score", .number(goal.points)),
               ("status", .string(goal.isReached ? "passed" : "failed")),
-              ("output", .string(grade.explanation(goal))), ("output_format", text),
+              ("output", .string(grade.explanation(goal))), ("output_format", plainTextFormat),
               ("visibility", .string("visible")),
             ])
           })
@@ -94,7 +95,7 @@ extension GradeReport {
   /// exercism.org/docs/building/tooling/test-runners/interface.
   func exercism(_ grade: Grade) -> JSON {
     // The status `error` means that the submission could not be run at all.
-    if let problem = grade.problem, grade.commands == 0, grade.points == 0 {
+    if let problem = grade.problem, grade.commandCount == 0, grade.points == 0 {
       return .object([
         ("version", .number(3)), ("status", .string("error")),
         // Escape control characters, because Exercism interprets terminal escape codes in messages.
@@ -122,7 +123,7 @@ extension GradeReport {
   /// The Common Test Report Format of ctrf.io.
   var ctrf: JSON {
     let goals = grades.flatMap { grade in grade.goals.map { (grade, $0) } }
-    let passed = goals.count { $0.1.isReached }
+    let passedCount = goals.count { $0.1.isReached }
     return .object([
       ("reportFormat", .string("CTRF")), ("specVersion", .string("0.0.0")),
       (
@@ -132,10 +133,10 @@ extension GradeReport {
           (
             "summary",
             .object([
-              ("tests", .number(goals.count)), ("passed", .number(passed)),
-              ("failed", .number(goals.count - passed)), ("pending", .number(0)),
-              ("skipped", .number(0)), ("other", .number(0)), ("start", .number(start)),
-              ("stop", .number(stop)),
+              ("tests", .number(goals.count)), ("passed", .number(passedCount)),
+              ("failed", .number(goals.count - passedCount)), ("pending", .number(0)),
+              ("skipped", .number(0)), ("other", .number(0)), ("start", .number(startTime)),
+              ("stop", .number(endTime)),
             ])
           ),
           (

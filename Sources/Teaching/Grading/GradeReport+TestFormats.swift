@@ -7,7 +7,7 @@ extension GradeReport {
     let allGoals = grades.flatMap(\.goals)
     var lines = [
       "<?xml version=\"1.0\" encoding=\"UTF-8\"?>",
-      "<testsuites name=\"\(exercise.escapedForXML)\" tests=\"\(allGoals.count)\" "
+      "<testsuites name=\"\(exerciseTitle.escapedForXML)\" tests=\"\(allGoals.count)\" "
         + "failures=\"\(allGoals.count { !$0.isReached })\">",
     ]
     for grade in grades {
@@ -15,12 +15,12 @@ extension GradeReport {
         "  <testsuite name=\"\(grade.name.escapedForXML)\" tests=\"\(grade.goals.count)\" "
           + "failures=\"\(grade.goals.count { !$0.isReached })\">")
       for goal in grade.goals {
-        let head =
+        let openingTag =
           "    <testcase classname=\"\(grade.name.escapedForXML)\" name=\"\(goal.text.escapedForXML)\""
         lines.append(
           goal.isReached
-            ? "\(head)/>"
-            : "\(head)><failure message=\"\((goal.reasons.first ?? "not reached").escapedForXML)\">"
+            ? "\(openingTag)/>"
+            : "\(openingTag)><failure message=\"\((goal.reasons.first ?? "not reached").escapedForXML)\">"
               + "\(grade.explanation(goal).escapedForXML)</failure></testcase>")
       }
       lines.append("  </testsuite>")
@@ -33,9 +33,9 @@ extension GradeReport {
   var tap: String {
     let allGoals = grades.flatMap { grade in grade.goals.map { (grade, $0) } }
     var lines = ["TAP version 13", "1..\(allGoals.count)"]
-    for (number, (grade, goal)) in allGoals.enumerated() {
+    for (index, (grade, goal)) in allGoals.enumerated() {
       let name = "\(grade.name): \(goal.text)".escapedForTAP
-      lines.append("\(goal.isReached ? "ok" : "not ok") \(number + 1) - \(name)")
+      lines.append("\(goal.isReached ? "ok" : "not ok") \(index + 1) - \(name)")
       if !goal.isReached {
         lines += grade.explanation(goal).split(separator: "\n").map { "# \($0)" }
       }

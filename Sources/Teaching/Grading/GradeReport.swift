@@ -3,13 +3,15 @@ internal import Language
 
 /// The grades for one exercise, which can be written as plain text or in a machine-readable format.
 package struct GradeReport: Sendable {
-  package let exercise: String
+  package let exerciseTitle: String
   package let grades: [Grade]
   /// When grading began and ended, in milliseconds since 1970.
-  package let start, stop: Int
+  package let startTime, endTime: Int
 
-  package init(exercise: String, grades: [Grade], start: Int = 0, stop: Int = 0) {
-    (self.exercise, self.grades, self.start, self.stop) = (exercise, grades, start, stop)
+  package init(exerciseTitle: String, grades: [Grade], startTime: Int = 0, endTime: Int = 0) {
+    (self.exerciseTitle, self.grades, self.startTime, self.endTime) = (
+      exerciseTitle, grades, startTime, endTime
+    )
   }
 
   package enum Format: String, Hashable, Sendable, CaseIterable {
@@ -26,7 +28,7 @@ package struct GradeReport: Sendable {
 
   package func text(_ format: Format, context: Context = []) -> String {
     switch format {
-    case .text: plain
+    case .text: plainText
     case .json: json.text + "\n"
     case .gradescope: gradescope(grades[0]).text + "\n"
     case .classroom50: classroom50(grades[0], context).text + "\n"
@@ -38,7 +40,7 @@ package struct GradeReport: Sendable {
     }
   }
 
-  private var plain: String {
+  private var plainText: String {
     var lines: [String] = []
     for grade in grades {
       lines.append("\(grade.name): \(grade.points) of \(grade.maxPoints) points")
@@ -60,8 +62,8 @@ package struct GradeReport: Sendable {
 extension Grade {
   /// Returns the reasons why a goal was missed, one per line, or an empty string if it was reached.
   func explanation(_ goal: Goal) -> String {
-    let problem = problem.map { ["line \($0.line): \($0.text)"] } ?? []
+    let problemLines = problem.map { ["line \($0.line): \($0.text)"] } ?? []
     return goal.isReached
-      ? "" : (problem + goal.reasons).map(\.escapingControls).joined(separator: "\n")
+      ? "" : (problemLines + goal.reasons).map(\.escapingControls).joined(separator: "\n")
   }
 }

@@ -16,7 +16,7 @@ package struct Submission: Sendable {
     ///
     /// It is parsed just before it runs, because a word such as `primary` depends on the cluster's
     /// state at that time.
-    case typed(String)
+    case unparsed(String)
     case command(Command)
     /// Advances the simulation by this many events, as in `step 12`.
     case steps(Int)
@@ -64,26 +64,27 @@ package struct Submission: Sendable {
 
   private static func commandList(_ text: String) -> Content {
     guard text.utf8.count <= maxCommandListBytes else {
-      let limit: String =
+      let limitText: String =
         "at most \(maxCommandListBytes / 1_000) kB of commands, or a saved session"
-      return .unreadable(Grade.Problem(line: 1, text: "the file is too long; expected \(limit)"))
+      return .unreadable(
+        Grade.Problem(line: 1, text: "the file is too long; expected \(limitText)"))
     }
     return .lines(
       TextLines(text).enumerated().filter { !TextLines.isBlank($0.element) }
-        .map { Line(number: $0.offset + 1, action: .typed($0.element)) })
+        .map { Line(number: $0.offset + 1, action: .unparsed($0.element)) })
   }
 }
 
 extension Submission.Action {
   /// Returns the action with its text parsed, and throws unless the text is a command or `step`.
   func parsed(in world: World) throws(LanguageError) -> Submission.Action {
-    guard case .typed(let text) = self else { return self }
+    guard case .unparsed(let text) = self else { return self }
     switch try Scenario.Statement(typed: text, in: world) {
     case .command(let command): return .command(command)
     case .time(.forward(let count)): return .steps(count)
-    case let other:
+    case let statement:
       throw LanguageError(
-        line: 1, column: 1, problem: "`\(other.text)` is not allowed in a submission",
+        line: 1, column: 1, problem: "`\(statement.text)` is not allowed in a submission",
         expected: "step, run or a command that the task allows")
     }
   }

@@ -14,14 +14,14 @@ struct SubmissionRun {
   ///
   /// If so, running out of events is not an error, because the session may have been recorded with
   /// another random seed.
-  private let isRecorded: Bool
+  private let isSavedSession: Bool
   private var stepsLeft: Int = Exercise.maxSteps
   private var commandsLeft: Int = Submission.maxCommands
 
-  init(_ exercise: Exercise, isRecorded: Bool = false) {
+  init(_ exercise: Exercise, isSavedSession: Bool = false) {
     history = exercise.history
     attempt = Attempt(exercise.assignment, from: history)
-    self.isRecorded = isRecorded
+    self.isSavedSession = isSavedSession
   }
 
   /// Runs the lines until one fails.
@@ -29,41 +29,43 @@ struct SubmissionRun {
   /// A saved session also stops as soon as the task is solved.
   mutating func play(_ lines: [Submission.Line]) {
     for line in lines {
-      if problem != nil || (isRecorded && attempt.isSolved && !attempt.commands.isEmpty) { return }
+      if problem != nil || (isSavedSession && attempt.isSolved && !attempt.commands.isEmpty) {
+        return
+      }
       problem = play(line.action).map { Grade.Problem(line: line.number, text: $0) }
     }
   }
 
   /// Lets time pass for as long as a goal can still be reached.
-  mutating func wait() { attempt.wait(in: &history, atMost: stepsLeft) }
+  mutating func runUntilSettled() { attempt.runUntilSettled(in: &history, atMost: stepsLeft) }
 
   /// Performs the action, and returns an error message if it fails.
   private mutating func play(_ action: Submission.Action) -> String? {
     switch action {
-    case .typed:
+    case .unparsed:
       guard commandsLeft > 0 else { return Self.tooLongMessage }
-      let left: Int = commandsLeft - 1
-      defer { commandsLeft = left }
+      let commandsLeftAfterLine: Int = commandsLeft - 1
+      defer { commandsLeft = commandsLeftAfterLine }
       do throws(LanguageError) {
         return play(try action.parsed(in: history.world))
       } catch { return error.message }
     case .steps(let count):
       let failure: String? = proceed(ResumableOperation(.forward(count)), "step \(count)")
-      return isRecorded && history.world.next == nil ? nil : failure
+      return isSavedSession && history.world.nextEvent == nil ? nil : failure
     case .command(let command) where !command.countsTowardsLimit:
       return proceed(ResumableOperation(command), command.text)
     case .command(let command):
       guard commandsLeft > 0 else { return Self.tooLongMessage }
       commandsLeft -= 1
-      if let obstacle = attempt.assignment.rejectionReason(for: command)
+      if let rejectionReason = attempt.assignment.rejectionReason(for: command)
         ?? sequenceGapError(for: command)
       {
-        return "`\(command.text)`: \(obstacle)"
+        return "`\(command.text)`: \(rejectionReason)"
       }
-      let before: (History, Attempt) = (history, attempt)
+      let previousState: (History, Attempt) = (history, attempt)
       let failure: String? = proceed(ResumableOperation(command), command.text)
       // If the command exceeded one of the task's limits, undo it so that it has no effect.
-      if attempt.breach != nil { (history, attempt) = before }
+      if attempt.taskViolation != nil { (history, attempt) = previousState }
       return failure
     }
   }
@@ -74,15 +76,16 @@ struct SubmissionRun {
   /// A view change fills every gap below that number. Watermarks normally limit the gap, so the
   /// check applies only if the protocol has no watermarks or they can be disabled.
   private func sequenceGapError(for command: Command) -> String? {
-    guard let claimed = command.claimedSequence else { return nil }
+    guard let forgedSequence = command.highestForgedSequence else { return nil }
     let world: World = history.world
     let hasWatermarks: Bool =
       world.settings.protocol.hasCheckpoints && !attempt.assignment.allowedCommands.contains("rule")
       && !world.rulesOff.contains(.withinWatermarks) && !world.rulesOff.contains(.garbageCollection)
-    let executed: Int = world.members.replicas.map { world.lastExecuted(of: $0).number }.max() ?? 0
-    let highest: Int = executed + Self.maxSequenceGap
-    return hasWatermarks || claimed.number <= highest
-      ? nil : "this sequence number is too high to simulate; use at most \(highest)"
+    let lastExecuted: Int =
+      world.members.replicas.map { world.lastExecuted(of: $0).number }.max() ?? 0
+    let maxAllowedSequence: Int = lastExecuted + Self.maxSequenceGap
+    return hasWatermarks || forgedSequence.number <= maxAllowedSequence
+      ? nil : "this sequence number is too high to simulate; use at most \(maxAllowedSequence)"
   }
 
   private static let maxSequenceGap: Int = 250
@@ -105,7 +108,7 @@ struct SubmissionRun {
         let isDone: Bool = try resumableOperation.proceed(in: &history, for: &stepBudget)
         stepsLeft -= 1
         attempt.advance(with: history)
-        if let breach = attempt.breach { return "`\(text())`: \(breach.text)" }
+        if let breach = attempt.taskViolation { return "`\(text())`: \(breach.text)" }
         if isDone { return nil }
       } catch { return "`\(text())`: \(error.description)" }
     }
@@ -119,14 +122,14 @@ struct SubmissionRun {
         text: goal.text ?? goal.condition.text, points: goal.points, isReached: isReached,
         step: attempt.goalSteps[index], reasons: isReached ? [] : reasons(missing: goal, index))
     }
-    return Grade(name: name, goals: goals, problem: problem, commands: attempt.commands.count)
+    return Grade(name: name, goals: goals, problem: problem, commandCount: attempt.commands.count)
   }
 
   private func reasons(missing goal: LessonLine.Goal, _ index: Int) -> [String] {
     let world: World = history.world
     let reasons: [String] = world.formatter.whyNot(goal.condition, in: world).withoutRemedies
     if !reasons.isEmpty { return reasons }
-    guard goal.isKept else { return ["the goal was not reached by step \(world.step)"] }
+    guard goal.mustHoldThroughout else { return ["the goal was not reached by step \(world.step)"] }
     return [
       attempt.goalSteps[index].map { "the condition stopped holding at step \($0)" }
         ?? "this goal counts only if another goal is reached"

@@ -5,22 +5,22 @@ package import Scenarios
 /// Renders the teacher's outline of a lesson as Markdown or as a single HTML file.
 extension LessonOutline {
   /// The lesson's metadata, such as audience and duration, without empty entries.
-  private var facts: [(name: String, text: String)] {
-    let about = scenario.metadata
+  private var metadataEntries: [(name: String, text: String)] {
+    let metadata = scenario.metadata
     return [
-      ("Audience", about.audience ?? ""),
-      ("Time", about.minutes.map { "\($0) minutes" } ?? ""),
-      ("Sections of the paper", about.sections.joined(separator: ", ")),
-      ("Prerequisites", about.prerequisites.joined(separator: ", ")),
-      ("Questions answered", about.topics.map(\.question).joined(separator: " ")),
+      ("Audience", metadata.audience ?? ""),
+      ("Time", metadata.minutes.map { "\($0) minutes" } ?? ""),
+      ("Sections of the paper", metadata.sections.joined(separator: ", ")),
+      ("Prerequisites", metadata.prerequisites.joined(separator: ", ")),
+      ("Questions answered", metadata.topics.map(\.question).joined(separator: " ")),
     ].filter { !$0.1.isEmpty }
   }
 
   package var markdown: String {
     var lines = ["# \((scenario.title ?? "A lesson").escapedForMarkdown)", ""]
-    lines += facts.map { "- \($0.name): \($0.text.escapedForMarkdown)" }
-    for (number, stop) in stops.enumerated() {
-      lines += ["", "## Stop \(number + 1)", ""]
+    lines += metadataEntries.map { "- \($0.name): \($0.text.escapedForMarkdown)" }
+    for (index, stop) in stops.enumerated() {
+      lines += ["", "## Stop \(index + 1)", ""]
       if !stop.text.isEmpty { lines += [stop.text.escapedForMarkdown, ""] }
       lines += stop.notes.map { "> \($0.escapedForMarkdown)" }
       lines += details(stop).map { "- \($0.escapedForMarkdown)" }
@@ -36,9 +36,9 @@ extension LessonOutline {
         + "h1{font-size:15pt}h2{font-size:11pt;margin-bottom:0}blockquote{color:#555}</style></head><body>",
       "<h1>\((scenario.title ?? "A lesson").escapedForXML)</h1>", "<ul>",
     ]
-    lines += facts.map { "<li>\($0.name): \($0.text.escapedForXML)</li>" } + ["</ul>"]
-    for (number, stop) in stops.enumerated() {
-      lines.append("<h2>Stop \(number + 1)</h2>")
+    lines += metadataEntries.map { "<li>\($0.name): \($0.text.escapedForXML)</li>" } + ["</ul>"]
+    for (index, stop) in stops.enumerated() {
+      lines.append("<h2>Stop \(index + 1)</h2>")
       if !stop.text.isEmpty { lines.append("<p>\(stop.text.escapedForXML)</p>") }
       lines += stop.notes.map { "<blockquote>\($0.escapedForXML)</blockquote>" }
       let details = details(stop)
@@ -53,11 +53,11 @@ extension LessonOutline {
   /// task's goals, hints and solution.
   private func details(_ stop: Stop) -> [String] {
     if let question = stop.question, let solution = stop.solution {
-      return ["Answer: \(question.answer(solution))"] + solution.reasons
+      return ["Answer: \(question.correctAnswerText(solution))"] + solution.reasons
     }
     if let question = stop.question {
       return question.choices.isEmpty
-        ? ["Students type: \(question.kind?.expected ?? "an answer")"]
+        ? ["Students type: \(question.kind?.expectedInputText ?? "an answer")"]
         : question.listedChoices
     }
     guard let assignment = stop.assignment else { return [] }
@@ -85,10 +85,10 @@ package struct CourseIndex: Sendable {
       "|---|---|---|---|",
     ]
     for (name, scenario) in lessons {
-      let about = scenario.metadata
+      let metadata = scenario.metadata
       lines.append(
-        "| `\(name)` | \((scenario.title ?? "").escapedForMarkdown) | \(about.minutes.map(String.init) ?? "") | "
-          + "\(about.sections.joined(separator: ", ").escapedForMarkdown) |")
+        "| `\(name)` | \((scenario.title ?? "").escapedForMarkdown) | \(metadata.minutes.map(String.init) ?? "") | "
+          + "\(metadata.sections.joined(separator: ", ").escapedForMarkdown) |")
     }
     lines += [
       "", "## Index of topics", "",
@@ -99,11 +99,13 @@ package struct CourseIndex: Sendable {
       func names(_ entries: [(name: String, scenario: Scenario)]) -> [String] {
         entries.filter { $0.scenario.metadata.topics.contains(topic) }.map { "`\($0.name)`" }
       }
-      let kinds = QuizKind.allCases.filter { $0.topic == topic }.map { "`--kind \($0.word)`" }
+      let quizKindOptions = QuizKind.allCases.filter { $0.topic == topic }.map {
+        "`--kind \($0.keyword)`"
+      }
       let lessonNames = names(lessons).joined(separator: ", ")
       lines.append(
-        "| `\(topic.word)` | \(topic.question) | \(topic.section) | \(topic.isUncovered ? "no lesson" : lessonNames) | "
-          + "\((kinds + names(exercises)).joined(separator: ", ")) |")
+        "| `\(topic.keyword)` | \(topic.question) | \(topic.section) | \(topic.isUncovered ? "no lesson" : lessonNames) | "
+          + "\((quizKindOptions + names(exercises)).joined(separator: ", ")) |")
     }
     return lines.joined(separator: "\n") + "\n"
   }

@@ -9,132 +9,141 @@ extension QuestionGenerator {
   private static var optimalClusterSizes: [Int] { [4, 7, 10, 13] }
 
   /// Asks how many faulty replicas a cluster tolerates: f = floor((n - 1) / 3) (§3).
-  func tolerance(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func faultToleranceQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let n = randomSource.number(4...16)
     let f = (n - 1) / 3
     var draft = QuestionDraft(
-      subject: QuizSubject(size: n),
+      subject: QuizSubject(clusterSize: n),
       text: "How many faulty replicas can a cluster of \(n) replicas tolerate?",
       correctAnswer: "\(f)",
       reasons: [
         "PBFT needs at least 3f + 1 replicas, which is \(3 * f + 1) for f = \(f) (section 3)"
       ])
-    draft.add("\((n - 1) / 2)", .majority)
-    draft.add("\(f + 1)", "that would need \(3 * (f + 1) + 1) replicas (section 3)")
+    draft.addWrongAnswer("\((n - 1) / 2)", .majorityIsEnough)
+    draft.addWrongAnswer("\(f + 1)", "that would need \(3 * (f + 1) + 1) replicas (section 3)")
     if f > 1 {
-      draft.add("\(f - 1)", "\(3 * (f - 1) + 1) replicas would be enough for that (section 3)")
+      draft.addWrongAnswer(
+        "\(f - 1)", "\(3 * (f - 1) + 1) replicas would be enough for that (section 3)")
     }
     return draft
   }
 
   /// Asks how many replicas two quorums share: at least f + 1, so at least one correct replica
   /// (§4).
-  func overlap(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func quorumOverlapQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let size = randomSource.element(of: Self.optimalClusterSizes)
     guard let cluster = Cluster(replicaCount: size) else { return nil }
     let (f, quorum) = (cluster.faultsTolerated, cluster.quorum)
     var draft = QuestionDraft(
-      subject: QuizSubject(size: size),
+      subject: QuizSubject(clusterSize: size),
       premise: "There are \(size) replicas, and a quorum is 2f + 1 = \(quorum).",
       text: "At least how many replicas do any two quorums share?",
       correctAnswer: "\(2 * quorum - size)",
       reasons: [
         "2 x \(quorum) - \(size) = \(f + 1) = f + 1, so at least one shared replica is correct (section 4.5.1)"
       ])
-    draft.add("1", "a single shared replica could be faulty (section 4.5.1)")
-    draft.add("\(f)", "f shared replicas could all be faulty (section 4.5.1)")
-    draft.add("\(quorum)", "two quorums need not be identical (section 4.5.1)")
+    draft.addWrongAnswer("1", "a single shared replica could be faulty (section 4.5.1)")
+    draft.addWrongAnswer("\(f)", "f shared replicas could all be faulty (section 4.5.1)")
+    draft.addWrongAnswer("\(quorum)", "two quorums need not be identical (section 4.5.1)")
     return draft
   }
 
   /// Asks how many messages of one kind a request needs, such as (n - 1)^2 PREPAREs or n (n - 1)
   /// COMMITs (§4.2).
-  func messageCount(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func messageCountQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let size = randomSource.element(of: Self.optimalClusterSizes)
     guard let cluster = Cluster(replicaCount: size) else { return nil }
-    let cost = Cost(ofOneRequestIn: cluster)
+    let messageCounts = Cost(ofOneRequestIn: cluster)
     let kind = randomSource.element(of: [Message.Kind.prePrepare, .prepare, .commit])
     let (correctCount, reason) =
       switch kind {
-      case .prePrepare: (cost.prePrepares, "the primary sends one to each of the n - 1 backups")
+      case .prePrepare:
+        (messageCounts.prePrepares, "the primary sends one to each of the n - 1 backups")
       case .prepare:
-        (cost.prepares, "each of the n - 1 backups sends one to the n - 1 other replicas")
-      default: (cost.commits, "each of the n replicas sends one to the n - 1 other replicas")
+        (messageCounts.prepares, "each of the n - 1 backups sends one to the n - 1 other replicas")
+      default:
+        (messageCounts.commits, "each of the n replicas sends one to the n - 1 other replicas")
       }
     var draft = QuestionDraft(
-      subject: QuizSubject(size: size, message: kind),
+      subject: QuizSubject(clusterSize: size, messageKind: kind),
       text: "How many \(kind.rawValue)s are sent for one request with n = \(size) replicas?",
       correctAnswer: "\(correctCount)",
       reasons: ["\(reason) (section 4.2)"])
     switch kind {
     case .prePrepare:
-      draft.add("\(size)", "the primary does not send one to itself")
-      draft.add("\(size * (size - 1))", "only the primary sends PRE-PREPAREs (section 4.2)")
+      draft.addWrongAnswer("\(size)", "the primary does not send one to itself")
+      draft.addWrongAnswer(
+        "\(size * (size - 1))", "only the primary sends PRE-PREPAREs (section 4.2)")
     case .prepare:
-      draft.add("\(size * (size - 1))", .primaryPrepares)
-      draft.add(
+      draft.addWrongAnswer("\(size * (size - 1))", .primaryPrepares)
+      draft.addWrongAnswer(
         "\(size - 1)",
         "each backup sends to all other replicas, not just to the primary (section 4.2)")
     default:
-      draft.add("\((size - 1) * (size - 1))", "the primary also sends COMMITs (section 4.2)")
-      draft.add(
+      draft.addWrongAnswer(
+        "\((size - 1) * (size - 1))", "the primary also sends COMMITs (section 4.2)")
+      draft.addWrongAnswer(
         "\(size - 1)",
         "each replica sends to all other replicas, not just to the primary (section 4.2)")
     }
-    draft.add("\(size * size)", "a replica does not send messages to itself")
+    draft.addWrongAnswer("\(size * size)", "a replica does not send messages to itself")
     return draft
   }
 
   /// Asks which replica is the primary of a view: p = v mod n (§4).
-  func leader(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func primaryQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard settings.primaries == .inTurn else { return nil }
-    let view = View(randomSource.below(3 * cluster.replicaCount))
+    let view = View(randomSource.integerBelow(3 * cluster.replicaCount))
     let leader = settings.primary(of: view)
     var draft = QuestionDraft(
       subject: QuizSubject(view: view), premise: "There are \(cluster.replicaCount) replicas.",
       text: "Which replica is the primary of view \(view.name)?", correctAnswer: "\(leader)",
       reasons: ["with n replicas, the primary of view v is replica v mod n (section 4)"])
-    let next = settings.primary(of: View(view.number + 1))
-    draft.add("\(next)", "\(next) is the primary of view \(view.number + 1)")
+    let nextPrimary = settings.primary(of: View(view.number + 1))
+    draft.addWrongAnswer(
+      "\(nextPrimary)", "\(nextPrimary) is the primary of view \(view.number + 1)")
     let previousPrimary = settings.primary(of: View(view.number + cluster.replicaCount - 1))
     // View 0 has no previous view.
     let viewOfPreviousPrimary: Int = view.number == 0 ? cluster.replicaCount - 1 : view.number - 1
-    draft.add(
+    draft.addWrongAnswer(
       "\(previousPrimary)", "\(previousPrimary) is the primary of view \(viewOfPreviousPrimary)")
-    draft.add("the one with the most VIEW-CHANGEs", .primaryIsElected)
+    draft.addWrongAnswer("the one with the most VIEW-CHANGEs", .primaryIsElected)
     return draft
   }
 
   /// Asks what happens when some replicas crash: execution stops if fewer than n - f remain (§3).
-  func crashOutcome(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func crashOutcomeQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard world.faultCount == 0, correctReplicas.count >= 3 else { return nil }
     var survivors = correctReplicas.map(\.id)
-    let count = randomSource.number(1...min(cluster.faultsTolerated + 1, survivors.count - 1))
+    let crashCount = randomSource.number(1...min(cluster.faultsTolerated + 1, survivors.count - 1))
     var crashed: [ReplicaID] = []
-    for _ in 0..<count { crashed.append(survivors.remove(at: randomSource.below(survivors.count))) }
-    let makesProgress = count <= cluster.faultsTolerated
-    let texts = [
+    for _ in 0..<crashCount {
+      crashed.append(survivors.remove(at: randomSource.integerBelow(survivors.count)))
+    }
+    let makesProgress = crashCount <= cluster.faultsTolerated
+    let outcomeTexts = [
       "requests are still executed",
       "execution stops, but safety still holds",
       "two correct replicas may execute different requests",
     ]
     var draft = QuestionDraft(
-      subject: QuizSubject(others: crashed.sorted()),
+      subject: QuizSubject(otherReplicas: crashed.sorted()),
       premise: "All \(cluster.replicaCount) replicas are correct.",
-      text: "Now \(list(crashed)) crash\(count == 1 ? "es" : "") permanently. What happens?",
-      correctAnswer: texts[makesProgress ? 0 : 1],
+      text: "Now \(list(crashed)) crash\(crashCount == 1 ? "es" : "") permanently. What happens?",
+      correctAnswer: outcomeTexts[makesProgress ? 0 : 1],
       reasons: [
-        "\(cluster.replicaCount - count) replicas remain, and a quorum needs "
+        "\(cluster.replicaCount - crashCount) replicas remain, and a quorum needs "
           + "\(cluster.quorum) (sections 3 and 4.2)"
       ])
-    draft.add(
-      texts[makesProgress ? 1 : 0],
+    draft.addWrongAnswer(
+      outcomeTexts[makesProgress ? 1 : 0],
       makesProgress
         ? "the cluster keeps working with up to f = \(cluster.faultsTolerated) faulty (section 3)"
-        : "a quorum needs \(cluster.quorum) replicas, but only \(cluster.replicaCount - count) remain (section 4.2)"
+        : "a quorum needs \(cluster.quorum) replicas, but only \(cluster.replicaCount - crashCount) remain (section 4.2)"
     )
-    draft.add(
-      texts[2], "crashes cannot cause that; it takes more than f Byzantine replicas (section 3)")
+    draft.addWrongAnswer(
+      outcomeTexts[2],
+      "crashes cannot cause that; it takes more than f Byzantine replicas (section 3)")
     return draft
   }
 }

@@ -9,15 +9,17 @@ extension QuestionGenerator {
   /// Asks which protocol rule rejects a forged message.
   ///
   /// The answer is found by delivering the message in a copy of the simulation.
-  func rejectingRule(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    let active = correctReplicas.filter {
-      $0.isActive && $0.transfer == nil && $0.startOfView == $0.low
+  func rejectingRuleQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+    let activeReplicas = correctReplicas.filter {
+      $0.isActive && $0.transfer == nil && $0.startOfView == $0.lowWatermark
     }
-    guard active.count > 2 else { return nil }
-    let recipient = randomSource.element(of: active)
-    let others = active.filter { $0.id != recipient.id && $0.view == recipient.view }
-    guard !others.isEmpty else { return nil }
-    let sender = randomSource.element(of: others)
+    guard activeReplicas.count > 2 else { return nil }
+    let recipient = randomSource.element(of: activeReplicas)
+    let possibleSenders = activeReplicas.filter {
+      $0.id != recipient.id && $0.view == recipient.view
+    }
+    guard !possibleSenders.isEmpty else { return nil }
+    let sender = randomSource.element(of: possibleSenders)
     let contents = invalidContents(from: sender, to: recipient)
     let content = randomSource.element(of: contents)
     var trialWorld = world
@@ -25,38 +27,39 @@ extension QuestionGenerator {
     guard (try? trialWorld.perform(.forge(forgery))) != nil,
       let traceEvents = try? trialWorld.perform(.deliver(.number(trialWorld.copiesSent)))
     else { return nil }
-    var refused: (rule: Rule, message: Message)?
+    var rejection: (rule: Rule, message: Message)?
     for traceEvent in traceEvents {
       if case .receive(_, let message, _, .replica(recipient.id), let result) = traceEvent.kind,
         result.verdict == .refused
       {
-        refused = (result.rule, message)
+        rejection = (result.rule, message)
       }
     }
     // Skip rejections for an outdated key, because the question does not show which key a MAC uses.
-    guard let (rule, message) = refused, rule != .keyCurrent else { return nil }
-    let accepted =
-      recipient.lastExecuted.next <= recipient.high
+    guard let (rule, message) = rejection, rule != .keyCurrent else { return nil }
+    let acceptedPrePrepare =
+      recipient.lastExecuted.next <= recipient.highWatermark
       ? world.slotSummary(of: message.sequence ?? recipient.lastExecuted.next, at: recipient)
         .prePrepare : nil
     var draft = QuestionDraft(
       subject: QuizSubject(
-        replica: recipient.id, sequence: message.sequence, view: message.view, others: [sender.id],
-        message: message.kind),
+        replica: recipient.id, sequence: message.sequence, view: message.view,
+        otherReplicas: [sender.id],
+        messageKind: message.kind),
       premise:
-        "\(recipient.id) is in view \(recipient.view.name) with primary \(recipient.primary). Its watermarks are h = \(recipient.low.number) and "
-        + "H = \(recipient.high.number)."
-        + (accepted.map {
+        "\(recipient.id) is in view \(recipient.view.name) with primary \(recipient.primary). Its watermarks are h = \(recipient.lowWatermark.number) and "
+        + "H = \(recipient.highWatermark.number)."
+        + (acceptedPrePrepare.map {
           " It has accepted \(trialWorld.formatter.name(of: $0.digest)) for \($0.sequence.label)."
         }
           ?? ""),
       text:
-        "\(trialWorld.formatter.short(message)) arrives from \(sender.id). Which rule rejects it?",
+        "\(trialWorld.formatter.shortLabel(message)) arrives from \(sender.id). Which rule rejects it?",
       correctAnswer: rule.name, reasons: [rule.sentence])
     // A rule that would also reject the message must not be offered as a wrong answer.
     let senderIsPrimary = sender.id == recipient.primary
     let isOutsideWatermarks =
-      message.sequence.map { $0 <= recipient.low || $0 > recipient.high } ?? false
+      message.sequence.map { $0 <= recipient.lowWatermark || $0 > recipient.highWatermark } ?? false
     let isProposal = message.kind == .prePrepare
     let alternatives: [(rule: Rule, refusesToo: Bool, remark: String)] = [
       (.withinWatermarks, isOutsideWatermarks, "the sequence number is between the watermarks"),
@@ -73,7 +76,7 @@ extension QuestionGenerator {
           : "this rule applies only to PREPAREs from the primary"
       ),
       (
-        .onePrePrepare, isProposal && accepted != nil,
+        .onePrePrepare, isProposal && acceptedPrePrepare != nil,
         isProposal
           ? "\(recipient.id) has accepted no other PRE-PREPARE for this sequence number"
           : "this rule applies only to PRE-PREPAREs"
@@ -83,8 +86,8 @@ extension QuestionGenerator {
         "the message is for \(recipient.id)'s current view"
       ),
     ]
-    for other in alternatives where other.rule != rule && !other.refusesToo {
-      draft.add(other.rule.name, other.remark)
+    for alternative in alternatives where alternative.rule != rule && !alternative.refusesToo {
+      draft.addWrongAnswer(alternative.rule.name, alternative.remark)
     }
     return draft
   }
@@ -92,7 +95,7 @@ extension QuestionGenerator {
   /// Returns messages that a Byzantine sender could forge and that the recipient is certain to
   /// reject.
   private func invalidContents(from sender: Replica, to recipient: Replica) -> [Forgery.Content] {
-    let aboveHighWatermark = SequenceNumber(recipient.high.number + 3)
+    let aboveHighWatermark = SequenceNumber(recipient.highWatermark.number + 3)
     var contents: [Forgery.Content] = [
       .prepare(recipient.view, aboveHighWatermark, .bogus),
       .commit(recipient.view, aboveHighWatermark, .bogus),
@@ -106,49 +109,50 @@ extension QuestionGenerator {
       if world.slotSummary(of: nextSequence, at: recipient).prePrepare != nil {
         contents.append(.prePrepare(recipient.view, nextSequence, .null))
       }
-    } else if nextSequence <= recipient.high {
+    } else if nextSequence <= recipient.highWatermark {
       contents.append(.prePrepare(recipient.view, nextSequence, .null))
     }
     return contents
   }
 
   /// Asks how many more replies a client needs to have f + 1 matching replies (§4.1).
-  func replies(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func missingRepliesQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     // Under these settings, f + 1 matching replies are not always enough (section 5.1).
     guard !settings.executesTentatively, !settings.needsReplyQuorum, !settings.usesDigestReplies
     else { return nil }
-    let clients = world.clients.filter { $0.outstanding != nil }
+    let clients = world.clients.filter { $0.outstandingRequest != nil }
     guard !clients.isEmpty else { return nil }
     let client = randomSource.element(of: clients)
-    guard let request = client.outstanding else { return nil }
-    let received = client.replies.filter { $0.timestamp == request.timestamp }
-    let results = received.map(\.result)
+    guard let request = client.outstandingRequest else { return nil }
+    let receivedReplies = client.replies.filter { $0.timestamp == request.timestamp }
+    let results = receivedReplies.map(\.result)
     let matchingCount = results.map { result in results.count { $0 == result } }.max() ?? 0
     let missingCount = cluster.weakQuorum - matchingCount
     guard missingCount > 0 else { return nil }
-    let replyList = received.map { "\"\($0.result)\" from \($0.replica)" }.joined(separator: ", ")
+    let replyList = receivedReplies.map { "\"\($0.result)\" from \($0.replica)" }.joined(
+      separator: ", ")
     var draft = QuestionDraft(
       subject: QuizSubject(client: client.id),
       premise:
         "With \(cluster.replicaCount) replicas, \(client.id) is waiting for the result of \(RequestName(request)) and has "
-        + (received.isEmpty ? "no replies yet." : "these replies: \(replyList)."),
+        + (receivedReplies.isEmpty ? "no replies yet." : "these replies: \(replyList)."),
       text: "At least how many more matching replies does \(client.id) need?",
       correctAnswer: "\(missingCount)",
       reasons: [
         "f + 1 = \(cluster.weakQuorum) matching replies include one from a correct replica, "
           + "which has executed the request (section 4.1)"
       ])
-    draft.add(
+    draft.addWrongAnswer(
       "\(cluster.quorum - matchingCount)",
       "replicas need quorums of 2f + 1, but a client needs only f + 1 replies (section 4.1)")
-    draft.add(
+    draft.addWrongAnswer(
       "\(missingCount + 1)",
       "f + 1 = \(cluster.weakQuorum) matching replies are enough (section 4.1)")
     if missingCount > 1 {
-      draft.add(
+      draft.addWrongAnswer(
         "\(missingCount - 1)", "f replies could all come from faulty replicas (section 4.1)")
     }
-    draft.add(
+    draft.addWrongAnswer(
       "\(cluster.replicaCount - matchingCount)",
       "a client cannot wait for all replicas, because f may never reply (section 3)")
     return draft
@@ -156,26 +160,26 @@ extension QuestionGenerator {
 
   /// Asks what a client sends on a timeout, checked by firing its timer in a copy of the simulation
   /// (§4.1).
-  func retry(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    let clients = world.clients.filter { $0.outstanding != nil && !$0.isReading }
+  func clientRetryQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+    let clients = world.clients.filter { $0.outstandingRequest != nil && !$0.isReading }
     guard !clients.isEmpty else { return nil }
     let client = randomSource.element(of: clients)
     var trialWorld = world
-    guard let request = client.outstanding,
+    guard let request = client.outstandingRequest,
       let traceEvents = try? trialWorld.perform(.fire(.client(client.id), .retry))
     else { return nil }
-    var sent: [(request: Request, to: Principal)] = []
+    var sentRequests: [(request: Request, to: Principal)] = []
     for traceEvent in traceEvents {
       switch traceEvent.kind {
       case .send(_, .request(let request), .client(client.id), let to, _),
         .drop(_, .request(let request), .client(client.id), let to, _),
         .hold(_, .request(let request), .client(client.id), let to):
-        sent.append((request, to))
+        sentRequests.append((request, to))
       default: break
       }
     }
-    guard sent.count == cluster.replicaCount,
-      sent.allSatisfy({ $0.request.timestamp == request.timestamp })
+    guard sentRequests.count == cluster.replicaCount,
+      sentRequests.allSatisfy({ $0.request.timestamp == request.timestamp })
     else { return nil }
     let name = RequestName(request)
     var draft = QuestionDraft(
@@ -187,13 +191,13 @@ extension QuestionGenerator {
         "a replica that has executed the request resends its reply; "
           + "otherwise a backup relays the request to the primary (section 4.1)"
       ])
-    draft.add(
+    draft.addWrongAnswer(
       "it sends the same operation with a new timestamp",
       "the timestamp identifies the request, so the operation could execute twice (section 4.1)")
-    draft.add(
+    draft.addWrongAnswer(
       "it sends \(name) again, to the primary",
       "the primary may be the faulty replica (section 4.1)")
-    draft.add(
+    draft.addWrongAnswer(
       "it asks the replicas for a view change", "only replicas start view changes (section 4.4)")
     return draft
   }

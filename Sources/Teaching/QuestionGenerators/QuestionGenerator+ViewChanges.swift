@@ -9,31 +9,35 @@ internal import Simulation
 extension QuestionGenerator {
   /// Asks how many more CHECKPOINTs a replica needs for the 2f + 1 that make a checkpoint stable
   /// (§4.3).
-  func checkpoint(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func checkpointQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let candidates = correctReplicas.compactMap { replica in
-      world.nextCheckpoint(at: replica).flatMap { tally in
+      world.nextCheckpointTally(at: replica).flatMap { tally in
         tally.hasOwnCheckpoint && tally.conflictingCount == 0 && !tally.tally.isReached
           ? (replica, tally) : nil
       }
     }
     guard !candidates.isEmpty else { return nil }
     let (replica, checkpoint) = randomSource.element(of: candidates)
-    let (have, need) = (checkpoint.tally.have, checkpoint.tally.need)
+    let (checkpointCount, requiredCount) = (checkpoint.tally.have, checkpoint.tally.need)
     var draft = QuestionDraft(
       subject: QuizSubject(replica: replica.id, sequence: checkpoint.sequence),
       premise:
         "There are \(cluster.replicaCount) replicas. \(replica.id) has executed up to \(replica.lastExecuted.label) and has "
-        + "\(pluralised(have, "matching CHECKPOINT")) for \(checkpoint.sequence.label), including its own.",
+        + "\(pluralised(checkpointCount, "matching CHECKPOINT")) for \(checkpoint.sequence.label), including its own.",
       text: "How many more does \(replica.id) need before it can discard its log up to that point?",
-      correctAnswer: "\(need - have)",
+      correctAnswer: "\(requiredCount - checkpointCount)",
       reasons: [
-        "a stable checkpoint needs 2f + 1 = \(need) matching CHECKPOINTs, "
+        "a stable checkpoint needs 2f + 1 = \(requiredCount) matching CHECKPOINTs, "
           + "so that at least f + 1 correct replicas have the state (section 4.3)"
       ])
-    draft.add(cluster.weakQuorum > have ? "\(cluster.weakQuorum - have)" : "0", .weakCheckpoint)
-    draft.add("\(need - have + 1)", "\(replica.id)'s own CHECKPOINT also counts (section 4.3)")
-    draft.add(
-      "\(cluster.replicaCount - have)",
+    draft.addWrongAnswer(
+      cluster.weakQuorum > checkpointCount ? "\(cluster.weakQuorum - checkpointCount)" : "0",
+      .weakCheckpoint)
+    draft.addWrongAnswer(
+      "\(requiredCount - checkpointCount + 1)",
+      "\(replica.id)'s own CHECKPOINT also counts (section 4.3)")
+    draft.addWrongAnswer(
+      "\(cluster.replicaCount - checkpointCount)",
       "a replica cannot wait for all CHECKPOINTs, because f may never arrive (section 3)")
     return draft
   }
@@ -60,7 +64,7 @@ extension QuestionGenerator {
   /// Asks which sequence numbers a replica would report as prepared (the set P) in its VIEW-CHANGE.
   ///
   /// The answer is found by firing the replica's timer in a copy of the simulation.
-  func prepared(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func preparedSetQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     // The question is about certificates, but with MACs a VIEW-CHANGE only states what was
     // prepared, without proof.
     guard !settings.usesMACs else { return nil }
@@ -71,8 +75,8 @@ extension QuestionGenerator {
     let replica = randomSource.element(of: candidates)
     var trialWorld = world
     guard let change = viewChange(of: replica.id, in: &trialWorld) else { return nil }
-    let slots = world.slotsInUse(at: replica).filter { $0.sequence > replica.low }
-    let proved = change.prepared.map(\.sequence)
+    let slots = world.slotsInUse(at: replica).filter { $0.sequence > replica.lowWatermark }
+    let preparedSequences = change.prepared.map(\.sequence)
     let slotDescriptions = slots.map { slot in
       let milestone = Milestone.allCases.last { $0.isReached(slot.sequence, at: replica) }
       let certificateNote =
@@ -82,45 +86,47 @@ extension QuestionGenerator {
     var draft = QuestionDraft(
       subject: QuizSubject(replica: replica.id),
       premise:
-        "\(replica.id)'s low watermark is \(replica.low.number). In its log, \(slotDescriptions.joined(separator: ", ")).",
+        "\(replica.id)'s low watermark is \(replica.lowWatermark.number). In its log, \(slotDescriptions.joined(separator: ", ")).",
       text:
         "\(replica.id) now sends VIEW-CHANGE. What does P, its set of prepared certificates, cover?",
-      correctAnswer: choiceText(proved),
+      correctAnswer: choiceText(preparedSequences),
       reasons: [
         "P has a certificate for every sequence number above the low watermark "
           + "that \(replica.id) has prepared (section 4.4)"
       ])
-    let proposed = slots.filter { $0.prePrepare != nil }.map(\.sequence)
-    draft.add(
-      choiceText(proposed),
+    let prePreparedSequences = slots.filter { $0.prePrepare != nil }.map(\.sequence)
+    draft.addWrongAnswer(
+      choiceText(prePreparedSequences),
       "a PRE-PREPARE alone is not a certificate; it may have reached no other replica (section 4.4)"
     )
-    let committed = slots.filter { Milestone.committed.isReached($0.sequence, at: replica) }
-    draft.add(choiceText(committed.map(\.sequence)), .uncommittedIsDropped)
-    draft.add(
-      choiceText(proved.filter { $0 > replica.lastExecuted }),
+    let committedSlots = slots.filter { Milestone.committed.isReached($0.sequence, at: replica) }
+    draft.addWrongAnswer(choiceText(committedSlots.map(\.sequence)), .uncommittedIsDropped)
+    draft.addWrongAnswer(
+      choiceText(preparedSequences.filter { $0 > replica.lastExecuted }),
       "P includes executed requests above the low watermark, "
         + "because other replicas may lack them (section 4.4)")
-    if !proved.isEmpty { draft.add(choiceText([]), .uncommittedIsDropped) }
+    if !preparedSequences.isEmpty { draft.addWrongAnswer(choiceText([]), .uncommittedIsDropped) }
     return draft
   }
 
   /// Asks which PRE-PREPAREs (the set O) a NEW-VIEW contains.
   ///
   /// The answer is found by making a quorum of replicas time out in a copy of the simulation.
-  func proposals(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func newViewPrePreparesQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     // With MACs, O is computed by other rules, because one replica's claim to have prepared is not
     // enough.
     guard !settings.usesMACs else { return nil }
     var candidates = correctReplicas.filter(\.isActive).map(\.id)
     while candidates.count > cluster.quorum {
-      candidates.remove(at: randomSource.below(candidates.count))
+      candidates.remove(at: randomSource.integerBelow(candidates.count))
     }
     guard candidates.count == cluster.quorum, cluster.replicaCount == 4 else { return nil }
     var trialWorld = world
-    let changes = candidates.compactMap { viewChange(of: $0, in: &trialWorld) }
-    guard changes.count == cluster.quorum, Set(changes.map(\.view)).count == 1 else { return nil }
-    let selection = Selection(from: changes, rulesOff: [])
+    let viewChanges = candidates.compactMap { viewChange(of: $0, in: &trialWorld) }
+    guard viewChanges.count == cluster.quorum, Set(viewChanges.map(\.view)).count == 1 else {
+      return nil
+    }
+    let selection = Selection(from: viewChanges, rulesOff: [])
     guard !selection.rows.isEmpty, selection.rows.count <= 4 else { return nil }
     let trialFormatter = trialWorld.formatter
     func proposalsText(_ rows: [(SequenceNumber, Digest)]) -> String {
@@ -129,24 +135,24 @@ extension QuestionGenerator {
     }
     // If two certificates for one sequence number conflict, the higher view wins, so the question
     // must show views.
-    let certificates = changes.flatMap(\.prepared)
-    let isDisputed = certificates.contains { certificate in
+    let certificates = viewChanges.flatMap(\.prepared)
+    let hasConflictingCertificates = certificates.contains { certificate in
       certificates.contains {
         $0.sequence == certificate.sequence && $0.digest != certificate.digest
       }
     }
-    let given = changes.map { change in
+    let viewChangeDescriptions = viewChanges.map { change in
       let proofs = change.prepared.map {
-        "\($0.sequence.number):\(trialFormatter.name(of: $0.digest))\(isDisputed ? " (view \($0.view.name))" : "")"
+        "\($0.sequence.number):\(trialFormatter.name(of: $0.digest))\(hasConflictingCertificates ? " (view \($0.view.name))" : "")"
       }
       return "\(change.replica) has checkpoint \(change.stable.sequence.number) and P = "
         + (proofs.isEmpty ? "empty" : proofs.joined(separator: " "))
     }
     let rows = selection.rows.map { ($0.sequence, $0.digest) }
     var draft = QuestionDraft(
-      subject: QuizSubject(others: candidates),
+      subject: QuizSubject(otherReplicas: candidates),
       premise:
-        "Three replicas send VIEW-CHANGE (P lists prepared seq:request pairs). \(given.joined(separator: ". ")).",
+        "Three replicas send VIEW-CHANGE (P lists prepared seq:request pairs). \(viewChangeDescriptions.joined(separator: ". ")).",
       text: "What is O, the set of PRE-PREPAREs in the NEW-VIEW?",
       correctAnswer: proposalsText(rows),
       reasons: [
@@ -154,49 +160,51 @@ extension QuestionGenerator {
           + "the highest prepared sequence number (max-s = \(selection.maxS.number)). "
           + "One certificate is enough, and gaps get null requests (section 4.4)"
       ])
-    let widelyPrepared = selection.rows.filter { row in
+    let rowsPreparedByWeakQuorum = selection.rows.filter { row in
       if case .proof(_, let holders) = row.reason {
         holders.count > cluster.faultsTolerated
       } else {
         false
       }
     }
-    draft.add(proposalsText(widelyPrepared.map { ($0.sequence, $0.digest) }), .uncommittedIsDropped)
-    draft.add(
+    draft.addWrongAnswer(
+      proposalsText(rowsPreparedByWeakQuorum.map { ($0.sequence, $0.digest) }),
+      .uncommittedIsDropped)
+    draft.addWrongAnswer(
       proposalsText(rows.filter { $0.1 != Batch.null.digest }),
       "a gap would block execution forever, so it gets a null request (section 4.4)")
-    let lowest = changes.map(\.stable.sequence).min() ?? selection.minS
-    var union: [(SequenceNumber, Digest)] = []
-    for proof in certificates.filter({ $0.sequence > lowest }).sorted(by: {
+    let lowestCheckpoint = viewChanges.map(\.stable.sequence).min() ?? selection.minS
+    var allPreparedEntries: [(SequenceNumber, Digest)] = []
+    for proof in certificates.filter({ $0.sequence > lowestCheckpoint }).sorted(by: {
       $0.sequence < $1.sequence
     })
-    where !union.contains(where: { $0.0 == proof.sequence }) {
-      union.append((proof.sequence, proof.digest))
+    where !allPreparedEntries.contains(where: { $0.0 == proof.sequence }) {
+      allPreparedEntries.append((proof.sequence, proof.digest))
     }
-    draft.add(
-      proposalsText(union),
+    draft.addWrongAnswer(
+      proposalsText(allPreparedEntries),
       "O starts after the latest stable checkpoint in the VIEW-CHANGEs (section 4.4)")
     if let last = rows.last, last.1 != Batch.null.digest {
-      draft.add(
+      draft.addWrongAnswer(
         proposalsText(rows.dropLast() + [(last.0, Batch.null.digest)]), .uncommittedIsDropped)
     }
-    draft.add(
+    draft.addWrongAnswer(
       proposalsText(rows + [(selection.maxS.next, Batch.null.digest)]),
       "O ends at max-s = \(selection.maxS.number), the highest prepared sequence number (section 4.4)"
     )
-    draft.add("empty", .uncommittedIsDropped)
+    draft.addWrongAnswer("empty", .uncommittedIsDropped)
     return draft
   }
 
   /// Asks which replica sends the NEW-VIEW: only the primary of the new view (§4.4).
-  func newView(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func newViewSenderQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard settings.primaries == .inTurn else { return nil }
     let currentView = correctReplicas.map(\.view).max() ?? View(0)
-    let view = View(currentView.number + 1 + randomSource.below(cluster.replicaCount))
+    let view = View(currentView.number + 1 + randomSource.integerBelow(cluster.replicaCount))
     let leader = settings.primary(of: view)
-    let others = correctReplicas.filter { $0.id != leader }
-    guard !others.isEmpty else { return nil }
-    let replica = randomSource.element(of: others)
+    let backups = correctReplicas.filter { $0.id != leader }
+    guard !backups.isEmpty else { return nil }
+    let replica = randomSource.element(of: backups)
     var draft = QuestionDraft(
       subject: QuizSubject(replica: replica.id, view: view),
       premise: "There are \(cluster.replicaCount) replicas.",
@@ -207,38 +215,39 @@ extension QuestionGenerator {
         "the primary of view v, replica v mod n, sends the NEW-VIEW, "
           + "and \(replica.id) checks its contents (section 4.4)"
       ])
-    draft.add("from 2f + 1 replicas", .newViewIsVotedOn)
-    draft.add("from f + 1 replicas", .newViewIsVotedOn)
+    draft.addWrongAnswer("from 2f + 1 replicas", .newViewIsVotedOn)
+    draft.addWrongAnswer("from f + 1 replicas", .newViewIsVotedOn)
     let previousPrimary = settings.primary(of: View(view.number - 1))
-    draft.add(
+    draft.addWrongAnswer(
       "from \(previousPrimary) alone", "\(previousPrimary) is the primary of the previous view")
     return draft
   }
 
   /// Asks whether a replica joins a view change, found by delivering VIEW-CHANGEs in a copy of the
   /// simulation (§4.5.2).
-  func joiningViewChange(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    let active = correctReplicas.filter {
+  func joinViewChangeQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
+    let activeReplicas = correctReplicas.filter {
       $0.isActive && $0.transfer == nil && $0.viewChanges.isEmpty
     }
-    guard let view = active.first?.view, active.allSatisfy({ $0.view == view }),
-      active.count > cluster.weakQuorum, world.pbftReplicas.allSatisfy({ $0.view <= view })
+    guard let view = activeReplicas.first?.view, activeReplicas.allSatisfy({ $0.view == view }),
+      activeReplicas.count > cluster.weakQuorum, world.pbftReplicas.allSatisfy({ $0.view <= view })
     else { return nil }
-    var others = active.map(\.id)
-    let recipient = others.remove(at: randomSource.below(others.count))
+    var remainingReplicas = activeReplicas.map(\.id)
+    let recipient = remainingReplicas.remove(at: randomSource.integerBelow(remainingReplicas.count))
     // Skip the primary of the next view, which does more than join the view change.
     guard settings.primary(of: View(view.number + 1)) != recipient else { return nil }
-    let count = randomSource.number(1...min(cluster.weakQuorum, others.count))
+    let senderCount = randomSource.number(1...min(cluster.weakQuorum, remainingReplicas.count))
     var trialWorld = world
     var senders: [ReplicaID] = []
-    for _ in 0..<count {
-      let sender = others.remove(at: randomSource.below(others.count))
-      let sentBefore = trialWorld.copiesSent
+    for _ in 0..<senderCount {
+      let sender = remainingReplicas.remove(at: randomSource.integerBelow(remainingReplicas.count))
+      let previousMessageCount = trialWorld.copiesSent
       guard viewChange(of: sender, in: &trialWorld) != nil else { return nil }
-      let copy = trialWorld.inFlight.first {
-        $0.id > sentBefore && $0.to == .replica(recipient) && $0.message.kind == .viewChange
+      let envelope = trialWorld.inFlight.first {
+        $0.id > previousMessageCount && $0.to == .replica(recipient)
+          && $0.message.kind == .viewChange
       }
-      guard let copy, (try? trialWorld.perform(.deliver(.number(copy.id)))) != nil else {
+      guard let envelope, (try? trialWorld.perform(.deliver(.number(envelope.id)))) != nil else {
         return nil
       }
       // The recipient rejects a VIEW-CHANGE whose MAC uses an outdated key.
@@ -250,30 +259,33 @@ extension QuestionGenerator {
       senders.append(sender)
     }
     let hasJoined = trialWorld.summary(of: recipient).view > view
-    let next = view.number + 1
-    let texts = ["it stays in view \(view.name)", "it also sends VIEW-CHANGE for view \(next)"]
+    let nextViewNumber = view.number + 1
+    let choiceTexts = [
+      "it stays in view \(view.name)", "it also sends VIEW-CHANGE for view \(nextViewNumber)",
+    ]
     var draft = QuestionDraft(
-      subject: QuizSubject(replica: recipient, view: View(next), others: senders.sorted()),
+      subject: QuizSubject(
+        replica: recipient, view: View(nextViewNumber), otherReplicas: senders.sorted()),
       premise:
         "All \(cluster.replicaCount) replicas are in view \(view.name), and \(recipient) is running normally.",
       text:
-        "\(recipient) receives VIEW-CHANGE for view \(next) from \(list(senders)). What does \(recipient) do?",
-      correctAnswer: texts[hasJoined ? 1 : 0],
+        "\(recipient) receives VIEW-CHANGE for view \(nextViewNumber) from \(list(senders)). What does \(recipient) do?",
+      correctAnswer: choiceTexts[hasJoined ? 1 : 0],
       reasons: [
         hasJoined
           ? "f + 1 = \(cluster.weakQuorum) senders include a correct replica, so \(recipient) joins the view change (section 4.5.2)"
           : "up to f = \(cluster.faultsTolerated) may be faulty, so \(recipient) waits for f + 1 VIEW-CHANGEs (section 4.5.2)"
       ])
     if hasJoined {
-      draft.add(
-        texts[0],
+      draft.addWrongAnswer(
+        choiceTexts[0],
         "f + 1 = \(cluster.weakQuorum) VIEW-CHANGEs show that a correct replica's timer expired (section 4.5.2)"
       )
     } else {
-      draft.add(texts[1], .oneViewChangeIsEnough)
+      draft.addWrongAnswer(choiceTexts[1], .oneViewChangeIsEnough)
     }
-    draft.add(
-      "it enters view \(next)",
+    draft.addWrongAnswer(
+      "it enters view \(nextViewNumber)",
       "a backup enters a view only when it accepts the NEW-VIEW (section 4.4)")
     return draft
   }

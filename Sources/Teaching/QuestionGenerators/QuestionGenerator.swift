@@ -19,15 +19,17 @@ struct QuestionGenerator {
   var settings: Settings { world.settings }
 
   /// The non-faulty replicas, which are the ones that questions ask about.
-  var correctReplicas: [Replica] { world.correct.compactMap(world.pbft) }
+  var correctReplicas: [Replica] { world.correctReplicas.compactMap(world.pbft) }
 
   /// Picks a random correct replica and one of its log slots that satisfy `isWanted`.
   func randomSlot(
     _ randomSource: inout RandomSource, where isWanted: (Replica, SlotSummary) -> Bool
   ) -> (replica: Replica, slot: SlotSummary)? {
     let candidates = correctReplicas.flatMap { replica in
-      world.slotsInUse(at: replica).filter { $0.sequence > replica.low && isWanted(replica, $0) }
-        .map { (replica, $0) }
+      world.slotsInUse(at: replica).filter {
+        $0.sequence > replica.lowWatermark && isWanted(replica, $0)
+      }
+      .map { (replica, $0) }
     }
     return candidates.isEmpty ? nil : randomSource.element(of: candidates)
   }
@@ -41,27 +43,27 @@ struct QuestionGenerator {
 
   /// Describes the PRE-PREPARE and the matching votes that a replica has for a sequence number.
   func slotDescription(_ replica: Replica, _ slot: SlotSummary) -> String {
-    let proposal =
+    let prePrepareText =
       slot.prePrepare.map { "\($0.replica)'s PRE-PREPARE for \(name($0.digest))" }
       ?? "no PRE-PREPARE"
     func votes(_ votes: [SlotSummary.Vote], _ kind: String) -> String {
-      let matching = votes.filter(slot.matches).map(\.replica)
-      if matching.isEmpty { return "no matching \(kind)s" }
-      let noun: String = matching.count == 1 ? "a matching \(kind)" : "matching \(kind)s"
-      return "\(noun) from \(list(matching))"
+      let matchingVoters = votes.filter(slot.matches).map(\.replica)
+      if matchingVoters.isEmpty { return "no matching \(kind)s" }
+      let noun: String = matchingVoters.count == 1 ? "a matching \(kind)" : "matching \(kind)s"
+      return "\(noun) from \(list(matchingVoters))"
     }
     return
       "There are \(cluster.replicaCount) replicas, and \(replica.id) is in view \(replica.view.name). "
-      + "For \(slot.sequence.label) it has \(proposal), "
+      + "For \(slot.sequence.label) it has \(prePrepareText), "
       + "\(votes(slot.prepareVotes, "PREPARE")), and \(votes(slot.commitVotes, "COMMIT"))."
   }
 
   /// Finds another correct replica for which `value` differs, to use its value as a wrong answer.
   func differingReplica<Value: Equatable>(
-    than subject: Replica, _ value: (Replica) -> Value?
+    than questionReplica: Replica, _ value: (Replica) -> Value?
   ) -> (id: ReplicaID, value: Value)? {
-    let subjectValue = value(subject)
-    for replica in correctReplicas where replica.id != subject.id {
+    let subjectValue = value(questionReplica)
+    for replica in correctReplicas where replica.id != questionReplica.id {
       if let otherValue = value(replica), otherValue != subjectValue {
         return (replica.id, otherValue)
       }

@@ -1,20 +1,22 @@
 /// A common false belief about PBFT.
 ///
-/// A student who picks a wrong quiz answer based on this belief is shown its `feedback`.
-package enum Misconception: String, Hashable, Sendable, CaseIterable {
-  case primaryPrepares, onePrepareMore, phasesAddUp, preparedIsDecided, conflictChangesView
+/// A student who picks a wrong quiz answer based on this belief is shown its `remark`.
+package enum Misconception: Hashable, Sendable, CaseIterable {
+  case primaryPrepares, preparedNeedsExtraPrepare, preparesCountAsCommits, preparedIsDecided,
+    conflictChangesView
   case oneViewChangeIsEnough, newViewIsVotedOn, uncommittedIsDropped, executedTwice
-  case weakCheckpoint, clientsQuorumInside, safetyNeedsClocks, primaryIsElected, majority
-  case timeoutsCatchAll
+  case weakCheckpoint, weakQuorumSufficesForReplicas, safetyNeedsClocks, primaryIsElected,
+    majorityIsEnough
+  case timeoutsDetectAllFaults
 
   /// The feedback that corrects the misconception.
-  package var remark: String {
+  package var feedback: String {
     switch self {
     case .primaryPrepares:
       "the primary sends no PREPARE, because its PRE-PREPARE is its vote (section 4.2)"
-    case .onePrepareMore:
+    case .preparedNeedsExtraPrepare:
       "2f PREPAREs are enough, because the PRE-PREPARE is the primary's vote (section 4.2)"
-    case .phasesAddUp: "PREPAREs and COMMITs are counted separately (section 4.2)"
+    case .preparesCountAsCommits: "PREPAREs and COMMITs are counted separately (section 4.2)"
     case .preparedIsDecided:
       "prepared fixes the order only within one view; "
         + "a request is decided once 2f + 1 replicas have prepared it (section 4.2)"
@@ -32,15 +34,15 @@ package enum Misconception: String, Hashable, Sendable, CaseIterable {
       "replicas agree on the request again but do not execute it again (section 4.4)"
     case .weakCheckpoint:
       "f + 1 matching CHECKPOINTs guarantee only one correct replica with the state (section 4.3)"
-    case .clientsQuorumInside:
+    case .weakQuorumSufficesForReplicas:
       "f + 1 is enough for a client, which needs one correct reply. "
         + "Replicas need 2f + 1, so that any two quorums share a correct replica (section 4.2)"
     case .safetyNeedsClocks: "safety does not depend on timing; only liveness does (section 3)"
     case .primaryIsElected:
       "there is no election; the view number determines the primary (section 4)"
-    case .majority:
+    case .majorityIsEnough:
       "a correct majority is not enough for Byzantine faults; PBFT needs n = 3f + 1 (section 3)"
-    case .timeoutsCatchAll:
+    case .timeoutsDetectAllFaults:
       "timers cannot detect a faulty replica that responds in time (section 4.4)"
     }
   }

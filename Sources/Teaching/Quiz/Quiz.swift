@@ -10,7 +10,7 @@ package struct Quiz: Sendable {
   /// The kinds of questions to generate.
   private let kinds: [QuizKind]
   /// The kinds of the most recent questions, kept so that no kind repeats too soon.
-  private var recent: [QuizKind] = []
+  private var recentKinds: [QuizKind] = []
 
   package init(seed: UInt64, kinds: [QuizKind] = QuizKind.allCases) {
     randomSource = RandomSource(seed)
@@ -34,14 +34,14 @@ package struct Quiz: Sendable {
   /// applies.
   package mutating func next(about world: World) -> QuizItem? {
     guard Self.unavailableReason(in: world) == nil else { return nil }
-    var candidates = kinds.filter { !recent.contains($0) }
-    var fallbackKinds = recent.filter(kinds.contains)
+    var candidates = kinds.filter { !recentKinds.contains($0) }
+    var fallbackKinds = recentKinds.filter(kinds.contains)
     while !candidates.isEmpty || !fallbackKinds.isEmpty {
       if candidates.isEmpty { (candidates, fallbackKinds) = (fallbackKinds, []) }
-      let kind = candidates.remove(at: randomSource.below(candidates.count))
+      let kind = candidates.remove(at: randomSource.integerBelow(candidates.count))
       guard let item = kind.item(world, &randomSource) else { continue }
-      recent.append(kind)
-      if recent.count > kinds.count / 2 { recent.removeFirst() }
+      recentKinds.append(kind)
+      if recentKinds.count > kinds.count / 2 { recentKinds.removeFirst() }
       return item
     }
     return nil
@@ -58,19 +58,19 @@ package struct Quiz: Sendable {
   package mutating func items(
     _ count: Int, about history: History, patience: Int = Quiz.maxConsecutiveMisses
   ) -> [QuizItem] {
-    var (items, misses, missesInARow): ([QuizItem], Int, Int) = ([], 0, 0)
-    while items.count < count, misses < count + 20 || missesInARow < patience {
+    var (items, missCount, consecutiveMissCount): ([QuizItem], Int, Int) = ([], 0, 0)
+    while items.count < count, missCount < count + 20 || consecutiveMissCount < patience {
       var historyAtStep = history
-      historyAtStep.seek(randomSource.below(history.end + 1))
+      historyAtStep.seek(randomSource.integerBelow(history.end + 1))
       guard let item = next(about: historyAtStep.world),
         !items.contains(where: { $0.question.text == item.question.text })
       else {
-        misses += 1
-        missesInARow += 1
+        missCount += 1
+        consecutiveMissCount += 1
         continue
       }
       items.append(item)
-      missesInARow = 0
+      consecutiveMissCount = 0
     }
     return items
   }

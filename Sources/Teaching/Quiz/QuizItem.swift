@@ -25,12 +25,12 @@ package struct QuizSubject: Hashable, Sendable {
   package var view: View?
   package var client: ClientID?
   /// The number of replicas in the cluster that the question describes.
-  package var size: Int?
+  package var clusterSize: Int?
   /// The other replicas that the question mentions, sorted by ID.
-  package var others: [ReplicaID] = []
+  package var otherReplicas: [ReplicaID] = []
   /// The IDs of the in-flight messages that are offered as choices, in the order of the choices.
-  package var messages: [Int] = []
-  package var message: Message.Kind?
+  package var messageIDs: [Int] = []
+  package var messageKind: Message.Kind?
 }
 
 /// A quiz question under construction.
@@ -46,34 +46,40 @@ struct QuestionDraft {
   var wrongAnswers: [(text: String, remark: String)] = []
   var reasons: [String] = []
 
-  mutating func add(_ text: String, _ misconception: Misconception) {
-    wrongAnswers.append((text, misconception.remark))
+  mutating func addWrongAnswer(_ text: String, _ misconception: Misconception) {
+    wrongAnswers.append((text, misconception.feedback))
   }
 
-  mutating func add(_ text: String, _ remark: String) { wrongAnswers.append((text, remark)) }
+  mutating func addWrongAnswer(_ text: String, _ feedback: String) {
+    wrongAnswers.append((text, feedback))
+  }
 
   /// Builds the question with the correct choice at a random position; nil if there is no distinct
   /// wrong answer.
   func item(_ kind: QuizKind, _ randomSource: inout RandomSource) -> QuizItem? {
     var choices: [(text: String, remark: String?, message: Int?)] = []
-    for (index, wrong) in wrongAnswers.enumerated()
-    where wrong.text != correctAnswer && !choices.contains(where: { $0.text == wrong.text }) {
-      let message = subject.messages.indices.contains(index + 1) ? subject.messages[index + 1] : nil
-      choices.append((wrong.text, wrong.remark, message))
+    for (index, wrongAnswer) in wrongAnswers.enumerated()
+    where wrongAnswer.text != correctAnswer
+      && !choices.contains(where: { $0.text == wrongAnswer.text })
+    {
+      let messageID =
+        subject.messageIDs.indices.contains(index + 1) ? subject.messageIDs[index + 1] : nil
+      choices.append((wrongAnswer.text, wrongAnswer.remark, messageID))
     }
     guard !choices.isEmpty else { return nil }
     choices = Array(choices.prefix(3))
     choices.insert(
-      (correctAnswer, nil, subject.messages.first), at: randomSource.below(choices.count + 1))
+      (correctAnswer, nil, subject.messageIDs.first),
+      at: randomSource.integerBelow(choices.count + 1))
     var subject = subject
-    subject.messages = choices.compactMap(\.message)
+    subject.messageIDs = choices.compactMap(\.message)
     let correctIndex = choices.firstIndex { $0.remark == nil } ?? 0
     return QuizItem(
       kind: kind,
       question: Question(
         premise.isEmpty ? text : "\(premise) \(text)", choices: choices.map(\.text)),
       solution: Solution(
-        correctChoices: [correctIndex], remarks: choices.map(\.remark), because: reasons),
+        correctChoices: [correctIndex], choiceFeedback: choices.map(\.remark), because: reasons),
       subject: subject)
   }
 }

@@ -12,8 +12,8 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
   case executes, refusal, window
   case replies, retry
   case checkpoint
-  case prepared = "p-set"
-  case proposals = "o-set"
+  case preparedSet = "p-set"
+  case newViewPrePrepares = "o-set"
   case newView = "new-view"
   /// Asks whether a replica joins a view change.
   case joins
@@ -21,7 +21,7 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
   case losing
 
   /// The name of the kind, as typed after `--kind`.
-  package var word: String { rawValue }
+  package var keyword: String { rawValue }
 
   /// A short description of what this kind of question asks.
   package var title: String {
@@ -39,8 +39,8 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
     case .replies: "how many replies a client still needs"
     case .retry: "what a client does when it gets no reply"
     case .checkpoint: "when a replica may discard log entries"
-    case .prepared: "which prepared certificates a VIEW-CHANGE carries"
-    case .proposals: "what a NEW-VIEW proposes"
+    case .preparedSet: "which prepared certificates a VIEW-CHANGE carries"
+    case .newViewPrePrepares: "what a NEW-VIEW proposes"
     case .newView: "which replica sends the NEW-VIEW"
     case .joins: "when a replica joins a view change"
     case .losing: "what happens when replicas crash"
@@ -61,8 +61,8 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
     case .replies: .replies
     case .retry: .retransmission
     case .checkpoint: .checkpoints
-    case .prepared: .viewChange
-    case .proposals: .newView
+    case .preparedSet: .viewChange
+    case .newViewPrePrepares: .newView
     case .newView: .newViewChecks
     case .joins: .viewChangeTriggers
     case .losing: .tolerance
@@ -74,24 +74,24 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
     let generator = QuestionGenerator(world)
     let draft: QuestionDraft? =
       switch self {
-      case .tolerance: generator.tolerance(&randomSource)
-      case .overlap: generator.overlap(&randomSource)
-      case .messages: generator.messageCount(&randomSource)
-      case .leader: generator.leader(&randomSource)
-      case .phase: generator.phase(&randomSource)
-      case .missingPrepares: generator.missingVotes(.prepare, &randomSource)
-      case .missingCommits: generator.missingVotes(.commit, &randomSource)
-      case .executes: generator.executionTrigger(&randomSource)
-      case .refusal: generator.rejectingRule(&randomSource)
-      case .window: generator.window(&randomSource)
-      case .replies: generator.replies(&randomSource)
-      case .retry: generator.retry(&randomSource)
-      case .checkpoint: generator.checkpoint(&randomSource)
-      case .prepared: generator.prepared(&randomSource)
-      case .proposals: generator.proposals(&randomSource)
-      case .newView: generator.newView(&randomSource)
-      case .joins: generator.joiningViewChange(&randomSource)
-      case .losing: generator.crashOutcome(&randomSource)
+      case .tolerance: generator.faultToleranceQuestion(&randomSource)
+      case .overlap: generator.quorumOverlapQuestion(&randomSource)
+      case .messages: generator.messageCountQuestion(&randomSource)
+      case .leader: generator.primaryQuestion(&randomSource)
+      case .phase: generator.phaseQuestion(&randomSource)
+      case .missingPrepares: generator.missingVotesQuestion(.prepare, &randomSource)
+      case .missingCommits: generator.missingVotesQuestion(.commit, &randomSource)
+      case .executes: generator.executionTriggerQuestion(&randomSource)
+      case .refusal: generator.rejectingRuleQuestion(&randomSource)
+      case .window: generator.watermarkQuestion(&randomSource)
+      case .replies: generator.missingRepliesQuestion(&randomSource)
+      case .retry: generator.clientRetryQuestion(&randomSource)
+      case .checkpoint: generator.checkpointQuestion(&randomSource)
+      case .preparedSet: generator.preparedSetQuestion(&randomSource)
+      case .newViewPrePrepares: generator.newViewPrePreparesQuestion(&randomSource)
+      case .newView: generator.newViewSenderQuestion(&randomSource)
+      case .joins: generator.joinViewChangeQuestion(&randomSource)
+      case .losing: generator.crashOutcomeQuestion(&randomSource)
       }
     return draft?.item(self, &randomSource)
   }

@@ -11,8 +11,10 @@ extension QuizSheet {
       lines.append(
         "::\(name(itemIndex, item)):: \(item.question.text.escapedForGIFT) {")
       for (choiceIndex, choice) in item.question.choices.enumerated() {
-        let mark = choiceIndex == item.correctIndex ? "=" : "~"
-        lines.append("  \(mark)\(choice.escapedForGIFT)#\(item.remark(choiceIndex).escapedForGIFT)")
+        let correctnessMarker = choiceIndex == item.correctIndex ? "=" : "~"
+        lines.append(
+          "  \(correctnessMarker)\(choice.escapedForGIFT)#\(item.feedback(choiceIndex).escapedForGIFT)"
+        )
       }
       lines.append("}")
       lines.append("")
@@ -22,14 +24,16 @@ extension QuizSheet {
 
   /// Returns a question's name in a question bank; the name has only digits, letters, hyphens and a
   /// space.
-  func name(_ itemIndex: Int, _ item: QuizItem) -> String { "\(itemIndex + 1) \(item.kind.word)" }
+  func name(_ itemIndex: Int, _ item: QuizItem) -> String {
+    "\(itemIndex + 1) \(item.kind.keyword)"
+  }
 
   /// The questions in Moodle XML, as specified at docs.moodle.org/en/Moodle_XML_format.
   var moodle: String {
-    func text(_ tag: String, _ text: String, _ attributes: String = " format=\"plain_text\"")
+    func text(_ tagName: String, _ text: String, _ attributes: String = " format=\"plain_text\"")
       -> String
     {
-      "<\(tag)\(attributes)><text>\(text.escapedForXML)</text></\(tag)>"
+      "<\(tagName)\(attributes)><text>\(text.escapedForXML)</text></\(tagName)>"
     }
     var lines = ["<?xml version=\"1.0\" encoding=\"UTF-8\"?>", "<quiz>"]
     for (itemIndex, item) in items.enumerated() {
@@ -46,7 +50,7 @@ extension QuizSheet {
           " fraction=\"\(choiceIndex == item.correctIndex ? 100 : 0)\" format=\"plain_text\""
         lines.append(
           "    <answer\(attributes)><text>\(choice.escapedForXML)</text>"
-            + text("feedback", item.remark(choiceIndex)) + "</answer>")
+            + text("feedback", item.feedback(choiceIndex)) + "</answer>")
       }
       lines.append("  </question>")
     }

@@ -27,7 +27,7 @@ extension QuizSheet {
       "<li><p>\(item.question.text.escapedForXML)</p><ol type=\"a\">"
         + item.question.choices.map { "<li>\($0.escapedForXML)</li>" }.joined() + "</ol></li>"
     }
-    let key =
+    let answerKeyLines =
       hasAnswerKey
       ? ["<section class=\"key\"><h2>Key</h2><ol>"]
         + items.map {
@@ -38,7 +38,7 @@ extension QuizSheet {
         "<!DOCTYPE html>", "<html lang=\"en\"><head><meta charset=\"utf-8\">",
         "<title>\(title.escapedForXML)</title>", "<style>\(Self.style)</style></head><body>",
         "<h1>\(title.escapedForXML)</h1>", "<p class=\"name\">Name:</p>", "<ol>",
-      ] + questions + ["</ol>"] + key + ["</body></html>", ""]).joined(separator: "\n")
+      ] + questions + ["</ol>"] + answerKeyLines + ["</body></html>", ""]).joined(separator: "\n")
   }
 
   private static let style = """

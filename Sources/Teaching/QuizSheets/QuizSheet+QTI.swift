@@ -4,18 +4,21 @@ internal import Scenarios
 /// Export in the IMS QTI 2.1 quiz format, which consists of one file for each question, a file that
 /// lists them, and a manifest.
 extension QuizSheet {
-  var qti: [File] {
-    let items = items.enumerated().map { number, item in
-      File(name: "item-\(number + 1).xml", text: qti(item, number + 1))
+  var qtiFiles: [File] {
+    let items = items.enumerated().map { index, item in
+      File(name: "item-\(index + 1).xml", text: qtiItemXML(item, index + 1))
     }
-    return [File(name: "imsmanifest.xml", text: manifest), File(name: "test.xml", text: test)]
+    return [
+      File(name: "imsmanifest.xml", text: manifest),
+      File(name: "test.xml", text: assessmentTestXML),
+    ]
       + items
   }
 
   private static let xmlDeclaration = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>"
   private static let namespace = "http://www.imsglobal.org/xsd/imsqti_v2p1"
 
-  private func qti(_ item: QuizItem, _ number: Int) -> String {
+  private func qtiItemXML(_ item: QuizItem, _ number: Int) -> String {
     let choices = item.question.choices.enumerated().map { index, choice in
       "      <simpleChoice identifier=\"\(Self.letter(index))\">\(choice.escapedForXML)</simpleChoice>"
     }
@@ -36,7 +39,7 @@ extension QuizSheet {
     lines += ["    </choiceInteraction>", "  </itemBody>"]
     lines += Self.responseProcessing(item)
     for index in item.question.choices.indices where index != item.correctIndex {
-      lines.append(Self.feedback("feedback-\(Self.letter(index))", item.remark(index)))
+      lines.append(Self.feedback("feedback-\(Self.letter(index))", item.feedback(index)))
     }
     lines += [Self.feedback("general", item.reason), "</assessmentItem>", ""]
     return lines.joined(separator: "\n")
@@ -49,11 +52,11 @@ extension QuizSheet {
   /// only through a condition that names the choice and adds to `FEEDBACK`. It finds the
   /// explanation by the identifier `general`.
   private static func responseProcessing(_ item: QuizItem) -> [String] {
-    func show(_ identifier: String) -> String {
+    func showFeedbackXML(_ identifier: String) -> String {
       "<setOutcomeValue identifier=\"FEEDBACK\"><multiple><variable identifier=\"FEEDBACK\"/>"
         + "<baseValue baseType=\"identifier\">\(identifier)</baseValue></multiple></setOutcomeValue>"
     }
-    let score: String =
+    let setScoreXML: String =
       "<setOutcomeValue identifier=\"SCORE\"><baseValue baseType=\"float\">1</baseValue></setOutcomeValue>"
     var lines: [String] = ["  <responseProcessing>"]
     for index in item.question.choices.indices {
@@ -61,11 +64,13 @@ extension QuizSheet {
         "    <responseCondition><responseIf>",
         "      <match><variable identifier=\"RESPONSE\"/>"
           + "<baseValue baseType=\"identifier\">\(letter(index))</baseValue></match>",
-        "      " + (index == item.correctIndex ? score : show("feedback-\(letter(index))")),
+        "      "
+          + (index == item.correctIndex
+            ? setScoreXML : showFeedbackXML("feedback-\(letter(index))")),
         "    </responseIf></responseCondition>",
       ]
     }
-    return lines + ["    " + show("general"), "  </responseProcessing>"]
+    return lines + ["    " + showFeedbackXML("general"), "  </responseProcessing>"]
   }
 
   private static func feedback(_ identifier: String, _ text: String) -> String {
@@ -73,7 +78,7 @@ extension QuizSheet {
       + "<p>\(text.escapedForXML)</p></modalFeedback>"
   }
 
-  private var test: String {
+  private var assessmentTestXML: String {
     let items = items.indices.map {
       "      <assessmentItemRef identifier=\"item-\($0 + 1)\" href=\"item-\($0 + 1).xml\"/>"
     }

@@ -35,7 +35,7 @@ package struct QuizSheet: Sendable {
     switch format {
     case .gift: [File(name: "questions.gift", text: gift)]
     case .moodle: [File(name: "questions.xml", text: moodle)]
-    case .qti: qti
+    case .qti: qtiFiles
     case .markdown: [File(name: "questions.md", text: markdown)]
     case .html: [File(name: "questions.html", text: html)]
     }
@@ -58,5 +58,5 @@ extension QuizItem {
   /// Why the answer is right, in one line.
   var reason: String { solution.reasons.joined(separator: "; ") }
 
-  func remark(_ choiceIndex: Int) -> String { solution.remarks[choiceIndex] ?? reason }
+  func feedback(_ choiceIndex: Int) -> String { solution.choiceFeedback[choiceIndex] ?? reason }
 }

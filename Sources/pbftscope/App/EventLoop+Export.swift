@@ -12,7 +12,7 @@ extension EventLoop {
     let resolvedPath: String = SessionFile.absolutePath(of: path)
     let name: String = model.openFile.map(runName) ?? "A run of \(model.world.protocolName)"
     do {
-      try OutputFile.requireFreeOrExported(resolvedPath)
+      try OutputFile.requireSafeToOverwrite(resolvedPath)
       let file: OutputFile = try OutputFile(resolvedPath)
       let exporter: RunExporter = RunExporter(
         model.history, lesson: model.lesson, name: name, options: options)
@@ -20,9 +20,9 @@ extension EventLoop {
       file.write(result.text)
       try file.finish()
       model.showNotice(
-        "exported: \(path), \(result.contents)" + (result.remark.map { "; \($0)" } ?? ""))
+        "exported: \(path), \(result.summary)" + (result.warning.map { "; \($0)" } ?? ""))
     } catch {
-      model.showFileError((error as? FileError)?.line ?? "\(error)")
+      model.showFileError((error as? FileError)?.message ?? "\(error)")
     }
   }
 }

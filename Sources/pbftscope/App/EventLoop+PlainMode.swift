@@ -24,7 +24,7 @@ extension EventLoop {
     model.display.isPlainMode = true
     _ = model.update(.resize(Self.defaultScreenSize))
     let isInteractive = isatty(STDIN_FILENO) == 1
-    if isInteractive { model.pending.isStopped = InterruptHandler.isPending }
+    if isInteractive { model.pending.isInterruptRequested = InterruptHandler.isPending }
     var output = LineWriter()
     for problem in problems { output.write(problem) }
     model.printNotice { output.write($0) }
@@ -59,9 +59,9 @@ extension EventLoop {
     writeJournal()
     // Ctrl-C cuts the response short, unless it was pressed while the command ran and the response
     // has at most 100 lines.
-    let isShort = model.pending.isStopped() && responseLines.count <= 100
+    let printsDespiteInterrupt = model.pending.isInterruptRequested() && responseLines.count <= 100
     for line in responseLines {
-      if !isShort, model.pending.isStopped() {
+      if !printsDespiteInterrupt, model.pending.isInterruptRequested() {
         output.write("…")
         responseLines.suffix(2).forEach { output.write($0) }
         break
@@ -81,12 +81,12 @@ extension EventLoop {
   private mutating func finishSearch(report: (String) -> Void) {
     guard model.isWorking else { return }
     let start: ContinuousClock.Instant = ContinuousClock.now
-    var nextReport: Double = isatty(STDIN_FILENO) == 1 ? 1 : .infinity
+    var nextReportSeconds: Double = isatty(STDIN_FILENO) == 1 ? 1 : .infinity
     model.finishSearch(
       clock: { Duration(microseconds: Int(Bench.seconds(since: start) * 1e6)) },
       showProgress: { progress in
-        guard Bench.seconds(since: start) >= nextReport else { return }
-        nextReport += Self.secondsBetweenReports
+        guard Bench.seconds(since: start) >= nextReportSeconds else { return }
+        nextReportSeconds += Self.secondsBetweenReports
         StandardStreams.send("\(progress); Ctrl-C stops\n", on: STDOUT_FILENO)
       }, output: report)
   }
@@ -100,7 +100,7 @@ extension EventLoop {
     case .open(let path): open(path, by: InterruptHandler.read)
     case .startCluster(let configuration): startCluster(configuration)
     case .screenshot: saveScreenshot(of: Self.defaultScreenSize)
-    case .none, .redraw, .mouse, .quit: break
+    case .none, .redraw, .setMouseCapture, .quit: break
     }
   }
 }

@@ -19,7 +19,7 @@ struct EventLoop {
   /// The file that the program was started with, whose folder is searched for demos.
   private let launchFile: String?
   /// The maximum number of steps in a history.
-  let limit: Int
+  let maxSteps: Int
   /// The time at which the current long-running command started.
   private var workStart = ContinuousClock.now
   /// The time at which the last command finished, if it ran long enough to show progress.
@@ -27,25 +27,28 @@ struct EventLoop {
   /// The signal that asked the program to end while it was reading a file.
   private var quitReason: QuitReason?
   private var overwritableFiles: OverwritableFiles
-  private let folder: StateFolder?
-  private var solvedFile: SolvedFile?
+  private let stateFolder: StateFolder?
+  private var solvedExercisesFile: SolvedExercisesFile?
   /// The last saved screenshot as SVG, and the names of its files.
   var lastScreenshot: (svg: String, names: [String])?
 
   init(
-    _ model: Model, on scenario: Scenario, journal: Journal?, limit: Int, launchFile: String? = nil,
+    _ model: Model, on scenario: Scenario, journal: Journal?, maxSteps: Int,
+    launchFile: String? = nil,
     overwritableFiles: OverwritableFiles = OverwritableFiles()
   ) {
     self.launchFile = launchFile
     self.model = model
     self.scenario = scenario
     self.journal = journal
-    self.limit = limit
+    self.maxSteps = maxSteps
     self.overwritableFiles = overwritableFiles
-    folder = journal == nil ? nil : StateFolder()
-    solvedFile = folder.map { SolvedFile(in: $0) }
-    if let solvedFile { self.model.library.solved = solvedFile.solved }
-    if let problem = solvedFile?.problem { self.model.showFileError(problem) }
+    stateFolder = journal == nil ? nil : StateFolder()
+    solvedExercisesFile = stateFolder.map { SolvedExercisesFile(in: $0) }
+    if let solvedExercisesFile {
+      self.model.library.solvedExercises = solvedExercisesFile.solvedExercises
+    }
+    if let problem = solvedExercisesFile?.readError { self.model.showFileError(problem) }
   }
 
   /// Runs the full-screen interface until the user quits; a termination signal ends the process.
@@ -63,7 +66,7 @@ struct EventLoop {
       // An error message from this call is deferred until the terminal has been restored.
       flushJournal()
       console.close()
-      reason?.die()
+      reason?.terminateProcess()
     } catch {
       preferences.printProblems()
       throw fail(
@@ -86,23 +89,23 @@ struct EventLoop {
     let firstFrame = draw(model, console.size)
     // A local terminal has reported its background colour by this point, so the first frame gets
     // the right theme.
-    if let background = console.takeBackground() { _ = model.update(background) }
+    if let background = console.takeBackgroundReply() { _ = model.update(background) }
     console.present(firstFrame, theme: model.preferences.theme)
     loadDemoList()
     while true {
       let frameStart: ContinuousClock.Instant = ContinuousClock.now
       console.present(draw(model, console.size), theme: model.preferences.theme)
       // After a failed journal write, wake up every second to retry, even without input.
-      let retryInterval = journal?.problem == nil ? nil : 1_000
+      let retryInterval = journal?.lastWriteError == nil ? nil : 1_000
       // Subtract the drawing time from the tick interval, so that slow drawing does not slow down
       // playback.
       let drawingMicroseconds: Int = Int(frameStart.duration(to: .now) / .microseconds(1))
-      let wait =
+      let waitMilliseconds =
         model.tickInterval.map { max($0.microseconds - drawingMicroseconds, 0) / 1_000 }
         ?? retryInterval
       // Handle all pending input before drawing, so that a burst of key repeats costs only one
       // frame.
-      for input in console.wait(milliseconds: wait) {
+      for input in console.wait(milliseconds: waitMilliseconds) {
         // Ctrl-C cancels a running command; it quits the program only if no command is running.
         if case .quit(let reason) = input, reason != .interrupt || !model.isWorking {
           if reason == .interrupt, isLateInterrupt() { continue }
@@ -113,9 +116,11 @@ struct EventLoop {
         if !wasWorking { workStart = .now }
         if !perform(model.update(input), on: &console) { return quitReason }
         // Let a quick command finish before the next key is handled.
-        if !wasWorking, !continueWork(for: progressDelay, on: &console) { return quitReason }
+        if !wasWorking, !continueWork(for: progressDelayMilliseconds, on: &console) {
+          return quitReason
+        }
       }
-      if !continueWork(for: frameTime, on: &console) { return quitReason }
+      if !continueWork(for: workSliceMilliseconds, on: &console) { return quitReason }
       writeJournal()
     }
   }
@@ -135,9 +140,10 @@ struct EventLoop {
     func clock() -> PBFT.Duration {
       Duration(microseconds: Int(start.duration(to: .now) / .microseconds(1)))
     }
-    let limit = Duration(microseconds: clock().microseconds + milliseconds * 1_000)
-    let effect = model.proceed(until: limit, clock: clock)
-    workEnd = !model.isWorking && clock().microseconds > progressDelay * 1_000 ? .now : nil
+    let deadline = Duration(microseconds: clock().microseconds + milliseconds * 1_000)
+    let effect = model.proceed(until: deadline, clock: clock)
+    workEnd =
+      !model.isWorking && clock().microseconds > progressDelayMilliseconds * 1_000 ? .now : nil
     return perform(effect, on: &console)
   }
 
@@ -156,7 +162,7 @@ struct EventLoop {
       loadWithProgress(path, on: &console) { eventLoop, read in eventLoop.open(path, by: read) }
     case .startCluster(let configuration): startCluster(configuration)
     case .screenshot: saveScreenshot(of: console.size)
-    case .mouse(let isEnabled): console.setMouse(isEnabled)
+    case .setMouseCapture(let isEnabled): console.setMouse(isEnabled)
     case .quit:
       writeJournal()
       return false
@@ -171,7 +177,7 @@ struct EventLoop {
     let model = model
     var reason: QuitReason?
     open(&self) { reader throws(SessionProblem) in
-      if try SessionLoadingScreen.read(&reader, for: progressDelay) { return true }
+      if try SessionLoadingScreen.read(&reader, for: progressDelayMilliseconds) { return true }
       switch try SessionLoadingScreen.read(&reader, of: path, on: &console, like: model) {
       case .finished: return true
       case .cancelled, .quit(.interrupt): return false
@@ -195,7 +201,9 @@ struct EventLoop {
       model.showNotice("autosave works again, and no steps were lost")
     case nil: break
     }
-    if let folder, let problem = solvedFile?.save(model.library.solved, in: folder) {
+    if let stateFolder,
+      let problem = solvedExercisesFile?.save(model.library.solvedExercises, in: stateFolder)
+    {
       model.showFileError(problem)
     }
   }
@@ -203,7 +211,7 @@ struct EventLoop {
   /// Writes the final journal entries; a failure is reported once the terminal has been restored.
   mutating func flushJournal() {
     _ = journal?.record(model, isLast: true)
-    if let problem = journal?.problem {
+    if let problem = journal?.lastWriteError {
       StandardStreams.writeMessage("pbftscope: the latest steps were not autosaved: \(problem)")
     }
   }
@@ -214,12 +222,12 @@ struct EventLoop {
       try SessionFile.save(
         model, on: scenario, to: resolvedPath, mayReplace: overwritableFiles.contains(resolvedPath))
       overwritableFiles.record(resolvedPath)
-      let steps = model.history.stepCount
+      let stepCount = model.history.stepCount
       model.showNotice(
-        "saved: \(path), \(pluralised(steps, "step")); pbftscope \(shellWord(path)) opens it"
+        "saved: \(path), \(pluralised(stepCount, "step")); pbftscope \(shellQuoted(path)) opens it"
       )
     } catch {
-      model.showFileError(error.line)
+      model.showFileError(error.message)
     }
   }
 
@@ -251,9 +259,9 @@ struct EventLoop {
   /// Replaces the current session with a new cluster of this configuration.
   mutating func startCluster(_ configuration: Configuration) {
     do {
-      let opened = try SessionFile.newCluster(configuration, limit)
+      let loadedRun = try SessionFile.newCluster(configuration, maxSteps)
       let autosaveNote = closeJournal()
-      show(opened, from: nil)
+      show(loadedRun, from: nil)
       overwritableFiles = OverwritableFiles()
       model.showNotice("new cluster: \(configuration.text)\(autosaveNote)")
     } catch {
@@ -266,8 +274,10 @@ struct EventLoop {
   /// Returns text to append to the next notice, which says whether the session was saved.
   private mutating func closeJournal() -> String {
     _ = journal?.record(model, isLast: true)
-    if let journal { model.library.isAutosaved = journal.problem == nil }
-    if let problem = journal?.problem { return "; the latest steps were not autosaved: \(problem)" }
+    if let journal { model.library.isAutosaved = journal.lastWriteError == nil }
+    if let problem = journal?.lastWriteError {
+      return "; the latest steps were not autosaved: \(problem)"
+    }
     return journal?.isFullySaved == true
       ? "; the previous session is saved (pbftscope resume --list)" : ""
   }
@@ -281,30 +291,31 @@ struct EventLoop {
     _ path: String, toLine line: Int?, by read: SessionReadDriver
   ) -> (autosaveNote: String, report: ReplayReport)? {
     let resolvedPath = followingDemoRename(SessionFile.absolutePath(of: path))
-    let source = access(resolvedPath, F_OK) == 0 ? resolvedPath : path
+    let sourcePath = access(resolvedPath, F_OK) == 0 ? resolvedPath : path
     do throws(FileError) {
       try SessionFile.rejectSpecialFile(resolvedPath)
-      let file = OverwritableFiles([resolvedPath])
-      let opened = try SessionFile.load(source, limit: limit, toLine: line, by: read) {
+      let overwritableSource = OverwritableFiles([resolvedPath])
+      let loadedRun = try SessionFile.load(sourcePath, limit: maxSteps, toLine: line, by: read) {
         FileCommand.load(path, toLine: $0).text
       }
       let autosaveNote = closeJournal()
-      show(opened, from: path)
+      show(loadedRun, from: path)
       // A later save may overwrite this file only if the file is a saved session (not a scenario)
       // and was loaded in full.
-      overwritableFiles = opened.canResaveLosslessly && line == nil ? file : OverwritableFiles()
-      return (autosaveNote, opened.report)
+      overwritableFiles =
+        loadedRun.canResaveLosslessly && line == nil ? overwritableSource : OverwritableFiles()
+      return (autosaveNote, loadedRun.report)
     } catch {
-      model.showFileError(error.line)
+      model.showFileError(error.message)
       return nil
     }
   }
 
   /// Switches to a newly opened scenario or session, and starts a new autosave journal for it.
-  private mutating func show(_ opened: SessionFile.Opened, from file: String?) {
-    model.open(opened.history, opened.lesson)
+  private mutating func show(_ loadedRun: SessionFile.LoadedRun, from file: String?) {
+    model.open(loadedRun.history, loadedRun.lesson)
     model.openFile = file.map { demoPath(of: $0, among: model.library.demos) }
-    scenario = opened.scenario
-    journal?.restart(with: model, from: opened)
+    scenario = loadedRun.scenario
+    journal?.restart(with: model, from: loadedRun)
   }
 }

@@ -8,7 +8,7 @@ internal import Terminal
 struct ResolvedPreferences {
   let displayPreferences: DisplayPreferences
   /// The errors in the settings file, one line each.
-  let problems: [String]
+  let settingsErrors: [String]
 
   /// The theme to use until the terminal has reported its background colour.
   var theme: Theme {
@@ -18,13 +18,13 @@ struct ResolvedPreferences {
   func makeConsole() throws(ConsoleError) -> Console {
     let environment = ProcessInfo.processInfo.environment
     let wantsColour = environment["NO_COLOR", default: ""].isEmpty && theme.name != "mono"
-    let console = try Console(mouse: displayPreferences.mouse ?? true, colour: wantsColour)
+    let console = try Console(mouse: displayPreferences.capturesMouse ?? true, colour: wantsColour)
     if displayPreferences.theme == nil { console.askForBackground() }
     return console
   }
 
   func glyphs(of console: borrowing Console) -> Glyphs {
-    displayPreferences.ascii == true ? .ascii : console.glyphs
+    displayPreferences.isASCIIOnly == true ? .ascii : console.glyphs
   }
 
   /// Throws an error that suggests `advice` unless both stdin and stdout are terminals.
@@ -37,16 +37,16 @@ struct ResolvedPreferences {
 
   /// Prints the errors in the settings file to stderr, for use when there is no screen.
   func printProblems() {
-    for problem in problems { StandardStreams.writeMessage("pbftscope: \(problem)") }
+    for problem in settingsErrors { StandardStreams.writeMessage("pbftscope: \(problem)") }
   }
 
   /// A summary of the errors in the settings file, shown on screen until a key is pressed.
   var notice: String? {
-    problems.first.map { first in
-      let others = problems.count - 1
+    settingsErrors.first.map { first in
+      let otherErrorCount = settingsErrors.count - 1
       return first
-        + (others == 0
-          ? "" : " (and \(others) more; see `pbftscope doctor`)")
+        + (otherErrorCount == 0
+          ? "" : " (and \(otherErrorCount) more; see `pbftscope doctor`)")
     }
   }
 }

@@ -8,9 +8,9 @@ internal import Terminal
 
 /// How long a command may run before the screen shows progress and polls for keys; too short for a
 /// user to notice.
-let progressDelay = 100
+let progressDelayMilliseconds = 100
 /// The milliseconds of work between two screen updates while progress is shown.
-let frameTime = 25
+let workSliceMilliseconds = 25
 
 /// A function that reads a session to its end; it returns false if the user has cancelled.
 typealias SessionReadDriver = (inout SessionReader) throws(SessionProblem) -> Bool
@@ -34,8 +34,8 @@ enum SessionLoadingScreen {
   static func read(
     _ reader: inout SessionReader, for milliseconds: Int
   ) throws(SessionProblem) -> Bool {
-    let end = ContinuousClock.now + .milliseconds(milliseconds)
-    repeat { if try reader.proceed(for: 16) { return true } } while ContinuousClock.now < end
+    let deadline = ContinuousClock.now + .milliseconds(milliseconds)
+    repeat { if try reader.proceed(for: 16) { return true } } while ContinuousClock.now < deadline
     return false
   }
 
@@ -45,7 +45,7 @@ enum SessionLoadingScreen {
     _ reader: inout SessionReader, of path: String, on console: inout Console, like model: Model
   ) throws(SessionProblem) -> Outcome {
     var model = model
-    while !(try read(&reader, for: frameTime)) {
+    while !(try read(&reader, for: workSliceMilliseconds)) {
       let preview = progressModel(reader, of: path, like: model, on: console.size)
       console.present(draw(preview, console.size), theme: preview.preferences.theme)
       for input in console.wait(milliseconds: 0) {
@@ -69,8 +69,8 @@ enum SessionLoadingScreen {
     _ = model.update(.resize(size))
     let name = URL(fileURLWithPath: path).lastPathComponent
     model.showNotice(
-      "reading \(name): line \(reader.position.grouped) of \(reader.lineCount.grouped), "
-        + "step \(reader.history.step.grouped); Esc cancels")
+      "reading \(name): line \(reader.currentLineNumber.withThousandsSeparators) of \(reader.lineCount.withThousandsSeparators), "
+        + "step \(reader.history.step.withThousandsSeparators); Esc cancels")
     return model
   }
 }
@@ -78,7 +78,7 @@ enum SessionLoadingScreen {
 extension ResolvedPreferences {
   /// Reads a session at start-up, and opens a temporary progress screen if that takes long.
   func read(_ reader: inout SessionReader, of path: String) throws(SessionProblem) -> Bool {
-    if try SessionLoadingScreen.read(&reader, for: progressDelay) { return true }
+    if try SessionLoadingScreen.read(&reader, for: progressDelayMilliseconds) { return true }
     guard isatty(STDIN_FILENO) == 1, isatty(STDOUT_FILENO) == 1, var console = try? makeConsole()
     else { return try readAtOnce(&reader) }
     var model = Model(history: reader.history, theme: theme, glyphs: glyphs(of: console))
@@ -88,7 +88,7 @@ extension ResolvedPreferences {
     switch outcome {
     case .finished: return true
     case .cancelled: return false
-    case .quit(let reason): reason.die()
+    case .quit(let reason): reason.terminateProcess()
     }
   }
 }

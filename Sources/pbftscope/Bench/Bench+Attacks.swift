@@ -23,22 +23,23 @@ extension Bench {
   ///
   /// Each search disables one rule, and each rule is tried with five seeds.
   private func measureForks(_ name: String) throws {
-    guard isWanted(name) else { return }
-    var (times, moves): ([Double], [Int]) = ([], [])
+    guard isSelected(name) else { return }
+    var (times, moveCounts): ([Double], [Int]) = ([], [])
     for rule in Self.forkingRules {
       var configuration: Configuration = Configuration()
       configuration.settings.rulesOff.insert(rule)
       for seed: UInt64 in 1...5 {
         let (search, seconds): (AttackSearch, Double) = try Self.search(
-          for: SearchCommand.defaultGoal, configuration, SearchLimits(plans: 200_000, seed: seed))
+          for: SearchCommand.defaultGoal, configuration,
+          SearchLimits(planLimit: 200_000, seed: seed))
         times.append(seconds)
-        if let attack = search.attack { moves.append(attack.moveCount) }
+        if let attack = search.attack { moveCounts.append(attack.moveCount) }
       }
     }
     Self.print(
       name, medianOf: times, "s",
       extraFields:
-        "\"searches\":\(times.count),\"found\":\(moves.count),\"mostMoves\":\(moves.max() ?? 0)"
+        "\"searches\":\(times.count),\"found\":\(moveCounts.count),\"mostMoves\":\(moveCounts.max() ?? 0)"
     )
   }
 
@@ -47,10 +48,10 @@ extension Bench {
   ///
   /// It also reports the memory growth over 100,000 further candidates.
   private func measurePlanRate(_ name: String) throws {
-    guard isWanted(name) else { return }
+    guard isSelected(name) else { return }
     func rate(plans: Int, jobs: Int) throws -> Double {
       let (search, seconds): (AttackSearch, Double) = try Self.search(
-        for: .violated(nil), Configuration(), SearchLimits(plans: plans), jobs: jobs)
+        for: .violated(nil), Configuration(), SearchLimits(planLimit: plans), jobs: jobs)
       guard search.attack == nil else {
         throw fail("\(name): an invariant was violated with every rule on")
       }
@@ -61,13 +62,13 @@ extension Bench {
       for jobs in 1...2 { rates[jobs - 1].append(try rate(plans: 10_000, jobs: jobs)) }
     }
     let (oneJobRate, twoJobRate): (Double, Double) = (Self.median(rates[0]), Self.median(rates[1]))
-    let before: Int = MemoryUsage.resident ?? 0
+    let residentBytesBefore: Int = MemoryUsage.residentBytes ?? 0
     _ = try rate(plans: 100_000, jobs: 2)
     Self.print(
       name, oneJobRate, "plans/s",
       extraFields:
         "\"twoJobs\":\(Self.rounded(twoJobRate)),\"ratio\":\(Self.rounded(twoJobRate / oneJobRate)),"
-        + "\"memoryGrowth\":\((MemoryUsage.resident ?? 0) - before)")
+        + "\"memoryGrowth\":\((MemoryUsage.residentBytes ?? 0) - residentBytesBefore)")
   }
 
   /// Reports, for each rule outside `forkingRules`, whether a search finds the violation that the
@@ -75,13 +76,13 @@ extension Bench {
   ///
   /// The search uses the demo's configuration, but none of its commands.
   private func measureOtherRules(_ name: String) throws {
-    guard isWanted(name) else { return }
+    guard isSelected(name) else { return }
     for rule in Rule.allCases where !Self.forkingRules.contains(rule) {
       guard let demo = BuiltInScenario(named: "rules/\(rule.name)"),
         let scenario = try? Scenario(parsing: demo.text), let goal = scenario.expectedViolation
       else { continue }
       let (search, seconds): (AttackSearch, Double) = try Self.search(
-        for: goal, scenario.configuration, SearchLimits(plans: 20_000))
+        for: goal, scenario.configuration, SearchLimits(planLimit: 20_000))
       Self.print(
         "\(name)-\(rule.name)", Double(search.planCount), "plans",
         extraFields: "\"goal\":\"\(goal.text)\",\"found\":\(search.attack != nil),"

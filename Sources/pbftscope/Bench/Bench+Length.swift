@@ -6,14 +6,14 @@ internal import Simulation
 
 /// Benchmarks for the time and memory of long runs, with and without keeping their history.
 extension Bench {
-  private static let lengths = [("100k", 100_000), ("1m", 1_000_000)]
-  private static let variants: [(tag: String, Settings, keepsPast: Bool)] = [
+  private static let runLengths = [("100k", 100_000), ("1m", 1_000_000)]
+  private static let variants: [(nameSuffix: String, Settings, keepsHistory: Bool)] = [
     ("", Settings(), true), ("", Settings(), false), ("-vr", Settings(of: .vr), true),
-    ("-paxos", Settings(of: .paxos), true), ("-optimised", optimised, true),
+    ("-paxos", Settings(of: .paxos), true), ("-optimised", optimisedSettings, true),
   ]
 
   /// Settings with MACs and every optimisation of §5 enabled.
-  private static var optimised: Settings {
+  private static var optimisedSettings: Settings {
     var settings: Settings = Settings()
     settings.usesMACs = true
     settings.executesTentatively = true
@@ -26,13 +26,15 @@ extension Bench {
   ///
   /// Each measurement runs in its own process, because it would otherwise reuse memory that an
   /// earlier one freed.
-  func measureLengths(_ name: String) throws {
-    for (length, steps) in Self.lengths {
-      for (tag, settings, keepsPast) in Self.variants {
-        let name = "\(name)\(tag)-\(length)-\(keepsPast ? "kept" : "straight")"
+  func measureLongRuns(_ name: String) throws {
+    for (lengthLabel, steps) in Self.runLengths {
+      for (nameSuffix, settings, keepsHistory) in Self.variants {
+        let name = "\(name)\(nameSuffix)-\(lengthLabel)-\(keepsHistory ? "kept" : "straight")"
         if name == only {
-          try measureLength(name, steps, with: settings, keepingPast: keepsPast)
-        } else if isWanted(name), let process = ProcessLauncher(["bench", "--only", name]).start() {
+          try measureLongRun(name, steps, with: settings, keepingHistory: keepsHistory)
+        } else if isSelected(name),
+          let process = ProcessLauncher(["bench", "--only", name]).start()
+        {
           var status: Int32 = 0
           waitpid(process, &status, 0)
         }
@@ -40,19 +42,19 @@ extension Bench {
     }
   }
 
-  private func measureLength(
-    _ name: String, _ steps: Int, with settings: Settings, keepingPast: Bool
+  private func measureLongRun(
+    _ name: String, _ steps: Int, with settings: Settings, keepingHistory: Bool
   ) throws {
     let scenario = Scenario(
       configuration: Configuration(settings: settings, scheme: .ideal),
       statements: [.command(.load(every: .milliseconds(300))), .time(.forward(steps - 1))])
-    let before = MemoryUsage.resident ?? 0
+    let residentBytesBefore = MemoryUsage.residentBytes ?? 0
     let start = ContinuousClock.now
-    var player = ScenarioPlayer(scenario, keepingPast: keepingPast)
+    var player = ScenarioPlayer(scenario, keepingPast: keepingHistory)
     try player.play()
     let seconds = Self.seconds(since: start)
-    precondition(player.history.step == steps, "the page leads elsewhere")
-    let bytes = (MemoryUsage.resident ?? 0) - before
+    precondition(player.history.step == steps, "the scenario ended at another step")
+    let bytes = (MemoryUsage.residentBytes ?? 0) - residentBytesBefore
     Self.print(
       name, Double(bytes) / Double(steps), "bytes/step",
       extraFields: "\"bytes\":\(bytes),\"seconds\":\(Self.rounded(seconds))")

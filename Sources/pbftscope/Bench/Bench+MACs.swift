@@ -6,21 +6,23 @@ extension Bench {
   /// Prints deliveries per second with MACs and with signatures, and their ratio, from medians of
   /// five alternating runs.
   func measureMACs(_ name: String, _ requests: Int) {
-    guard isWanted(name) else { return }
+    guard isSelected(name) else { return }
     func rate(usingMACs: Bool) -> Double {
       var configuration: Configuration = Self.configuration(.ed25519, clients: 10)
       configuration.settings.usesMACs = usingMACs
       var world: World = World(configuration, observing: [])
       let start: ContinuousClock.Instant = ContinuousClock.now
-      let deliveries: Int = world.runLoad(requests: requests)
-      return Double(deliveries) / Self.seconds(since: start)
+      let deliveryCount: Int = world.runLoad(requests: requests)
+      return Double(deliveryCount) / Self.seconds(since: start)
     }
-    var (signatures, macs): ([Double], [Double]) = ([], [])
+    var (signatureRates, macRates): ([Double], [Double]) = ([], [])
     for _ in 0..<5 {
-      signatures.append(rate(usingMACs: false))
-      macs.append(rate(usingMACs: true))
+      signatureRates.append(rate(usingMACs: false))
+      macRates.append(rate(usingMACs: true))
     }
-    let (signatureRate, macRate): (Double, Double) = (Self.median(signatures), Self.median(macs))
+    let (signatureRate, macRate): (Double, Double) = (
+      Self.median(signatureRates), Self.median(macRates)
+    )
     Self.print(
       name, macRate / signatureRate, "times",
       extraFields: "\"signatures\":\(Self.rounded(signatureRate)),\"macs\":\(Self.rounded(macRate))"

@@ -4,7 +4,7 @@ internal import Platform
 extension Bench {
   /// Measures the median time from process start to the first complete frame, in milliseconds.
   func measureStartUp(_ name: String) throws {
-    guard isWanted(name) else { return }
+    guard isSelected(name) else { return }
     #if os(Linux)
       var times: [Double] = []
       for _ in 0..<11 {
@@ -12,13 +12,13 @@ extension Bench {
         guard
           let terminal = PseudoTerminal([], columns: 200, rows: 60, state: scratch.path),
           terminal.read(for: .seconds(10), until: Self.endOfFrameText)
-        else { return notMeasured(name, "no frame came") }
+        else { return reportNotMeasured(name, "no frame came") }
         times.append(Self.seconds(since: terminal.start) * 1_000)
-        terminal.end()
+        terminal.terminate()
       }
       Self.print(name, medianOf: times, "ms", extraFields: "\"starts\":\(times.count)")
     #else
-      notMeasured(name, "only on Linux")
+      reportNotMeasured(name, "only on Linux")
     #endif
   }
 
@@ -27,29 +27,32 @@ extension Bench {
   ///
   /// The simulation runs under load at normal speed and 30 frames per second, and is measured on
   /// the Cluster, Network and Diagram tabs.
-  func measureIdle(_ name: String) throws {
-    guard isWanted(name) else { return }
+  func measureCPUUse(_ name: String) throws {
+    guard isSelected(name) else { return }
     #if os(Linux)
       let scratch = try ScratchFolder()
       guard let terminal = PseudoTerminal([], columns: 200, rows: 60, state: scratch.path),
         terminal.read(for: .seconds(10), until: Self.endOfFrameText)
-      else { return notMeasured(name, "no frame came") }
+      else { return reportNotMeasured(name, "no frame came") }
       // Wait for start-up work to finish.
       terminal.read(for: .seconds(1))
-      guard let idle = cpuSeconds(terminal) else { return notMeasured(name, "no times in /proc") }
-      Self.print(name, idle * 1_000, "ms", extraFields: "\"seconds\":5")
+      guard let idleCPUSeconds = cpuSeconds(terminal) else {
+        return reportNotMeasured(name, "no times in /proc")
+      }
+      Self.print(name, idleCPUSeconds * 1_000, "ms", extraFields: "\"seconds\":5")
       terminal.type("a.")
-      for (key, tab) in [("", ""), ("N", "-network"), ("D", "-diagram")] {
+      for (key, tabSuffix) in [("", ""), ("N", "-network"), ("D", "-diagram")] {
         terminal.type(key)
         terminal.read(for: .seconds(1))
-        guard let running = cpuSeconds(terminal) else {
-          return notMeasured(name, "no times in /proc")
+        guard let runningCPUSeconds = cpuSeconds(terminal) else {
+          return reportNotMeasured(name, "no times in /proc")
         }
         Self.print(
-          "\(name)-running\(tab)", running / 5 * 100, "% of a core", extraFields: "\"seconds\":5")
+          "\(name)-running\(tabSuffix)", runningCPUSeconds / 5 * 100, "% of a core",
+          extraFields: "\"seconds\":5")
       }
     #else
-      notMeasured(name, "only on Linux")
+      reportNotMeasured(name, "only on Linux")
     #endif
   }
 
@@ -66,7 +69,7 @@ extension Bench {
     }
   #endif
 
-  private func notMeasured(_ name: String, _ reason: String) {
+  private func reportNotMeasured(_ name: String, _ reason: String) {
     Swift.print("{\"figure\":\"\(name)\",\"unit\":\"not measured: \(reason)\"}")
   }
 }

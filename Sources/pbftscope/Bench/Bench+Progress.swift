@@ -8,8 +8,8 @@ extension Bench {
   /// is waiting.
   ///
   /// The cluster is under load, with a crashed primary and 33% message loss.
-  func measureProgress(_ name: String) throws {
-    guard isWanted(name) else { return }
+  func measureWaitExplanations(_ name: String) throws {
+    guard isSelected(name) else { return }
     var world = World(Configuration(clientCount: 5))
     func perform(_ command: Command) throws { _ = try world.perform(command) }
     try perform(.load(every: .milliseconds(200)))
@@ -17,19 +17,21 @@ extension Bench {
     try perform(.lose(LinkPattern(from: nil, to: nil), percent: 33))
     try perform(.crash(ReplicaID(0)))
     var times: [Double] = []
-    var reasons = 0
+    var reasonCount = 0
     for _ in 0..<300 {
       try perform(.step)
       let start = ContinuousClock.now
-      reasons += world.progress().count
+      reasonCount += world.waitingRequests().count
       for replica in world.pbftReplicas {
-        for n in replica.low.number + 1...replica.high.number {
+        for n in replica.lowWatermark.number + 1...replica.highWatermark.number {
           for milestone in Milestone.all(in: .pbft)
-          where world.whyNot(milestone, SequenceNumber(n), at: replica.id) != nil { reasons += 1 }
+          where world.whyNot(milestone, SequenceNumber(n), at: replica.id) != nil {
+            reasonCount += 1
+          }
         }
       }
       times.append(Self.seconds(since: start) * 1_000)
     }
-    Self.print(name, medianOf: times, "ms", extraFields: "\"reasons\":\(reasons)")
+    Self.print(name, medianOf: times, "ms", extraFields: "\"reasons\":\(reasonCount)")
   }
 }

@@ -8,14 +8,16 @@ extension Bench {
   /// Measures the milliseconds to draw each tab at 200x60 during a view change under load, early
   /// and late in a run.
   func measureFrames(_ name: String) throws {
-    for (name, start) in [(name, 0), ("\(name)-late", steps)] {
-      let tabs = Tab.allCases.filter { isWanted("\(name)-\($0.word)") }
+    for (name, startStep) in [(name, 0), ("\(name)-late", steps)] {
+      let tabs = Tab.allCases.filter { isSelected("\(name)-\($0.stableName)") }
       guard !tabs.isEmpty else { continue }
-      var history = start == 0 ? History(Configuration()) : try Self.history(.ideal, start).history
+      var history =
+        startStep == 0
+        ? History(Configuration()) : try Self.makeHistoryUnderLoad(.ideal, startStep).history
       try history.perform(.load(every: .milliseconds(200)))
       try history.perform(.run(.seconds(2)))
       try history.perform(.crash(ReplicaID(0)))
-      for tab in tabs { measureFrame("\(name)-\(tab.word)", Model(history: history), tab) }
+      for tab in tabs { measureFrame("\(name)-\(tab.stableName)", Model(history: history), tab) }
     }
   }
 
@@ -27,21 +29,22 @@ extension Bench {
     model.show(tab, at: size)
     model.finishHistoryScans()
     var (drawTimes, updateTimes): ([Double], [Double]) = ([], [])
-    var cells = 0
+    var cellCount = 0
     // The `l` key steps forward, except on the Rules and Start tabs, where it searches the list;
     // use the right arrow there.
-    let step: Key = tab == .rules || tab == .start ? .right : .character("l")
+    let stepKey: Key = tab == .rules || tab == .start ? .right : .character("l")
     for _ in 0..<frames {
-      let before = ContinuousClock.now
-      _ = model.update(.key(step))
-      let start = ContinuousClock.now
-      cells += draw(model, size).cells.count
-      drawTimes.append(Self.seconds(since: start) * 1_000)
-      updateTimes.append((Self.seconds(since: before) - Self.seconds(since: start)) * 1_000)
+      let updateStart = ContinuousClock.now
+      _ = model.update(.key(stepKey))
+      let drawStart = ContinuousClock.now
+      cellCount += draw(model, size).cells.count
+      drawTimes.append(Self.seconds(since: drawStart) * 1_000)
+      updateTimes.append(
+        (Self.seconds(since: updateStart) - Self.seconds(since: drawStart)) * 1_000)
     }
     Self.print(
       name, medianOf: drawTimes, "ms",
       extraFields: "\"update\":\(Self.rounded(Self.median(updateTimes))),"
-        + "\"frames\":\(drawTimes.count),\"cells\":\(cells)")
+        + "\"frames\":\(drawTimes.count),\"cells\":\(cellCount)")
   }
 }

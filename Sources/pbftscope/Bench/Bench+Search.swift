@@ -11,7 +11,7 @@ extension Bench {
   /// that it has already visited.
   func measureBranching(_ name: String) throws {
     let (deliveryName, searchKeyName) = ("\(name)-deliver", "\(name)-situation")
-    guard isWanted(deliveryName) || isWanted(searchKeyName) else { return }
+    guard isSelected(deliveryName) || isSelected(searchKeyName) else { return }
     var world = try Self.typicalSearchStart()
     let ids = world.inFlight.map(\.id)
     func run(computingKeys: Bool) throws -> Double {
@@ -26,7 +26,7 @@ extension Bench {
         }
       }
       precondition(
-        !computingKeys || searchKeys.count == ids.count, "two messages lead to one situation")
+        !computingKeys || searchKeys.count == ids.count, "two deliveries gave the same search key")
       return Self.seconds(since: start) / Double(1_000 * ids.count) * 1e6
     }
     var (timeWithoutKeys, timeWithKeys) = (Double.infinity, Double.infinity)
@@ -35,8 +35,8 @@ extension Bench {
       timeWithoutKeys = min(timeWithoutKeys, try run(computingKeys: false))
       timeWithKeys = min(timeWithKeys, try run(computingKeys: true))
     }
-    if isWanted(deliveryName) { Self.print(deliveryName, timeWithoutKeys, "us") }
-    if isWanted(searchKeyName) { Self.print(searchKeyName, timeWithKeys - timeWithoutKeys, "us") }
+    if isSelected(deliveryName) { Self.print(deliveryName, timeWithoutKeys, "us") }
+    if isSelected(searchKeyName) { Self.print(searchKeyName, timeWithKeys - timeWithoutKeys, "us") }
   }
 
   /// Returns a typical starting state for a search: default settings, some executed requests and
@@ -54,8 +54,8 @@ extension Bench {
   /// processors.
   func measureSoak(_ name: String) {
     var jobs = 1
-    while jobs <= ParallelOptions.processors {
-      if isWanted("\(name)-\(jobs)") {
+    while jobs <= ParallelOptions.processorCount {
+      if isSelected("\(name)-\(jobs)") {
         var campaign = Campaign()
         let start = ContinuousClock.now
         campaign.search(from: 1, jobs: jobs) { $0.statistics.runCount >= 1_000 }

@@ -10,23 +10,23 @@ extension Bench {
   ///
   /// A write after a key press is also synced to disk.
   func measureJournal(_ name: String) throws {
-    guard isWanted(name) else { return }
+    guard isSelected(name) else { return }
     let scratch = try ScratchFolder()
     var history = History(Configuration())
     try history.perform(.load(every: .milliseconds(200)))
     try history.perform(.run(.seconds(2)))
     var model = Model(history: history)
     _ = model.update(.key(.character(".")))
-    try measureRecords(name, &model, .tick, scratch)
+    try measureJournalWrites(name, &model, .tick, scratch)
     _ = model.update(.key(.character(".")))
-    try measureRecords("\(name)-synced", &model, .key(.right), scratch)
+    try measureJournalWrites("\(name)-synced", &model, .key(.right), scratch)
   }
 
-  private func measureRecords(
+  private func measureJournalWrites(
     _ name: String, _ model: inout Model, _ input: Input, _ scratch: ScratchFolder
   ) throws {
     guard let folder = StateFolder(["XDG_STATE_HOME": "\(scratch.path)/\(name)"]) else { return }
-    var journal = Journal(of: model, from: SessionFile.Opened(model.history), in: folder)
+    var journal = Journal(of: model, from: SessionFile.LoadedRun(model.history), in: folder)
     var times: [Double] = []
     for _ in 0..<1_000 {
       _ = model.update(input)
@@ -34,31 +34,32 @@ extension Bench {
       if case .failed(let problem) = journal.record(model) { throw fail(problem) }
       times.append(Self.seconds(since: start) * 1_000_000)
     }
-    let length = folder.entries.first.flatMap { try? readText($0.path).utf8.count } ?? 0
-    Self.print(name, medianOf: times, "us/command", extraFields: "\"bytes\":\(length)")
+    let journalByteCount = folder.journals.first.flatMap { try? readText($0.path).utf8.count } ?? 0
+    Self.print(name, medianOf: times, "us/command", extraFields: "\"bytes\":\(journalByteCount)")
   }
 
   /// Measures the milliseconds to save a session and to load it.
   func measureSession(_ name: String) throws {
-    guard isWanted(name) else { return }
+    guard isSelected(name) else { return }
     let scratch = try ScratchFolder()
     let path = "\(scratch.path)/session.pbft"
-    let (history, _) = try Self.history(.ideal, steps)
+    let (history, _) = try Self.makeHistoryUnderLoad(.ideal, steps)
     let model = Model(history: history)
     do throws(FileError) {
       var start = ContinuousClock.now
       try SessionFile.save(
-        model, on: SessionFile.Opened(history).scenario, to: path, mayReplace: false)
-      let saving = Self.seconds(since: start) * 1_000
+        model, on: SessionFile.LoadedRun(history).scenario, to: path, mayReplace: false)
+      let saveMilliseconds = Self.seconds(since: start) * 1_000
       let bytes = try readText(path).utf8.count
       Self.print(
-        "\(name)-save", saving, "ms", extraFields: "\"steps\":\(history.step),\"bytes\":\(bytes)")
+        "\(name)-save", saveMilliseconds, "ms",
+        extraFields: "\"steps\":\(history.step),\"bytes\":\(bytes)")
       start = ContinuousClock.now
       let opened = try SessionFile.load(path, limit: history.limit, toLine: nil) { "line \($0)" }
       precondition(opened.history.step == history.step, "a session leads elsewhere")
       Self.print("\(name)-load", Self.seconds(since: start) * 1_000, "ms")
     } catch {
-      throw fail(error.line)
+      throw fail(error.message)
     }
   }
 }

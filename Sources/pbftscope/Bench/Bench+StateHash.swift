@@ -8,7 +8,7 @@ extension Bench {
   ///
   /// The cluster is under load, with a crashed primary and lossy links.
   func measureStateHash(_ name: String, replicas: Int) throws {
-    guard isWanted(name), let cluster = Cluster(replicaCount: replicas)
+    guard isSelected(name), let cluster = Cluster(replicaCount: replicas)
     else { return }
     let configuration = Configuration(settings: Settings(cluster: cluster), scheme: .ideal)
     var worlds = [World(configuration), World(configuration)]
@@ -19,20 +19,21 @@ extension Bench {
     try perform(.run(.seconds(5)))
     try perform(.lose(LinkPattern(from: nil, to: nil), percent: 10))
     try perform(.crash(ReplicaID(0)))
-    var times: [Double] = []
-    var comparisons: [Double] = []
+    var hashTimes: [Double] = []
+    var comparisonTimes: [Double] = []
     var hashes: Set<StateHash> = []
     for _ in 0..<300 {
       try perform(.step)
       let start = ContinuousClock.now
       hashes.insert(worlds[0].stateHash)
-      times.append(Self.seconds(since: start) * 1e6)
-      let middle = ContinuousClock.now
-      precondition(worlds[0] == worlds[1], "the same commands lead to two worlds")
-      comparisons.append(Self.seconds(since: middle) * 1e6)
+      hashTimes.append(Self.seconds(since: start) * 1e6)
+      let comparisonStart = ContinuousClock.now
+      precondition(worlds[0] == worlds[1], "the same commands gave different states")
+      comparisonTimes.append(Self.seconds(since: comparisonStart) * 1e6)
     }
     Self.print(
-      name, medianOf: times, "us",
-      extraFields: "\"equal\":\(Self.rounded(Self.median(comparisons))),\"hashes\":\(hashes.count)")
+      name, medianOf: hashTimes, "us",
+      extraFields:
+        "\"equal\":\(Self.rounded(Self.median(comparisonTimes))),\"hashes\":\(hashes.count)")
   }
 }

@@ -12,8 +12,8 @@ extension Bench {
   /// - looking up one message;
   /// - reading the event flags that the timeline shows for each step.
   func measureHistoryQueries(_ name: String) throws {
-    guard isWanted(name) else { return }
-    var history = try Self.history(.ideal, steps).history
+    guard isSelected(name) else { return }
+    var history = try Self.makeHistoryUnderLoad(.ideal, steps).history
     func measure(_ query: String, _ work: () -> Void) {
       let start = ContinuousClock.now
       work()
@@ -33,14 +33,14 @@ extension Bench {
     }
     // With the history at its last step, look up about 200 evenly spaced messages, and report the
     // slowest look-up.
-    var slowest = 0.0
-    let sent = history.world.copiesSent
-    for id in stride(from: 1, through: sent, by: max(sent / 200, 1)) {
+    var slowestMilliseconds = 0.0
+    let sentCount = history.world.copiesSent
+    for id in stride(from: 1, through: sentCount, by: max(sentCount / 200, 1)) {
       let start = ContinuousClock.now
       precondition(history.sentMessage(of: id) != nil)
-      slowest = max(slowest, Self.seconds(since: start) * 1_000)
+      slowestMilliseconds = max(slowestMilliseconds, Self.seconds(since: start) * 1_000)
     }
-    Self.print("\(name)-message", slowest, "ms", extraFields: "\"steps\":\(steps)")
+    Self.print("\(name)-message", slowestMilliseconds, "ms", extraFields: "\"steps\":\(steps)")
     measure("marks") {
       var marks: StepMarks = []
       for step in 1...end { marks.formUnion(history.marks(of: step)) }

@@ -39,14 +39,14 @@ struct Bench: ParsableCommand {
     measureEngine("engine-ed25519", .ed25519, observing: [], cryptoRequestCount)
     measureMACs("macs", cryptoRequestCount)
     measureGrowth("memory-flat")
-    try measureLengths("length")
+    try measureLongRuns("length")
     try measureHistory("engine-history-ideal", .ideal, steps)
     try measureHistory("engine-history-ed25519", .ed25519, max(1_000, steps / 10))
     try measureHistoryQueries("look-back")
     try measureFrames("frame-200x60")
     try measureStartUp("start-up")
-    try measureIdle("idle-cpu")
-    try measureProgress("progress")
+    try measureCPUUse("idle-cpu")
+    try measureWaitExplanations("progress")
     try measureJournal("journal")
     try measureSession("session")
     try measureStateHash("state-hash", replicas: 4)
@@ -57,7 +57,7 @@ struct Bench: ParsableCommand {
     try measureExport("export")
   }
 
-  func isWanted(_ name: String) -> Bool { only.isEmpty || name.contains(only) }
+  func isSelected(_ name: String) -> Bool { only.isEmpty || name.contains(only) }
 
   // MARK: The engine
 
@@ -69,16 +69,16 @@ struct Bench: ParsableCommand {
     _ name: String, _ scheme: Scheme, observing: World.Records, _ requests: Int,
     of protocol: ReplicationProtocol = .pbft
   ) {
-    guard isWanted(name) else { return }
+    guard isSelected(name) else { return }
     let configuration = Self.configuration(scheme, clients: 10).adapted(to: `protocol`)
     var world = World(configuration, observing: observing)
     let start = ContinuousClock.now
-    let deliveries = world.runLoad(requests: requests)
+    let deliveryCount = world.runLoad(requests: requests)
     let seconds = Self.seconds(since: start)
     Self.print(
-      name, Double(deliveries) / seconds, "deliveries/s",
+      name, Double(deliveryCount) / seconds, "deliveries/s",
       extraFields:
-        "\"deliveries\":\(deliveries),\"seconds\":\(Self.rounded(seconds)),\"executed\":\(world.lastExecuted(of: ReplicaID(0)).number)"
+        "\"deliveries\":\(deliveryCount),\"seconds\":\(Self.rounded(seconds)),\"executed\":\(world.lastExecuted(of: ReplicaID(0)).number)"
     )
   }
 
@@ -86,12 +86,12 @@ struct Bench: ParsableCommand {
   ///
   /// It compares the fastest of five runs with checking to the fastest of five runs without.
   private func measureInvariantChecker(_ name: String, _ requests: Int) {
-    guard isWanted(name) else { return }
+    guard isSelected(name) else { return }
     func run(_ records: World.Records) -> Double {
       var world = World(Self.configuration(.ideal, clients: 10), observing: records)
       let start = ContinuousClock.now
-      let deliveries = world.runLoad(requests: max(1, requests / 5))
-      return Self.seconds(since: start) / Double(deliveries) * 1e9
+      let deliveryCount = world.runLoad(requests: max(1, requests / 5))
+      return Self.seconds(since: start) / Double(deliveryCount) * 1e9
     }
     var (uncheckedTime, checkedTime) = (Double.infinity, Double.infinity)
     // Alternate the two variants, so that background load affects both equally.
@@ -108,12 +108,12 @@ struct Bench: ParsableCommand {
   /// Measures how resident memory and running time grow when a run without history is made ten
   /// times as long.
   private func measureGrowth(_ name: String) {
-    guard isWanted(name) else { return }
+    guard isSelected(name) else { return }
     func run(_ requests: Int) -> (resident: Int, seconds: Double) {
       let start = ContinuousClock.now
       var world = World(Self.configuration(.ideal, clients: 10), observing: .invariants)
       _ = world.runLoad(requests: requests)
-      return (MemoryUsage.resident ?? 0, Self.seconds(since: start))
+      return (MemoryUsage.residentBytes ?? 0, Self.seconds(since: start))
     }
     let (shortRunBytes, shortSeconds) = run(requests / 10)
     let (longRunBytes, longSeconds) = run(requests)
@@ -136,47 +136,49 @@ struct Bench: ParsableCommand {
   /// Measures deliveries per second under load, step by step, with every trace event reported and
   /// the whole history kept.
   private func measureHistory(_ name: String, _ scheme: Scheme, _ steps: Int) throws {
-    guard isWanted(name) else { return }
+    guard isSelected(name) else { return }
     let start = ContinuousClock.now
-    let (_, deliveries) = try Self.history(scheme, steps)
+    let (_, deliveryCount) = try Self.makeHistoryUnderLoad(scheme, steps)
     let seconds = Self.seconds(since: start)
     Self.print(
-      name, Double(deliveries) / seconds, "deliveries/s",
+      name, Double(deliveryCount) / seconds, "deliveries/s",
       extraFields: "\"steps\":\(steps),\"seconds\":\(Self.rounded(seconds))")
   }
 
   /// Measures the memory per step of history, and the time to seek to a random step.
   private func measureHistoryMemoryAndSeek(_ name: String, _ scheme: Scheme) throws {
-    guard isWanted(name) else { return }
-    let before = MemoryUsage.resident
-    var (history, _) = try Self.history(scheme, steps)
-    if let before, let after = MemoryUsage.resident {
-      Self.print("history-memory", Double(after - before) / Double(history.step), "bytes/step")
+    guard isSelected(name) else { return }
+    let residentBytesBefore = MemoryUsage.residentBytes
+    var (history, _) = try Self.makeHistoryUnderLoad(scheme, steps)
+    if let residentBytesBefore, let residentBytesAfter = MemoryUsage.residentBytes {
+      Self.print(
+        "history-memory", Double(residentBytesAfter - residentBytesBefore) / Double(history.step),
+        "bytes/step")
     }
     var generator = SplitMix64(1)
     var times: [Double] = []
     for _ in 0..<500 {
-      let target = Int.random(in: 0...history.end, using: &generator)
+      let targetStep = Int.random(in: 0...history.end, using: &generator)
       let start = ContinuousClock.now
-      history.seek(target)
+      history.seek(targetStep)
       times.append(Self.seconds(since: start) * 1_000)
-      precondition(history.step == target, "seek leads elsewhere")
+      precondition(history.step == targetStep, "seek leads elsewhere")
     }
     Self.print("history-seek", medianOf: times, "ms", extraFields: "\"seeks\":\(times.count)")
   }
 
   /// A history of `steps` steps with the default settings, under a steady load.
-  static func history(
+  static func makeHistoryUnderLoad(
     _ scheme: Scheme, _ steps: Int
   ) throws -> (history: History, deliveries: Int) {
     var history = History(Configuration(scheme: scheme))
     try history.perform(.load(every: .milliseconds(300)))
-    var deliveries = 0
+    var deliveryCount = 0
     while history.step < steps {
       let traceEvents = try history.perform(.step)
-      if case .receive = traceEvents.first?.kind { deliveries += 1 }
+      if case .receive = traceEvents.first?.kind { deliveryCount += 1 }
     }
-    return (history, deliveries)
+    return (history, deliveryCount)
   }
 
   // MARK: Timing and output
@@ -188,9 +190,11 @@ struct Bench: ParsableCommand {
 
   static func rounded(_ number: Double) -> Double { (number * 1_000).rounded() / 1_000 }
 
-  static func print(_ name: String, _ figure: Double, _ unit: String, extraFields: String = "") {
-    let rest = extraFields.isEmpty ? "" : ",\(extraFields)"
-    Swift.print("{\"figure\":\"\(name)\",\"value\":\(rounded(figure)),\"unit\":\"\(unit)\"\(rest)}")
+  static func print(_ name: String, _ value: Double, _ unit: String, extraFields: String = "") {
+    let extraFieldsSuffix = extraFields.isEmpty ? "" : ",\(extraFields)"
+    Swift.print(
+      "{\"figure\":\"\(name)\",\"value\":\(rounded(value)),\"unit\":\"\(unit)\"\(extraFieldsSuffix)}"
+    )
   }
 
   /// Prints a JSON line with the median of `times` as its value and their maximum as `worst`.

@@ -7,13 +7,13 @@ internal import Screens
 /// The build copies every file of the `demos` folder into `Embedded.files`.
 struct BuiltInScenario {
   /// The file's path relative to `demos`, such as `2-primary-crash.pbft` or `rules/committed.pbft`.
-  let file: String
+  let relativePath: String
   let text: String
 
   /// All built-in scenarios, grouped by kind, with the lessons first.
   static let all: [BuiltInScenario] = {
-    let scenarios = Embedded.files.map { BuiltInScenario(file: $0.path, text: $0.text) }
-      .sorted { sortsBefore($0.file, $1.file) }
+    let scenarios = Embedded.files.map { BuiltInScenario(relativePath: $0.path, text: $0.text) }
+      .sorted { sortsBefore($0.relativePath, $1.relativePath) }
     return DemoFile.Kind.allCases.flatMap { kind in scenarios.filter { $0.kind == kind } }
   }()
 
@@ -22,14 +22,14 @@ struct BuiltInScenario {
   static var exercises: [BuiltInScenario] { all.filter { $0.kind == .exercise } }
 
   /// The name that opens the scenario, such as `2-primary-crash` or `rules/committed`.
-  var qualifiedName: String { String(file.dropLast(scenarioExtension.count)) }
+  var qualifiedName: String { String(relativePath.dropLast(scenarioExtension.count)) }
   /// The file name without its folder and extension.
   var name: String { qualifiedName.split(separator: "/").last.map(String.init) ?? qualifiedName }
   /// The scenario's path in the repository, which also works as a name to open it by.
-  var path: String { "demos/\(file)" }
+  var path: String { "demos/\(relativePath)" }
   /// The kind of scenario, determined by its folder.
   var kind: DemoFile.Kind {
-    DemoFile.Kind.allCases.first { !$0.folder.isEmpty && file.hasPrefix("\($0.folder)/") }
+    DemoFile.Kind.allCases.first { !$0.folder.isEmpty && relativePath.hasPrefix("\($0.folder)/") }
       ?? .lesson
   }
 
@@ -60,8 +60,8 @@ struct BuiltInScenario {
     self = scenario
   }
 
-  private init(file: String, text: String) {
-    self.file = file
+  private init(relativePath: String, text: String) {
+    self.relativePath = relativePath
     self.text = text
   }
 }
@@ -71,8 +71,8 @@ private let scenarioExtension = ".pbft"
 /// Orders file names by their leading number and then alphabetically, so that `2-x` sorts before
 /// `10-y`.
 func sortsBefore(_ lhs: String, _ rhs: String) -> Bool {
-  let numbers = [lhs, rhs].map { Int($0.prefix { $0.isNumber }) ?? 0 }
-  return numbers[0] == numbers[1] ? lhs < rhs : numbers[0] < numbers[1]
+  let leadingNumbers = [lhs, rhs].map { Int($0.prefix { $0.isNumber }) ?? 0 }
+  return leadingNumbers[0] == leadingNumbers[1] ? lhs < rhs : leadingNumbers[0] < leadingNumbers[1]
 }
 
 extension String {
@@ -95,9 +95,9 @@ func followingDemoRename(_ path: String) -> String {
 /// A file takes precedence over a built-in scenario. The `.pbft` extension and a leading `demos/`
 /// can be omitted. A demo's former name also finds the file with its current name.
 func resolveScenarioPath(_ name: String) -> String {
-  let files: [String] = [name, RenamedDemos.currentName(for: name)].flatMap {
+  let candidatePaths: [String] = [name, RenamedDemos.currentName(for: name)].flatMap {
     [$0, $0 + scenarioExtension, "demos/\($0)\(scenarioExtension)"]
   }
-  if let file = files.first(where: { access($0, F_OK) == 0 }) { return file }
+  if let file = candidatePaths.first(where: { access($0, F_OK) == 0 }) { return file }
   return (BuiltInScenario(named: name) ?? BuiltInScenario(numbered: name))?.path ?? name
 }

@@ -17,14 +17,14 @@ struct CourseFolder {
           name: $0.name, scenario: try Scenario(parsing: $0.text), group: DemoFile($0).group)
       })
     let names: [String] =
-      site.entries.map(\.file) + [CourseSite.indexFile] + site.redirects.map(\.file)
-    for name in names { try OutputFile.requireFreeOrExported(joinPath(path, name)) }
+      site.entries.map(\.fileName) + [CourseSite.indexFile] + site.redirects.map(\.file)
+    for name in names { try OutputFile.requireSafeToOverwrite(joinPath(path, name)) }
     let pages: [String] = try site.entries.enumerated().map { index, entry in
       try site.page(
         at: index, RunExporter(playing: entry.scenario, name: entry.name, options: options))
     }
     try makeFolder(path)
-    for (name, text) in zip(names, pages + [site.index] + site.redirects.map(\.text)) {
+    for (name, text) in zip(names, pages + [site.indexPageHTML] + site.redirects.map(\.text)) {
       let file: OutputFile = try OutputFile(joinPath(path, name))
       file.write(text)
       try file.finish()

@@ -10,24 +10,24 @@ internal import Screens
 /// is none, the built-in demos are used.
 func findDemos(beside file: String?) -> [DemoFile] {
   let fileFolder = file.map(folder(of:))
-  var folders = ["demos"]
+  var candidateFolders = ["demos"]
   if let fileFolder {
-    folders.insert(joinPath(fileFolder, "demos"), at: 0)
+    candidateFolders.insert(joinPath(fileFolder, "demos"), at: 0)
     // The opened file may itself be in the demos folder or in one of its subfolders.
-    folders.insert(fileFolder, at: 0)
-    if isDemoSubfolder(fileFolder) { folders.insert(folder(of: fileFolder), at: 0) }
+    candidateFolders.insert(fileFolder, at: 0)
+    if isDemoSubfolder(fileFolder) { candidateFolders.insert(folder(of: fileFolder), at: 0) }
   }
-  let demos = folders.first { !scenarioFileNames(in: joinPath($0, "rules")).isEmpty }
-  var found: [DemoFile] = []
+  let demosFolder = candidateFolders.first { !scenarioFileNames(in: joinPath($0, "rules")).isEmpty }
+  var siblingScenarios: [DemoFile] = []
   if let fileFolder, !isDemoSubfolder(fileFolder),
-    resolvedFolder(fileFolder) != demos.map(resolvedFolder)
+    resolvedFolder(fileFolder) != demosFolder.map(resolvedFolder)
   {
-    found += read(fileFolder, .lesson)
+    siblingScenarios += readDemoFiles(fileFolder, .lesson)
   }
-  guard let demos else { return found + BuiltInScenario.all.map(DemoFile.init) }
-  return found
+  guard let demosFolder else { return siblingScenarios + BuiltInScenario.all.map(DemoFile.init) }
+  return siblingScenarios
     + DemoFile.Kind.allCases.flatMap {
-      read($0.folder.isEmpty ? demos : joinPath(demos, $0.folder), $0)
+      readDemoFiles($0.folder.isEmpty ? demosFolder : joinPath(demosFolder, $0.folder), $0)
     }
 }
 
@@ -45,10 +45,10 @@ extension DemoFile {
   /// read.
   fileprivate init(name: String, path: String, kind: Kind, text: String?) {
     let scenario = text.flatMap { try? Scenario(parsing: $0) }
-    let isPlainScenario = scenario.map { $0.session == nil } ?? false
+    let isScenarioWithoutSession = scenario.map { $0.session == nil } ?? false
     self.init(
       name: name, path: path, title: scenario?.title ?? "",
-      stops: isPlainScenario ? scenario?.stopCount : nil, kind: kind,
+      stopCount: isScenarioWithoutSession ? scenario?.stopCount : nil, kind: kind,
       topics: scenario?.metadata.topics ?? [],
       exercise: scenario.flatMap(ExerciseIdentity.init))
   }
@@ -85,13 +85,14 @@ private func scenarioFileNames(in folder: String) -> [String] {
       .prefix(maxScenariosPerFolder))
 }
 
-private func read(_ folder: String, _ kind: DemoFile.Kind) -> [DemoFile] {
+private func readDemoFiles(_ folder: String, _ kind: DemoFile.Kind) -> [DemoFile] {
   scenarioFileNames(in: folder).map { name in
     let path = joinPath(folder, name)
     var status = stat()
-    let isShort = stat(path, &status) == 0 && status.st_size <= maxDemoBytes
+    let isSmallEnoughToRead = stat(path, &status) == 0 && status.st_size <= maxDemoBytes
     let text =
-      isShort && (try? SessionFile.rejectSpecialFile(path)) != nil ? try? readText(path) : nil
+      isSmallEnoughToRead && (try? SessionFile.rejectSpecialFile(path)) != nil
+      ? try? readText(path) : nil
     return DemoFile(name: String(name.dropLast(5)), path: path, kind: kind, text: text)
   }
 }

@@ -5,9 +5,9 @@ internal import PromptLanguage
 
 /// An error in a file or in access to it, described in one line.
 struct FileError: Error {
-  let line: String
+  let message: String
 
-  init(_ line: String) { self.line = line }
+  init(_ message: String) { self.message = message }
 }
 
 /// Reads the text of a file or, if there is no such file, of the built-in scenario with that name.
@@ -21,13 +21,13 @@ func readText(_ path: String) throws(FileError) -> String {
 }
 
 /// Reads up to `count` bytes of a file from offset `start`; returns nil if the file cannot be read.
-func readPiece(of path: String, from start: Int, count: Int) -> [UInt8]? {
+func readBytes(of path: String, from start: Int, count: Int) -> [UInt8]? {
   let descriptor = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK)
   guard descriptor >= 0 else { return nil }
   defer { close(descriptor) }
-  var piece = [UInt8](repeating: 0, count: count)
-  let bytesRead = pread(descriptor, &piece, count, off_t(start))
-  return bytesRead < 0 ? nil : Array(piece[..<bytesRead])
+  var buffer = [UInt8](repeating: 0, count: count)
+  let bytesRead = pread(descriptor, &buffer, count, off_t(start))
+  return bytesRead < 0 ? nil : Array(buffer[..<bytesRead])
 }
 
 /// Creates a folder and any missing parent folders; a failure ends the program with exit code 2.
@@ -48,7 +48,7 @@ func readScenario(_ path: String, from file: InputFile? = nil) throws -> Scenari
     }
     return scenario
   } catch let fileError as FileError {
-    throw fail(fileError.line)
+    throw fail(fileError.message)
   } catch let error as LanguageError {
     throw fail("\(path): \(error.description)")
   }
@@ -61,7 +61,7 @@ func folder(of path: String) -> String {
 }
 
 /// Returns the path, quoted for a shell if necessary.
-func shellWord(_ path: String) -> String { path.quotedForShell }
+func shellQuoted(_ path: String) -> String { path.quotedForShell }
 
 /// Returns the `pbftscope` folder inside an XDG base directory.
 ///

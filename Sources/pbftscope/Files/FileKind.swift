@@ -8,15 +8,15 @@ enum FileKind {
   /// Detects the kind from a file's first bytes; returns nil for a scenario, a session or an
   /// unknown file.
   init?(_ bytes: [UInt8]) {
-    guard let row = Self.firstLine(of: bytes) else { return nil }
-    if row.hasPrefix("{"), row.contains("\"pbftscope-trace\"") {
+    guard let firstLine = Self.firstLine(of: bytes) else { return nil }
+    if firstLine.hasPrefix("{"), firstLine.contains("\"pbftscope-trace\"") {
       self = .trace
     } else if isExport(bytes) {
       self = .export
-    } else if row.hasPrefix("<svg") || row.hasPrefix("<?xml") {
+    } else if firstLine.hasPrefix("<svg") || firstLine.hasPrefix("<?xml") {
       self = .svg
-    } else if row.hasPrefix(" "),
-      row.contains(#/ faulty \d+/\d+| no (guarantee|progress)\b| may stall\b/#)
+    } else if firstLine.hasPrefix(" "),
+      firstLine.contains(#/ faulty \d+/\d+| no (guarantee|progress)\b| may stall\b/#)
     {
       self = .textScreenshot
     } else {
@@ -26,13 +26,13 @@ enum FileKind {
 
   /// Returns the first non-blank line within the first 1,000 bytes.
   static func firstLine(of bytes: [UInt8]) -> String? {
-    let start: String = (try? DecodedText(Array(bytes.prefix(1_000))).text) ?? ""
-    return TextLines(start).first { !TextLines.isBlank($0) }
+    let leadingText: String = (try? DecodedText(Array(bytes.prefix(1_000))).text) ?? ""
+    return TextLines(leadingText).first { !TextLines.isBlank($0) }
   }
 
   /// Detects the kind of the file at a path.
   init?(at path: String) {
-    guard let bytes = readPiece(of: path, from: 0, count: 1_000), let kind = FileKind(bytes) else {
+    guard let bytes = readBytes(of: path, from: 0, count: 1_000), let kind = FileKind(bytes) else {
       return nil
     }
     self = kind
@@ -52,10 +52,10 @@ enum FileKind {
   func wrongKindError(_ path: String, expected: String) -> FileError {
     let advice =
       switch self {
-      case .trace: "compare it with `pbftscope diff \(shellWord(path)) OTHER`"
+      case .trace: "compare it with `pbftscope diff \(shellQuoted(path)) OTHER`"
       case .export: "open the scenario or session that it was made from"
       case .svg: "open it in a browser"
-      case .textScreenshot: "view it with `cat \(shellWord(path))`"
+      case .textScreenshot: "view it with `cat \(shellQuoted(path))`"
       }
     return FileError("\(path): expected \(expected), but this is \(name); \(advice)")
   }

@@ -9,12 +9,12 @@ final class InputFile {
   /// The file's size in bytes, or 0 for a pipe.
   private var size: Int = 0
   /// Bytes that `peekStart()` has read and `nextChunk()` has not returned yet.
-  private var peeked: [UInt8] = []
+  private var peekedBytes: [UInt8] = []
 
-  private static let pieceLength: Int = 1 << 16
+  private static let chunkSize: Int = 1 << 16
   /// The number of bytes that `peekStart()` returns, which is enough to distinguish a trace from a
   /// scenario.
-  private static let beginningLength: Int = 1_000
+  private static let peekByteCount: Int = 1_000
 
   /// Opens a file; `expected` describes its expected contents in error messages, such as `a
   /// scenario`.
@@ -39,42 +39,42 @@ final class InputFile {
   deinit { if descriptor != STDIN_FILENO { close(descriptor) } }
 
   /// Returns the first bytes of the file without consuming them.
-  func beginning() throws(FileError) -> [UInt8] {
-    while peeked.count < Self.beginningLength {
-      let piece: [UInt8] = try readPiece()
-      if piece.isEmpty { break }
-      peeked += piece
+  func peekStart() throws(FileError) -> [UInt8] {
+    while peekedBytes.count < Self.peekByteCount {
+      let chunk: [UInt8] = try readChunk()
+      if chunk.isEmpty { break }
+      peekedBytes += chunk
     }
-    return Array(peeked.prefix(Self.beginningLength))
+    return Array(peekedBytes.prefix(Self.peekByteCount))
   }
 
   /// Returns the next available bytes, or an empty array at the end of the file.
-  func nextPiece() throws(FileError) -> [UInt8] {
-    defer { peeked = [] }
-    return peeked.isEmpty ? try readPiece() : peeked
+  func nextChunk() throws(FileError) -> [UInt8] {
+    defer { peekedBytes = [] }
+    return peekedBytes.isEmpty ? try readChunk() : peekedBytes
   }
 
   /// Reads and decodes the whole file, which must be a scenario or a saved session.
   func text() throws(FileError) -> String {
-    if let kind = FileKind(try beginning()) {
+    if let kind = FileKind(try peekStart()) {
       throw kind.wrongKindError(name, expected: "a scenario")
     }
-    let tooLong: FileError = FileError.tooLong(name, expected: "a scenario")
-    guard size <= TextLimits.fileSize else { throw tooLong }
+    let tooLongError: FileError = FileError.tooLong(name, expected: "a scenario")
+    guard size <= TextLimits.maxFileSize else { throw tooLongError }
     var bytes: [UInt8] = []
     bytes.reserveCapacity(size)
-    while case let piece = try nextPiece(), !piece.isEmpty {
-      guard bytes.count + piece.count <= TextLimits.fileSize else { throw tooLong }
-      bytes += piece
+    while case let chunk = try nextChunk(), !chunk.isEmpty {
+      guard bytes.count + chunk.count <= TextLimits.maxFileSize else { throw tooLongError }
+      bytes += chunk
     }
     return try DecodedText(bytes, of: name).text
   }
 
-  private func readPiece() throws(FileError) -> [UInt8] {
-    var piece: [UInt8] = [UInt8](repeating: 0, count: Self.pieceLength)
+  private func readChunk() throws(FileError) -> [UInt8] {
+    var chunk: [UInt8] = [UInt8](repeating: 0, count: Self.chunkSize)
     while true {
-      let count: Int = read(descriptor, &piece, piece.count)
-      if count >= 0 { return Array(piece[..<count]) }
+      let count: Int = read(descriptor, &chunk, chunk.count)
+      if count >= 0 { return Array(chunk[..<count]) }
       // Treat a terminal that has hung up, or a closed standard input, as the end of the file.
       if descriptor == STDIN_FILENO, errno != EINTR { return [] }
       guard errno == EINTR else {
@@ -86,7 +86,7 @@ final class InputFile {
 
 extension FileError {
   static func tooLong(_ path: String, expected: String) -> FileError {
-    let megabytes: Int = TextLimits.fileSize / 1_000_000
+    let megabytes: Int = TextLimits.maxFileSize / 1_000_000
     return FileError(
       "\(path): the file is too long; expected \(expected) of at most \(megabytes) MB")
   }

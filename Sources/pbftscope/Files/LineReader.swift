@@ -5,9 +5,9 @@ final class LineReader {
   private let file: InputFile
   private var reader: TextReader
 
-  init(_ file: InputFile, longestLine: Int = TextLimits.lineLength) {
+  init(_ file: InputFile, longestLine: Int = TextLimits.maxLineLength) {
     self.file = file
-    reader = TextReader(longestLine: longestLine)
+    reader = TextReader(maxLineLength: longestLine)
   }
 
   var path: String { file.name }
@@ -22,16 +22,16 @@ final class LineReader {
 
   /// Returns the next line of a trace as UTF-8 bytes, skipping blank lines and Markdown code
   /// fences.
-  func next() throws -> [UInt8]? {
-    var blankLines: Int = 0
+  func nextTraceLine() throws -> [UInt8]? {
+    var blankLineCount: Int = 0
     while let line = try nextLine() {
       if line.first == UInt8(ascii: "{") { return Array(line) }
       if !line.isEmpty, !TextLines.isBlank(String(decoding: line, as: UTF8.self)) {
         return Array(line)
       }
-      blankLines += 1
-      guard blankLines <= TextLimits.lineCount else {
-        throw fail("\(path): \(TextProblem.tooManyLines(limit: TextLimits.lineCount))")
+      blankLineCount += 1
+      guard blankLineCount <= TextLimits.maxLineCount else {
+        throw fail("\(path): \(TextProblem.tooManyLines(limit: TextLimits.maxLineCount))")
       }
     }
     return nil
@@ -42,13 +42,13 @@ final class LineReader {
       while true {
         if let line = try reader.nextLine() { return line }
         if reader.isFinished { return nil }
-        let piece: [UInt8] = try file.nextPiece()
-        if piece.isEmpty { try reader.finish() } else { try reader.append(piece) }
+        let chunk: [UInt8] = try file.nextChunk()
+        if chunk.isEmpty { try reader.finish() } else { try reader.append(chunk) }
       }
     } catch let problem as TextProblem {
       throw fail("\(path): \(problem)")
     } catch let fileError as FileError {
-      throw fail(fileError.line)
+      throw fail(fileError.message)
     }
   }
 }

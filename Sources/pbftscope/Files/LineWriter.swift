@@ -22,13 +22,13 @@ struct LineWriter {
   mutating func flush() { writer.flush() }
 
   /// Whether every write so far has succeeded.
-  var allWritesSucceeded: Bool { writer.problem == nil }
+  var allWritesSucceeded: Bool { writer.writeError == nil }
 
   /// Flushes the buffer, and throws if any write to stdout failed.
   mutating func finish() throws(FileError) {
     flush()
     // A failed write to stderr must not change the command's exit status.
-    if let problem = writer.problem, writer.descriptor == STDOUT_FILENO {
+    if let problem = writer.writeError, writer.descriptor == STDOUT_FILENO {
       throw FileError("stdout: the output is incomplete: \(problem)")
     }
   }
@@ -51,26 +51,26 @@ struct BufferedWriter {
   let descriptor: Int32
   private var buffer: [UInt8] = []
   /// The first write error; once it is set, all further output is discarded.
-  private(set) var problem: String?
+  private(set) var writeError: String?
 
   init(_ descriptor: Int32) { self.descriptor = descriptor }
 
   mutating func write(_ text: String) { write(bytes: text.utf8) }
 
   mutating func write(bytes: some Sequence<UInt8>) {
-    guard problem == nil else { return }
+    guard writeError == nil else { return }
     buffer.append(contentsOf: bytes)
     if buffer.count > 1 << 16 { flush() }
   }
 
   mutating func flush() {
-    if problem == nil { problem = StandardStreams.write(buffer, to: descriptor) }
+    if writeError == nil { writeError = StandardStreams.write(buffer, to: descriptor) }
     buffer.removeAll(keepingCapacity: true)
   }
 }
 
 /// Returns the text with all terminal control characters escaped, keeping its line breaks.
-func visibleLines(_ text: String) -> String {
+func escapingControlsInLines(_ text: String) -> String {
   text.split(separator: "\n", omittingEmptySubsequences: false).map { String($0).escapingControls }
     .joined(separator: "\n")
 }

@@ -8,18 +8,18 @@ extension OutputFile {
   /// extension.
   convenience init(exportingTo path: String, sparing inputs: [String]) throws(FileError) {
     try self.init(path, sparing: inputs)
-    guard replaced != nil, Self.beginsAsScenario(path) else { return }
+    guard replacedFileDescription != nil, Self.beginsAsScenario(path) else { return }
     throw FileError("\(path): this is a scenario or a session; choose another name")
   }
 
   /// Throws if a file exists at `path`, unless the file is empty or is an earlier export.
-  static func requireFreeOrExported(_ path: String) throws(FileError) {
+  static func requireSafeToOverwrite(_ path: String) throws(FileError) {
     var status: stat = stat()
     guard stat(path, &status) == 0 else { return }
     guard status.st_mode & S_IFMT == S_IFREG else {
       throw FileError("\(path): this is not a regular file; choose another name")
     }
-    guard status.st_size == 0 || isExport(readPiece(of: path, from: 0, count: 1_000) ?? []) else {
+    guard status.st_size == 0 || isExport(readBytes(of: path, from: 0, count: 1_000) ?? []) else {
       throw FileError(
         "\(path): this file exists and is not an export; choose another name, or remove it")
     }
@@ -28,7 +28,7 @@ extension OutputFile {
   /// Returns whether any of the file's first three lines, ignoring blank lines and comments, parses
   /// as part of a scenario.
   private static func beginsAsScenario(_ path: String) -> Bool {
-    let bytes: [UInt8] = readPiece(of: path, from: 0, count: 100_000) ?? []
+    let bytes: [UInt8] = readBytes(of: path, from: 0, count: 100_000) ?? []
     let text: String = (try? DecodedText(bytes).text) ?? String(decoding: bytes, as: UTF8.self)
     // Append a `step` command, because a configuration line such as `world n=4` does not parse as a
     // scenario by itself.

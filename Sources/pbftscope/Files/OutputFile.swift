@@ -11,7 +11,7 @@ final class OutputFile {
   let path: String
   /// A short description of the file being overwritten, such as `a trace`; nil if nothing is
   /// overwritten.
-  let replaced: String?
+  let replacedFileDescription: String?
   private var writer: BufferedWriter
   /// The temporary and final paths; nil if the destination is written directly.
   private var pendingRename: (from: String, to: String)?
@@ -27,28 +27,28 @@ final class OutputFile {
   ) throws(FileError) {
     self.path = path
     guard !path.isEmpty else { throw FileError("the file name is empty; give a name") }
-    var old = stat()
-    let hasScenarioExtension = Self.target(of: path).lowercased().hasSuffix(".pbft")
-    guard stat(path, &old) == 0 else {
+    var existingStatus = stat()
+    let hasScenarioExtension = Self.linkTarget(of: path).lowercased().hasSuffix(".pbft")
+    guard stat(path, &existingStatus) == 0 else {
       guard isSession || !hasScenarioExtension else { throw Self.reservedExtensionError(path) }
-      replaced = nil
-      var link = stat()
-      isNew = lstat(Self.target(of: path), &link) != 0
+      replacedFileDescription = nil
+      var linkStatus = stat()
+      isNew = lstat(Self.linkTarget(of: path), &linkStatus) != 0
       (writer, pendingRename) = try Self.createTemporary(path, nil)
       return
     }
     isNew = false
-    switch old.st_mode & S_IFMT {
+    switch existingStatus.st_mode & S_IFMT {
     case S_IFREG: break
     case S_IFDIR: throw FileError("\(path): this is a folder; expected the name of a file")
     default:
-      replaced = nil
+      replacedFileDescription = nil
       let descriptor = open(path, O_WRONLY | O_CLOEXEC | O_NOCTTY)
       guard descriptor >= 0 else { throw Self.writeError(path) }
       writer = BufferedWriter(descriptor)
       return
     }
-    for input in inputs where FileIdentity(of: input) == FileIdentity(old) {
+    for input in inputs where FileIdentity(of: input) == FileIdentity(existingStatus) {
       let name = input == path ? "the input file" : "the same file as the input \(input)"
       throw FileError("\(path): this is \(name); choose another name")
     }
@@ -56,17 +56,19 @@ final class OutputFile {
       throw FileError(
         "\(path): this is the journal of a running pbftscope; choose another name")
     }
-    guard isSession || old.st_size == 0 || !hasScenarioExtension else {
+    guard isSession || existingStatus.st_size == 0 || !hasScenarioExtension else {
       throw Self.reservedExtensionError(path)
     }
-    if let stream = Self.existingDescriptor(for: old) {
-      replaced = nil
-      writer = BufferedWriter(stream)
+    if let openDescriptor = Self.existingDescriptor(for: existingStatus) {
+      replacedFileDescription = nil
+      writer = BufferedWriter(openDescriptor)
       return
     }
     guard access(path, W_OK) == 0 else { throw Self.writeError(path) }
-    replaced = old.st_size == 0 ? nil : FileKind(at: path)?.name ?? "\(old.st_size) bytes"
-    (writer, pendingRename) = try Self.createTemporary(path, old)
+    replacedFileDescription =
+      existingStatus.st_size == 0
+      ? nil : FileKind(at: path)?.name ?? "\(existingStatus.st_size) bytes"
+    (writer, pendingRename) = try Self.createTemporary(path, existingStatus)
   }
 
   private static func reservedExtensionError(_ path: String) -> FileError {
@@ -95,18 +97,18 @@ final class OutputFile {
   /// Flushes the buffer and renames the temporary file to its final path.
   func finish() throws(FileError) {
     writer.flush()
-    if let problem = writer.problem {
+    if let problem = writer.writeError {
       throw FileError("\(path): the output is incomplete: \(problem)")
     }
     guard let pendingRename else { return }
     // Sync before renaming, or a power cut could leave an empty file under the final name.
     guard JournalFile.sync(writer.descriptor) else { throw Self.writeError(path) }
     self.pendingRename = nil
-    defer { PartialFileCleanup.forget() }
-    var other = stat()
-    let isTaken = isNew && lstat(pendingRename.to, &other) == 0
-    guard !isTaken, rename(pendingRename.from, pendingRename.to) == 0 else {
-      let reason = isTaken ? "another file now has this name" : lastSystemError
+    defer { PartialFileCleanup.cancelDeletion() }
+    var destinationStatus = stat()
+    let isNameTaken = isNew && lstat(pendingRename.to, &destinationStatus) == 0
+    guard !isNameTaken, rename(pendingRename.from, pendingRename.to) == 0 else {
+      let reason = isNameTaken ? "another file now has this name" : lastSystemError
       throw FileError("\(path): \(reason); the output is in \(pendingRename.from)")
     }
     JournalFile.syncFolder(folder(of: pendingRename.to))
@@ -115,27 +117,29 @@ final class OutputFile {
   /// Finishes the file, and reports on stderr if it replaced an existing file.
   func finishAndReport() throws(FileError) {
     try finish()
-    if let replaced { StandardStreams.writeMessage("pbftscope: \(path) replaced \(replaced)") }
+    if let replacedFileDescription {
+      StandardStreams.writeMessage("pbftscope: \(path) replaced \(replacedFileDescription)")
+    }
   }
 
   /// Creates a temporary file in the destination's folder, with the owner and mode of the file that
   /// it will replace.
   private static func createTemporary(
-    _ path: String, _ old: stat?
+    _ path: String, _ existingStatus: stat?
   ) throws(FileError) -> (BufferedWriter, (from: String, to: String)?) {
-    let destination = target(of: path)
-    var number = 0
+    let destination = linkTarget(of: path)
+    var attempt = 0
     while true {
-      number += 1
-      let temporaryPath = "\(folder(of: destination))/.pbftscope-\(getpid())-\(number)"
+      attempt += 1
+      let temporaryPath = "\(folder(of: destination))/.pbftscope-\(getpid())-\(attempt)"
       let descriptor = PartialFileCleanup.create(temporaryPath)
       if descriptor < 0, errno == EEXIST { continue }
       guard descriptor >= 0 else { throw writeError(path) }
-      if let old {
+      if let existingStatus {
         // Changing the owner may fail without privileges. It can also clear mode bits, so set the
         // mode afterwards.
-        _ = fchown(descriptor, old.st_uid, old.st_gid)
-        fchmod(descriptor, old.st_mode & 0o7777)
+        _ = fchown(descriptor, existingStatus.st_uid, existingStatus.st_gid)
+        fchmod(descriptor, existingStatus.st_mode & 0o7777)
       }
       return (BufferedWriter(descriptor), (temporaryPath, destination))
     }
@@ -147,7 +151,7 @@ final class OutputFile {
   }
 
   /// Follows symbolic links to the final path, even if no file exists there yet.
-  private static func target(of path: String) -> String {
+  private static func linkTarget(of path: String) -> String {
     var path = path
     for _ in 0..<40 {
       guard let next = try? FileManager.default.destinationOfSymbolicLink(atPath: path) else {
@@ -182,10 +186,10 @@ extension OutputFile {
   /// If any of the names is taken, a number is added to all of them. Either all files are written
   /// or none. Signals are blocked during the call, so that no empty file is left behind.
   static func create(
-    _ name: String, in folder: String, _ texts: [(ending: String, text: String)]
+    _ name: String, in folder: String, _ texts: [(fileExtension: String, text: String)]
   ) throws(FileError) -> [String] {
     try PartialFileCleanup.withSignalsBlocked { () throws(FileError) -> [String] in
-      let names = try reserveNames(name, texts.map(\.ending), in: folder)
+      let names = try reserveNames(name, texts.map(\.fileExtension), in: folder)
       do throws(FileError) {
         for (name, (_, text)) in zip(names, texts) {
           let file = try OutputFile("\(folder)/\(name)")
@@ -204,16 +208,16 @@ extension OutputFile {
   private static func reserveNames(
     _ name: String, _ extensions: [String], in folder: String
   ) throws(FileError) -> [String] {
-    var number = 1
+    var nameSuffix = 1
     while true {
-      let names = extensions.map { name + (number == 1 ? "" : "-\(number)") + $0 }
-      let created = names.prefix { createEmptyFile("\(folder)/\($0)") }
-      if created.count == names.count { return names }
+      let names = extensions.map { name + (nameSuffix == 1 ? "" : "-\(nameSuffix)") + $0 }
+      let createdNames = names.prefix { createEmptyFile("\(folder)/\($0)") }
+      if createdNames.count == names.count { return names }
       let errorCode = errno
-      created.forEach { unlink("\(folder)/\($0)") }
+      createdNames.forEach { unlink("\(folder)/\($0)") }
       errno = errorCode
-      guard errorCode == EEXIST else { throw writeError(names[created.count]) }
-      number += 1
+      guard errorCode == EEXIST else { throw writeError(names[createdNames.count]) }
+      nameSuffix += 1
     }
   }
 

@@ -3,7 +3,7 @@ internal import Platform
 /// The files that `save` may overwrite: those that the session was loaded from or saved to, if
 /// unchanged since.
 struct OverwritableFiles {
-  private struct Stamp: Equatable {
+  private struct FileVersion: Equatable {
     let inode, size, seconds, nanoseconds: Int
 
     init?(of path: String) {
@@ -16,16 +16,16 @@ struct OverwritableFiles {
     }
   }
 
-  private var stamps: [String: Stamp] = [:]
+  private var recordedVersions: [String: FileVersion] = [:]
 
   init(_ paths: [String] = []) { paths.forEach { record($0) } }
 
   /// Records a file's current inode, size and modification time.
-  mutating func record(_ path: String) { stamps[path] = Stamp(of: path) }
+  mutating func record(_ path: String) { recordedVersions[path] = FileVersion(of: path) }
 
   /// Whether the file was recorded and has not changed since.
   func contains(_ path: String) -> Bool {
-    guard let stamp = stamps[path] else { return false }
-    return Stamp(of: path) == stamp
+    guard let recordedVersion = recordedVersions[path] else { return false }
+    return FileVersion(of: path) == recordedVersion
   }
 }

@@ -2,7 +2,7 @@ internal import Platform
 
 /// Deletes the partly written file if a signal ends the program.
 enum PartialFileCleanup {
-  private static let signals: [Int32] = [SIGHUP, SIGINT, SIGQUIT, SIGPIPE, SIGTERM]
+  private static let terminatingSignals: [Int32] = [SIGHUP, SIGINT, SIGQUIT, SIGPIPE, SIGTERM]
   private nonisolated(unsafe) static var path: UnsafeMutablePointer<CChar>?
 
   /// Creates a file that is deleted if a signal ends the program, and returns its descriptor.
@@ -11,7 +11,7 @@ enum PartialFileCleanup {
   static func create(_ name: String) -> Int32 {
     withSignalsBlocked {
       let descriptor: Int32 = open(name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
-      if descriptor >= 0 { remember(name) }
+      if descriptor >= 0 { scheduleDeletion(name) }
       return descriptor
     }
   }
@@ -20,11 +20,11 @@ enum PartialFileCleanup {
   static func withSignalsBlocked<Value, Failure: Error>(
     _ body: () throws(Failure) -> Value
   ) throws(Failure) -> Value {
-    var blocked: sigset_t = sigset_t()
+    var blockedSignals: sigset_t = sigset_t()
     var previousMask: sigset_t = sigset_t()
-    sigemptyset(&blocked)
-    for number in signals { sigaddset(&blocked, number) }
-    pthread_sigmask(SIG_BLOCK, &blocked, &previousMask)
+    sigemptyset(&blockedSignals)
+    for signalNumber in terminatingSignals { sigaddset(&blockedSignals, signalNumber) }
+    pthread_sigmask(SIG_BLOCK, &blockedSignals, &previousMask)
     defer { pthread_sigmask(SIG_SETMASK, &previousMask, nil) }
     return try body()
   }
@@ -32,31 +32,31 @@ enum PartialFileCleanup {
   /// Stores a file's path and installs the signal handlers that delete the file.
   ///
   /// The caller must have blocked the signals, because existing handlers are briefly replaced.
-  private static func remember(_ name: String) {
-    forget()
+  private static func scheduleDeletion(_ name: String) {
+    cancelDeletion()
     path = strdup(name)
-    for number in signals {
+    for signalNumber in terminatingSignals {
       var previousAction = sigaction()
-      sigaction(number, nil, &previousAction)
-      let handler = signal(number) { number in
+      sigaction(signalNumber, nil, &previousAction)
+      let previousHandler = signal(signalNumber) { signalNumber in
         if let path = PartialFileCleanup.path { unlink(path) }
-        signal(number, SIG_DFL)
-        raise(number)
+        signal(signalNumber, SIG_DFL)
+        raise(signalNumber)
       }
       // A signal that was ignored or already had a handler stays that way.
-      if handler != nil { sigaction(number, &previousAction, nil) }
+      if previousHandler != nil { sigaction(signalNumber, &previousAction, nil) }
     }
   }
 
-  static func forget() {
+  static func cancelDeletion() {
     // Clear the pointer before freeing it, because a signal handler may run at any point.
-    let old = path
+    let oldPath = path
     path = nil
-    free(old)
+    free(oldPath)
   }
 
   static func remove(_ name: String) {
     unlink(name)
-    forget()
+    cancelDeletion()
   }
 }

@@ -20,7 +20,7 @@ enum ScreenshotFile {
     switch format {
     case .txt: return screen.text + "\n"
     case .svg:
-      return SVG.picture(
+      return SVG.render(
         screen, theme: model.preferences.theme, title: model.screenshotTitle,
         description: model.screenshotDescription)
     }
@@ -34,7 +34,7 @@ enum ScreenshotFile {
     do throws(FileError) {
       return try OutputFile.create(model.screenshotName, in: folder, texts)
     } catch {
-      throw FileError("the screenshot was not saved: \(error.line)")
+      throw FileError("the screenshot was not saved: \(error.message)")
     }
   }
 }
@@ -48,10 +48,10 @@ extension EventLoop {
       // Do not save an identical screenshot again, or holding the key down would create a flood of
       // files.
       let svg = ScreenshotFile.text(of: snapshot, size, .svg)
-      if let saved = lastScreenshot, saved.svg == svg,
-        saved.names.allSatisfy(FileManager.default.fileExists)
+      if let previousScreenshot = lastScreenshot, previousScreenshot.svg == svg,
+        previousScreenshot.names.allSatisfy(FileManager.default.fileExists)
       {
-        model.showNotice("already saved: \(saved.names.joined(separator: " and "))")
+        model.showNotice("already saved: \(previousScreenshot.names.joined(separator: " and "))")
         return
       }
       let names = try ScreenshotFile.save(snapshot, size, in: ".")
@@ -60,7 +60,7 @@ extension EventLoop {
         "saved: \(names.joined(separator: " and ")), in \(FileManager.default.currentDirectoryPath)"
       )
     } catch {
-      model.showFileError(error.line)
+      model.showFileError(error.message)
     }
   }
 }

@@ -8,7 +8,7 @@ internal import Simulation
 /// Loads and saves session files, which hold a scenario, a `session` line and the recorded actions.
 enum SessionFile {
   /// A loaded session, or a scenario that has not been played yet.
-  struct Opened {
+  struct LoadedRun {
     let history: History
     /// The scenario, which may consist of just a cluster configuration.
     let scenario: Scenario
@@ -31,20 +31,23 @@ enum SessionFile {
       report = ReplayReport()
     }
 
-    init(_ loaded: SessionReader.Loaded) {
+    init(_ loaded: SessionReader.LoadedSession) {
       history = loaded.history
       session = loaded.scenario.session
       scenario = loaded.scenario
       canResaveLosslessly =
         session != nil && session?.ignoredLine == nil && !loaded.hasComments
-        && loaded.report.matches
+        && loaded.report.matchesSavedRun
       report = loaded.report
       // The file lists the numbered pauses that the lesson has reached. If a number is missing, the
       // lesson resumes from the pause before that gap. A session that began without a scenario has
       // no lesson.
-      let reached = loaded.reachedStops.enumerated().prefix { $0.element.number == $0.offset + 1 }
+      let consecutiveStops = loaded.reachedStops.enumerated().prefix {
+        $0.element.number == $0.offset + 1
+      }
       lesson =
-        scenario.lines.isEmpty ? nil : Lesson(scenario, reachedStops: reached.map(\.element.moment))
+        scenario.lines.isEmpty
+        ? nil : Lesson(scenario, reachedStops: consecutiveStops.map(\.element.moment))
     }
   }
 
@@ -52,12 +55,12 @@ enum SessionFile {
   ///
   /// A caller that has read the file already passes its `text`, because a pipe can be read only
   /// once.
-  static func loadOrExit(_ path: String, text: String? = nil) throws -> Opened {
+  static func loadOrExit(_ path: String, text: String? = nil) throws -> LoadedRun {
     do throws(FileError) {
       return try load(path, text: text, limit: History.defaultLimit, toLine: nil) {
-        "`pbftscope \(shellWord(path)) --to-line \($0)`"
+        "`pbftscope \(shellQuoted(path)) --to-line \($0)`"
       }
-    } catch { throw fail(error.line) }
+    } catch { throw fail(error.message) }
   }
 
   /// Loads a scenario or session from a file.
@@ -69,11 +72,11 @@ enum SessionFile {
     _ path: String, text: String? = nil, limit: Int, toLine line: Int?,
     by read: SessionReadDriver = readAtOnce,
     partialLoadCommand: (Int) -> String
-  ) throws(FileError) -> Opened {
+  ) throws(FileError) -> LoadedRun {
     let contents: String = if let text { text } else { try readText(path) }
     var reader = SessionReader(contents, limit: limit, upTo: line)
     do throws(SessionProblem) {
-      if try read(&reader) { return Opened(reader.loaded) }
+      if try read(&reader) { return LoadedRun(reader.loadedSession) }
     } catch {
       throw fileError(path, error, partialLoadCommand)
     }
@@ -87,11 +90,11 @@ enum SessionFile {
 
   /// Creates a new cluster with one request from the first client in flight to the primary.
   static func newCluster(_ configuration: Configuration, _ limit: Int) throws(CommandError)
-    -> Opened
+    -> LoadedRun
   {
     var history = History(configuration, limit: limit)
     _ = try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))
-    return Opened(history)
+    return LoadedRun(history)
   }
 
   /// Throws if the path is a pipe or a device, because reading one could block the screen
@@ -108,7 +111,7 @@ enum SessionFile {
     _ path: String, _ problem: SessionProblem, _ partialLoadCommand: (Int) -> String
   ) -> FileError {
     let suggestion =
-      problem.loaded == nil ? "" : ": \(partialLoadCommand(problem.firstUnloadableLine))"
+      problem.loadedPart == nil ? "" : ": \(partialLoadCommand(problem.firstUnloadableLine))"
     return FileError("\(path): \(problem.description)\(suggestion)")
   }
 

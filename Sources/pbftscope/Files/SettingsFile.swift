@@ -6,7 +6,7 @@ internal import Screens
 struct SettingsFile {
   /// The file's path for display, with `~` for the home folder; nil if the environment names no
   /// folder for it.
-  let name: String?
+  let displayPath: String?
   let exists: Bool
   let displayPreferences: DisplayPreferences
   /// The errors from reading and parsing the file, one line each.
@@ -20,16 +20,16 @@ struct SettingsFile {
     var (text, problems) = ("", [String]())
     let path = xdgFolder("XDG_CONFIG_HOME", ".config", environment).map { $0 + "/config" }
     exists = path.map { access($0, F_OK) == 0 } ?? false
-    name = path.map { shortPath($0, environment) }
-    let displayPath = name ?? ""
+    displayPath = path.map { shortPath($0, environment) }
+    let pathForErrors = displayPath ?? ""
     if let path {
       do throws(FileError) { text = try Self.read(path) } catch {
-        problems.append("\(displayPath): \(error.line)")
+        problems.append("\(pathForErrors): \(error.message)")
       }
     }
     displayPreferences = DisplayPreferences(parsing: text)
     self.problems =
-      problems + displayPreferences.parseErrors.map { "\(displayPath): \($0.description)" }
+      problems + displayPreferences.parseErrors.map { "\(pathForErrors): \($0.description)" }
   }
 
   private static func read(_ path: String) throws(FileError) -> String {
@@ -41,7 +41,7 @@ struct SettingsFile {
     guard status.st_mode & S_IFMT != S_IFDIR else {
       throw FileError("this is a folder; expected a file with lines such as `theme light`")
     }
-    guard let bytes = readPiece(of: path, from: 0, count: maxBytes + 1) else {
+    guard let bytes = readBytes(of: path, from: 0, count: maxBytes + 1) else {
       throw FileError("the file cannot be read; check its permissions")
     }
     guard bytes.count <= maxBytes else {

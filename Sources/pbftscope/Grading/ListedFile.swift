@@ -8,7 +8,7 @@ struct ListedFile: Sendable {
     case file, folder, link, other
   }
 
-  let bytes: [UInt8]
+  let pathBytes: [UInt8]
   let kind: Kind
   let identity: FileIdentity?
   /// The path as shown in reports, with control characters escaped.
@@ -21,10 +21,10 @@ struct ListedFile: Sendable {
 
   private static let slash: UInt8 = UInt8(ascii: "/")
 
-  init(_ bytes: [UInt8], followingLink: Bool = false) {
-    self.bytes = bytes
+  init(_ pathBytes: [UInt8], followingLink: Bool = false) {
+    self.pathBytes = pathBytes
     var status: stat = stat()
-    let exists: Bool = Self.withPath(bytes) {
+    let exists: Bool = Self.withPath(pathBytes) {
       (followingLink && stat($0, &status) == 0) || lstat($0, &status) == 0
     }
     identity = exists ? FileIdentity(status) : nil
@@ -35,8 +35,8 @@ struct ListedFile: Sendable {
       case S_IFLNK: .link
       default: .other
       }
-    let parts: [String] = bytes.split(separator: Self.slash, omittingEmptySubsequences: false)
-      .map(Self.text)
+    let parts: [String] = pathBytes.split(separator: Self.slash, omittingEmptySubsequences: false)
+      .map(Self.decodeName)
     path = parts.joined(separator: "/").escapingControls
     name = parts.last { !$0.isEmpty } ?? ""
     (stem, fileExtension) = kind == .folder ? (name, "") : Self.split(name)
@@ -55,15 +55,15 @@ struct ListedFile: Sendable {
   }
 
   /// The path of the containing folder.
-  var parent: [UInt8] { Array(parts.dropLast().joined(separator: [Self.slash])) }
+  var parentPathBytes: [UInt8] { Array(pathComponents.dropLast().joined(separator: [Self.slash])) }
 
-  var hasUTF8Name: Bool { String(validUTF8: Array(parts.last ?? [])) != nil }
+  var hasUTF8Name: Bool { String(validUTF8: Array(pathComponents.last ?? [])) != nil }
 
-  private var parts: [ArraySlice<UInt8>] { bytes.split(separator: Self.slash) }
+  private var pathComponents: [ArraySlice<UInt8>] { pathBytes.split(separator: Self.slash) }
 
   /// The contents of a folder, sorted by name; nil if it cannot be read.
   var contents: [ListedFile]? {
-    guard let folder = Self.withPath(bytes, { opendir($0) }) else { return nil }
+    guard let folder = Self.withPath(pathBytes, { opendir($0) }) else { return nil }
     defer { closedir(folder) }
     var names: [[UInt8]] = []
     while let entry = readdir(folder) {
@@ -73,24 +73,24 @@ struct ListedFile: Sendable {
       if name != [0x2E], name != [0x2E, 0x2E] { names.append(name) }
     }
     let prefix: [UInt8] =
-      bytes == [0x2E] ? [] : bytes.last == Self.slash ? bytes : bytes + [Self.slash]
+      pathBytes == [0x2E] ? [] : pathBytes.last == Self.slash ? pathBytes : pathBytes + [Self.slash]
     return names.sorted { $0.lexicographicallyPrecedes($1) }.map { ListedFile(prefix + $0) }
   }
 
   /// Reads all bytes of a regular file; throws if the file is larger than `limit` bytes.
   func read(atMost limit: Int) throws(FileError) -> [UInt8] {
-    let unreadable: FileError = FileError("the file cannot be read; check its permissions")
-    let descriptor: Int32 = Self.withPath(bytes) { open($0, O_RDONLY | O_CLOEXEC | O_NONBLOCK) }
-    guard descriptor >= 0 else { throw unreadable }
+    let unreadableError: FileError = FileError("the file cannot be read; check its permissions")
+    let descriptor: Int32 = Self.withPath(pathBytes) { open($0, O_RDONLY | O_CLOEXEC | O_NONBLOCK) }
+    guard descriptor >= 0 else { throw unreadableError }
     defer { close(descriptor) }
     var status: stat = stat()
-    guard fstat(descriptor, &status) == 0 else { throw unreadable }
+    guard fstat(descriptor, &status) == 0 else { throw unreadableError }
     guard status.st_size <= limit else {
       throw FileError("the file is too long; expected at most \(limit / 1_000_000) MB")
     }
     var content: [UInt8] = [UInt8](repeating: 0, count: Int(status.st_size))
     let count: Int = pread(descriptor, &content, Int(status.st_size), 0)
-    guard count == content.count else { throw unreadable }
+    guard count == content.count else { throw unreadableError }
     return content
   }
 
@@ -106,7 +106,7 @@ struct ListedFile: Sendable {
 
   /// Decodes a file name as UTF-8 or, failing that, as Latin-1, which keeps different names
   /// distinct.
-  private static func text(_ name: ArraySlice<UInt8>) -> String {
+  private static func decodeName(_ name: ArraySlice<UInt8>) -> String {
     String(validUTF8: Array(name))
       ?? String(String.UnicodeScalarView(name.map { Unicode.Scalar($0) }))
   }
@@ -148,14 +148,14 @@ extension ListedFile {
   ]
 
   /// Whether this is a hidden, backup or system file left by an operating system or an editor.
-  var isLeftover: Bool {
+  var isHiddenOrSystemFile: Bool {
     name.utf8.first == UInt8(ascii: ".") || name.hasPrefix("~$") || name.hasSuffix("~")
       || ["__macosx", "thumbs.db", "desktop.ini"].contains(name.lowercased())
   }
 
   /// Whether this is a file, such as a README, that often comes with a submission but is not the
   /// student's answer.
-  var isAccompanying: Bool {
+  var isAuxiliaryFile: Bool {
     kind == .file
       && (["readme", "license", "licence", "makefile"].contains(stem.lowercased())
         || ["index.html", "submissions.zip", "submission_metadata.json", "submission_metadata.yml"]
@@ -165,11 +165,11 @@ extension ListedFile {
   var isWebPage: Bool { ["html", "htm"].contains(fileExtension) }
 
   /// Whether the extension is that of an archive, a document or an image.
-  var isAttachment: Bool {
-    isWebPage || Self.attachments.contains(fileExtension)
+  var isNonPlainText: Bool {
+    isWebPage || Self.nonPlainTextExtensions.contains(fileExtension)
   }
 
-  private static let attachments: Set<String> = [
+  private static let nonPlainTextExtensions: Set<String> = [
     "7z", "doc", "docx", "gif", "gz", "heic", "jpeg", "jpg", "odt", "pages", "pdf", "png", "rar",
     "rtf", "svg", "tar", "tgz", "xlsx", "zip",
   ]
@@ -189,15 +189,16 @@ extension ListedFile {
       part.utf8.count > 1 && part.utf8.allSatisfy { (0x30...0x39).contains($0) }
     }
     let parts: [Substring] = name.split(separator: "_", omittingEmptySubsequences: false)
-    guard kind == .file, let id = parts.firstIndex(where: isNumber), id > 0, id + 1 < parts.count
+    guard kind == .file, let studentIDIndex = parts.firstIndex(where: isNumber), studentIDIndex > 0,
+      studentIDIndex + 1 < parts.count
     else { return nil }
-    let upload: Substring = parts[id + 1]
+    let upload: Substring = parts[studentIDIndex + 1]
     let isOnlineEntry: Bool = upload == "text.html" || upload == "link.html"
-    var words: ArraySlice<Substring> = parts[..<id]
+    var words: ArraySlice<Substring> = parts[..<studentIDIndex]
     if words.count > 1, words.last?.lowercased() == "late" { words.removeLast() }
-    guard isOnlineEntry || (isNumber(upload) && id + 2 < parts.count),
+    guard isOnlineEntry || (isNumber(upload) && studentIDIndex + 2 < parts.count),
       !words.joined().contains(where: \.isNumber)
     else { return nil }
-    return ((words + [parts[id]]).joined(separator: "_"), upload)
+    return ((words + [parts[studentIDIndex]]).joined(separator: "_"), upload)
   }
 }

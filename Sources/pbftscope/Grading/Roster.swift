@@ -2,13 +2,13 @@
 struct Roster {
   private(set) var students: [Student] = []
   /// Warnings about skipped or oddly named files, one line each.
-  private(set) var notes: [String] = []
+  private(set) var warnings: [String] = []
   /// The exercise file and the grader's output, which are skipped if they are found among the
   /// submissions.
   private let ignoredFiles: Set<FileIdentity>
 
-  init(_ arguments: [String], ignoring ownPaths: [String]) throws {
-    ignoredFiles = Set(ownPaths.compactMap(FileIdentity.init(of:)))
+  init(_ arguments: [String], ignoring ignoredPaths: [String]) throws {
+    ignoredFiles = Set(ignoredPaths.compactMap(FileIdentity.init(of:)))
     var entries: [ListedFile] = []
     var folderArguments: Set<[UInt8]> = []
     for argument in arguments {
@@ -21,7 +21,7 @@ struct Roster {
           entries.append(file)
         } else if file.moodleStudent != nil {
           entries.append(file)
-          folderArguments.insert(file.bytes)
+          folderArguments.insert(file.pathBytes)
         } else if let contents = submissionEntries(of: file),
           !contents.isEmpty || arguments.count == 1
         {
@@ -33,8 +33,10 @@ struct Roster {
         }
       }
     }
-    var seen: Set<[UInt8]> = []
-    group(withoutStrays(entries.filter { seen.insert($0.bytes).inserted }), folderArguments)
+    var seenPaths: Set<[UInt8]> = []
+    groupByStudent(
+      removingNonSubmissions(entries.filter { seenPaths.insert($0.pathBytes).inserted }),
+      folderArguments)
     qualifyNames { $0.name = $0.rootEntry.name }
     qualifyNames { $0.name = $0.rootEntry.path }
   }
@@ -45,7 +47,7 @@ struct Roster {
     guard let allEntries = folder.contents else { return nil }
     var contents: [ListedFile] = []
     for entry in allEntries {
-      if entry.isLeftover {
+      if entry.isHiddenOrSystemFile {
         skip(entry, "it is a hidden or system file")
       } else if entry.identity.map(ignoredFiles.contains) == true {
         skip(entry, "it is the exercise or the output")
@@ -53,82 +55,91 @@ struct Roster {
         contents.append(entry)
       }
     }
-    let nonAttachments: [ListedFile] = contents.filter { !$0.isAttachment }
-    guard nonAttachments.count == 1, let inner = nonAttachments.first, inner.kind == .folder,
-      inner.moodleStudent == nil,
-      inner.contents?.contains(where: { $0.moodleStudent != nil || $0.canvasUpload != nil }) == true
+    let candidates: [ListedFile] = contents.filter { !$0.isNonPlainText }
+    guard candidates.count == 1, let subfolder = candidates.first, subfolder.kind == .folder,
+      subfolder.moodleStudent == nil,
+      subfolder.contents?.contains(where: { $0.moodleStudent != nil || $0.canvasUpload != nil })
+        == true
     else { return contents }
-    for entry in contents where entry.isAttachment { skip(entry, "it is beside the download") }
-    return submissionEntries(of: inner)
+    for entry in contents where entry.isNonPlainText { skip(entry, "it is beside the download") }
+    return submissionEntries(of: subfolder)
   }
 
-  private mutating func withoutStrays(_ entries: [ListedFile]) -> [ListedFile] {
-    func key(_ entry: ListedFile) -> [UInt8] { entry.parent + [0] + entry.stem.utf8 }
-    func isStray(_ entry: ListedFile) -> Bool { entry.isAccompanying || entry.isLeftover }
-    let work: [ListedFile] = entries.filter { [.file, .folder].contains($0.kind) && !isStray($0) }
-    let foldersWithWork: Set<[UInt8]> = Set(work.map(\.parent))
-    let stemsWithText: Set<[UInt8]> = Set(work.filter { !$0.isAttachment }.map(key))
-    var kept: [ListedFile] = []
+  private mutating func removingNonSubmissions(_ entries: [ListedFile]) -> [ListedFile] {
+    func folderAndStem(_ entry: ListedFile) -> [UInt8] {
+      entry.parentPathBytes + [0] + entry.stem.utf8
+    }
+    func isNonSubmission(_ entry: ListedFile) -> Bool {
+      entry.isAuxiliaryFile || entry.isHiddenOrSystemFile
+    }
+    let submissions: [ListedFile] = entries.filter {
+      [.file, .folder].contains($0.kind) && !isNonSubmission($0)
+    }
+    let foldersWithSubmissions: Set<[UInt8]> = Set(submissions.map(\.parentPathBytes))
+    let stemsWithText: Set<[UInt8]> = Set(
+      submissions.filter { !$0.isNonPlainText }.map(folderAndStem))
+    var keptEntries: [ListedFile] = []
     for entry in entries {
       if let reason = entry.reasonToSkip {
         skip(entry, reason)
-      } else if isStray(entry), foldersWithWork.contains(entry.parent) {
+      } else if isNonSubmission(entry), foldersWithSubmissions.contains(entry.parentPathBytes) {
         skip(entry, "it is not a submission")
-      } else if entry.isAttachment, stemsWithText.contains(key(entry)) {
+      } else if entry.isNonPlainText, stemsWithText.contains(folderAndStem(entry)) {
         skip(entry, "another file or folder of this name is graded")
       } else {
-        kept.append(entry)
+        keptEntries.append(entry)
       }
     }
-    return kept
+    return keptEntries
   }
 
   /// Groups the entries by student.
   ///
   /// Entries that Canvas or Moodle named after the same person belong to one student; every other
   /// entry is a separate student.
-  private mutating func group(_ entries: [ListedFile], _ folderArguments: Set<[UInt8]>) {
+  private mutating func groupByStudent(_ entries: [ListedFile], _ folderArguments: Set<[UInt8]>) {
     // A name counts as a Canvas name only if its upload number is unique. This keeps
     // `week_10_2024_anna` and `week_10_2024_bob` from being grouped as one student.
-    var uploads: [[String]: Int] = [:]
+    var uploadCounts: [[String]: Int] = [:]
     for case let upload? in entries.map(\.canvasUpload) {
-      uploads[[upload.student, String(upload.number)], default: 0] += 1
+      uploadCounts[[upload.student, String(upload.number)], default: 0] += 1
     }
-    var indices: [[UInt8]: Int] = [:]
+    var studentIndices: [[UInt8]: Int] = [:]
     for entry in entries {
       if !entry.hasUTF8Name {
-        notes.append("\(entry.path): this is a name that is not UTF-8; it is shown as Latin-1")
+        warnings.append("\(entry.path): this is a name that is not UTF-8; it is shown as Latin-1")
       }
       let platformStudent: String? =
         entry.moodleStudent
         ?? entry.canvasUpload.flatMap {
-          uploads[[$0.student, String($0.number)]] == 1 ? $0.student : nil
+          uploadCounts[[$0.student, String($0.number)]] == 1 ? $0.student : nil
         }
-      let key: [UInt8] = platformStudent.map { entry.parent + [0] + $0.utf8 } ?? entry.bytes
-      let index: Int = indices[key] ?? students.count
+      let key: [UInt8] =
+        platformStudent.map { entry.parentPathBytes + [0] + $0.utf8 } ?? entry.pathBytes
+      let index: Int = studentIndices[key] ?? students.count
       if index == students.count {
         students.append(Student(platformStudent ?? entry.stem, at: entry))
       }
-      indices[key] = index
-      students[index].add(entry, namingFolder: !folderArguments.contains(entry.bytes))
+      studentIndices[key] = index
+      students[index].add(entry, namingFolder: !folderArguments.contains(entry.pathBytes))
     }
   }
 
   /// Gives a longer name to each student who shares a name with another.
   private mutating func qualifyNames(_ qualify: (inout Student) -> Void) {
-    var counts: [String: Int] = [:]
-    for student in students { counts[student.name, default: 0] += 1 }
-    for index in students.indices where counts[students[index].name] != 1 {
+    var nameCounts: [String: Int] = [:]
+    for student in students { nameCounts[student.name, default: 0] += 1 }
+    for index in students.indices where nameCounts[students[index].name] != 1 {
       qualify(&students[index])
     }
   }
 
   private mutating func skip(_ entry: ListedFile, _ reason: String) {
-    notes.append("\(entry.path): not graded, because \(reason)")
+    warnings.append("\(entry.path): not graded, because \(reason)")
   }
 
   /// Treats all files as the work of one student.
-  mutating func merge() {
+  mutating func mergeIntoOneStudent() {
     guard var first = students.first else { return }
     for other in students.dropFirst() { first.add(filesOf: other) }
     students = [first]

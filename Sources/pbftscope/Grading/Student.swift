@@ -12,9 +12,9 @@ struct Student: Sendable {
   }
 
   /// The file chosen for grading, with notes on the student's other files.
-  struct Choice: Sendable {
+  struct ChosenSubmission: Sendable {
     let submission: Submission
-    let resemblance: Exercise.Resemblance
+    let answerResemblance: Exercise.Resemblance
     let label: String
     /// A line for each file that is not graded, with the reason.
     let notes: [String]
@@ -45,15 +45,17 @@ struct Student: Sendable {
       return skip(entry, "this folder cannot be read")
     }
     // Files come first, so that a large subfolder does not hide the answer beside it.
-    for inner in contents.filter({ $0.kind != .folder }) + contents.filter({ $0.kind == .folder }) {
+    for child in contents.filter({ $0.kind != .folder }) + contents.filter({ $0.kind == .folder }) {
       guard entriesLeft > 0 else {
         return notes.append("\(entry.path): only \(Self.maxEntries) files of a student are read")
       }
-      if let reason = inner.isLeftover ? "it is a hidden or system file" : inner.reasonToSkip {
+      if let reason = child.isHiddenOrSystemFile
+        ? "it is a hidden or system file" : child.reasonToSkip
+      {
         entriesLeft -= 1
-        skip(inner, reason)
+        skip(child, reason)
       } else {
-        add(inner, in: folders + (namingFolder ? [entry.name] : []))
+        add(child, in: folders + (namingFolder ? [entry.name] : []))
       }
     }
   }
@@ -69,33 +71,37 @@ struct Student: Sendable {
 
   /// Chooses the first file that looks like an answer, so that a student gains nothing by
   /// submitting many attempts.
-  func choose(for exercise: Exercise) -> Choice {
-    var best: (file: File, submission: Submission, resemblance: Exercise.Resemblance)?
-    for file in files.filter({ !$0.entry.isAccompanying }) + files.filter(\.entry.isAccompanying) {
+  func chooseSubmission(for exercise: Exercise) -> ChosenSubmission {
+    var bestCandidate: (file: File, submission: Submission, resemblance: Exercise.Resemblance)?
+    for file in files.filter({ !$0.entry.isAuxiliaryFile }) + files.filter(\.entry.isAuxiliaryFile)
+    {
       let submission: Submission = Self.read(file.entry, for: exercise)
       var resemblance: Exercise.Resemblance = exercise.resemblance(of: submission)
       // Rank a README or similar file lowest. If the only other file is an unreadable
       // `answer.docx`, an error about that file helps the student more.
-      if file.entry.isAccompanying, resemblance != .answer { resemblance = .unreadable }
-      if best.map({ resemblance > $0.resemblance }) ?? true {
-        best = (file, submission, resemblance)
+      if file.entry.isAuxiliaryFile, resemblance != .answer { resemblance = .unreadable }
+      if bestCandidate.map({ resemblance > $0.resemblance }) ?? true {
+        bestCandidate = (file, submission, resemblance)
       }
       if resemblance == .answer { break }
     }
-    guard let best else {
+    guard let bestCandidate else {
       let problem: String =
         hasUnreadableFolder
         ? "the folder cannot be read; check its permissions" : "the folder has no file to grade"
-      return Choice(
-        submission: Submission(rootEntry.path, unreadable: problem), resemblance: .unreadable,
+      return ChosenSubmission(
+        submission: Submission(rootEntry.path, unreadable: problem), answerResemblance: .unreadable,
         label: name, notes: notes)
     }
-    let others: [String] = files.filter { $0.entry.bytes != best.file.entry.bytes }.map {
-      "\($0.entry.path): not graded, because \(best.file.entry.path) is graded for this student"
+    let skippedFileNotes: [String] = files.filter {
+      $0.entry.pathBytes != bestCandidate.file.entry.pathBytes
+    }.map {
+      "\($0.entry.path): not graded, because \(bestCandidate.file.entry.path) is graded for this student"
     }
-    return Choice(
-      submission: best.submission, resemblance: best.resemblance, label: best.file.label,
-      notes: notes + others)
+    return ChosenSubmission(
+      submission: bestCandidate.submission, answerResemblance: bestCandidate.resemblance,
+      label: bestCandidate.file.label,
+      notes: notes + skippedFileNotes)
   }
 
   private static func read(_ file: ListedFile, for exercise: Exercise) -> Submission {
@@ -106,6 +112,6 @@ struct Student: Sendable {
       return Submission(
         file.path, bytes: try file.read(atMost: Submission.maxFileBytes), in: exercise.history.world
       )
-    } catch { return Submission(file.path, unreadable: error.line) }
+    } catch { return Submission(file.path, unreadable: error.message) }
   }
 }

@@ -25,21 +25,21 @@ struct Journal {
   private var scenario: Scenario
   /// The scenario and earlier history with which the file will start; nil once the file has been
   /// created.
-  private var beginning: String?
+  private var initialText: String?
   private var file: JournalFile?
   /// Lines that could not be written yet.
   private var pendingLines: [String] = []
   /// The error from the last attempt to write; nil if it succeeded.
-  private(set) var problem: String?
-  private var lastTry = ContinuousClock.now
+  private(set) var lastWriteError: String?
+  private var lastFailureTime = ContinuousClock.now
   /// Whether data has been written but not yet synced to disk.
   private var needsSync = false
-  private var lastSync = ContinuousClock.now
+  private var lastSyncTime = ContinuousClock.now
 
   /// Creates a journal for a model that starts from `opened`.
   ///
   /// The file is created only when there is a first change to record.
-  init(of model: Model, from opened: SessionFile.Opened, in folder: StateFolder) {
+  init(of model: Model, from opened: SessionFile.LoadedRun, in folder: StateFolder) {
     self.folder = folder
     scenario = opened.scenario
     folder.prune()
@@ -60,23 +60,23 @@ struct Journal {
 
   /// Starts a new journal for a newly opened session, and leaves the previous session's file
   /// unchanged.
-  mutating func restart(with model: Model, from opened: SessionFile.Opened) {
+  mutating func restart(with model: Model, from opened: SessionFile.LoadedRun) {
     scenario = opened.scenario
     startNewFile()
-    let past: String = Self.text(lines(model))
-    beginning?.append(past)
+    let historyText: String = Self.text(takeNewLines(model))
+    initialText?.append(historyText)
   }
 
   private mutating func startNewFile() {
     (file, pendingLines, writer) = (nil, [], SessionWriter())
-    beginning = writer.beginning(scenario, program: PBFTScope.version)
+    initialText = writer.fileHeader(scenario, program: PBFTScope.version)
   }
 
   /// Whether the journal file exists and holds every change so far; false before the first change.
   var isFullySaved: Bool { file != nil && pendingLines.isEmpty }
 
   /// Returns the journal lines for everything that happened since the last call.
-  private mutating func lines(_ model: Model) -> [String] {
+  private mutating func takeNewLines(_ model: Model) -> [String] {
     writer.lines(model.history, reached: model.reachedStops)
   }
 
@@ -94,18 +94,20 @@ struct Journal {
       // The file was deleted, so write the whole session to a new one.
       startNewFile()
     }
-    pendingLines += lines(model)
-    if problem != nil, !isLast, lastTry.duration(to: .now) < .seconds(1) { return nil }
+    pendingLines += takeNewLines(model)
+    if lastWriteError != nil, !isLast, lastFailureTime.duration(to: .now) < .seconds(1) {
+      return nil
+    }
     do throws(FileError) {
       if !pendingLines.isEmpty { try append(pendingLines) }
       pendingLines = []
       try sync(unlessRunning: model.tickInterval != nil)
-      defer { problem = nil }
-      return problem == nil ? nil : .recovered
+      defer { lastWriteError = nil }
+      return lastWriteError == nil ? nil : .recovered
     } catch {
-      lastTry = .now
-      defer { problem = error.line }
-      return problem == nil ? .failed(error.line) : nil
+      lastFailureTime = .now
+      defer { lastWriteError = error.message }
+      return lastWriteError == nil ? .failed(error.message) : nil
     }
   }
 
@@ -117,7 +119,7 @@ struct Journal {
       let file = try folder.newJournal()
       folder.prune()
       do throws(FileError) {
-        try file.append((beginning ?? "") + Self.text(lines))
+        try file.append((initialText ?? "") + Self.text(lines))
       } catch {
         // Delete the empty file. Only the newest journals are kept, so it could push out an older
         // one that can be resumed.
@@ -125,7 +127,7 @@ struct Journal {
         throw error
       }
       self.file = file
-      beginning = nil
+      initialText = nil
     }
     needsSync = true
   }
@@ -133,9 +135,9 @@ struct Journal {
   private mutating func sync(unlessRunning isRunning: Bool) throws(FileError) {
     guard needsSync, let file else { return }
     let now = ContinuousClock.now
-    if isRunning, lastSync.duration(to: now) < .seconds(1) { return }
+    if isRunning, lastSyncTime.duration(to: now) < .seconds(1) { return }
     try file.sync()
     needsSync = false
-    lastSync = now
+    lastSyncTime = now
   }
 }

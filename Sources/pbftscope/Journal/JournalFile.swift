@@ -59,21 +59,21 @@ final class JournalFile {
   /// reached.
   func contents(limit: Int) throws(FileError) -> [UInt8] {
     var bytes: [UInt8] = []
-    var piece = [UInt8](repeating: 0, count: 1 << 16)
+    var buffer = [UInt8](repeating: 0, count: 1 << 16)
     while true {
       if bytes.count >= limit { return bytes }
-      let count = pread(descriptor, &piece, piece.count, off_t(bytes.count))
+      let count = pread(descriptor, &buffer, buffer.count, off_t(bytes.count))
       if count < 0, errno == EINTR { continue }
       guard count >= 0 else { throw FileError("\(path) cannot be read: \(lastSystemError)") }
       if count == 0 { return bytes }
-      bytes += piece[..<count]
+      bytes += buffer[..<count]
     }
   }
 
   /// Appends text in one write; if the write fails, any partly written text is removed.
   func append(_ text: String) throws(FileError) {
     let bytes = Array(((lacksLineBreak ? "\n" : "") + text).utf8)
-    guard length + bytes.count <= TextLimits.fileSize else {
+    guard length + bytes.count <= TextLimits.maxFileSize else {
       throw FileError("\(path) is full: a journal holds at most 64 MB")
     }
     if let problem = StandardStreams.write(bytes, to: descriptor) {

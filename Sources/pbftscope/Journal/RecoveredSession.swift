@@ -5,7 +5,7 @@ internal import Simulation
 
 /// A journal or saved session that is to be resumed, read up to its last complete line.
 struct RecoveredSession {
-  let opened: SessionFile.Opened
+  let loadedRun: SessionFile.LoadedRun
   /// Warnings about a damaged last line or a replay that differs from the recording.
   let warnings: [String]
   /// Whether new steps can be appended to the session's file.
@@ -15,37 +15,37 @@ struct RecoveredSession {
 
   init(of file: JournalFile, limit: Int, by read: SessionReadDriver = readAtOnce) throws(FileError)
   {
-    guard file.length <= TextLimits.fileSize else {
+    guard file.length <= TextLimits.maxFileSize else {
       throw FileError.tooLong(file.path, expected: "a session")
     }
     let decoded: DecodedText = try DecodedText(
-      try file.contents(limit: TextLimits.fileSize), of: file.path)
-    let loaded: SessionReader.Loaded?
-    var damage: [String] = []
+      try file.contents(limit: TextLimits.maxFileSize), of: file.path)
+    let loaded: SessionReader.LoadedSession?
+    var damageWarnings: [String] = []
     do throws(SessionProblem) {
       var reader: SessionReader = SessionReader(decoded.text, limit: limit)
-      loaded = try read(&reader) ? reader.loaded : nil
+      loaded = try read(&reader) ? reader.loadedSession : nil
     } catch {
       // Tolerate a syntax error in the last line, because a power cut can corrupt that line yet
       // leave its line break intact.
-      guard let validPart = error.loaded, error.column != nil,
+      guard let validPart = error.loadedPart, error.column != nil,
         error.line == decoded.text.utf8.count(where: { $0 == 0x0A })
       else {
         throw SessionFile.fileError(file.path, error) {
-          "`pbftscope \(shellWord(file.path)) --to-line \($0)`"
+          "`pbftscope \(shellQuoted(file.path)) --to-line \($0)`"
         }
       }
       loaded = validPart
-      damage = ["line \(error.line): ignored the last line: \(error.problem)"]
+      damageWarnings = ["line \(error.line): ignored the last line: \(error.problem)"]
     }
     guard let loaded else { throw SessionFile.cancelledError(file.path) }
-    opened = SessionFile.Opened(loaded)
-    warnings = damage + opened.report.lines
+    loadedRun = SessionFile.LoadedRun(loaded)
+    warnings = damageWarnings + loadedRun.report.lines
     // If the replay differs from the recording, the file's step numbers do not match the history,
     // so do not append.
     isAppendable =
-      decoded.isUTF8 && damage.isEmpty && opened.session?.ignoredLine == nil
-      && opened.report.matches
+      decoded.isUTF8 && damageWarnings.isEmpty && loadedRun.session?.ignoredLine == nil
+      && loadedRun.report.matchesSavedRun
     file.lacksLineBreak = decoded.text.utf8.last != 0x0A
   }
 
@@ -55,10 +55,10 @@ struct RecoveredSession {
   static func hasSession(_ file: JournalFile) throws(FileError) -> Bool {
     // The `session` line is nearly always near the start, so try the first 64 KiB before the whole
     // file.
-    for byteLimit in [1 << 16, TextLimits.fileSize] {
+    for byteLimit in [1 << 16, TextLimits.maxFileSize] {
       let bytes: [UInt8] = try file.contents(limit: byteLimit)
       do throws(TextProblem) {
-        if Session.begins(in: try DecodedText(bytes).text) { return true }
+        if Session.hasHeading(in: try DecodedText(bytes).text) { return true }
       } catch .binary {
         // A power cut can leave a new journal with nothing but zeros.
         return false

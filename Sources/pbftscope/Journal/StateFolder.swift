@@ -22,11 +22,11 @@ struct StateFolder {
       folder += "/\(part)"
       // Missing parent folders also get mode 0700, as the XDG specification requires.
       guard mkdir(folder, 0o700) != 0, errno != EEXIST else { continue }
-      let reason = errno
+      let errorCode = errno
       var status = stat()
       // `mkdir` can fail for lack of permission even though the folder already exists.
       guard stat(folder, &status) == 0 else {
-        throw FileError("\(folder) cannot be created: \(String(cString: strerror(reason)))")
+        throw FileError("\(folder) cannot be created: \(String(cString: strerror(errorCode)))")
       }
     }
   }
@@ -43,14 +43,14 @@ struct StateFolder {
     let path: String
     /// The file's modification time.
     let time: timespec
-    let length: Int
+    let byteCount: Int
 
     /// The modification time, formatted in the local time zone.
-    var formattedTime: String { StateFolder.text(time.tv_sec, "%Y-%m-%d %H:%M:%S") }
+    var formattedTime: String { StateFolder.formatTime(time.tv_sec, "%Y-%m-%d %H:%M:%S") }
   }
 
   /// All journals, most recently modified first.
-  var entries: [Entry] {
+  var journals: [Entry] {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
     return names.filter(Self.isJournal).sorted().compactMap { name in
       var status = stat()
@@ -60,7 +60,7 @@ struct StateFolder {
         return nil
       }
       return Entry(
-        path: "\(path)/\(name)", time: status.modificationTime, length: Int(status.st_size))
+        path: "\(path)/\(name)", time: status.modificationTime, byteCount: Int(status.st_size))
     }
     .sorted { lhs, rhs in
       (lhs.time.tv_sec, lhs.time.tv_nsec, lhs.path) > (
@@ -79,13 +79,13 @@ struct StateFolder {
 
   /// Creates a journal named after the current time and process ID.
   func newJournal() throws(FileError) -> JournalFile {
-    let name = "\(path)/\(Self.text(time(nil), "%Y-%m-%d-%H%M%S"))-\(getpid())"
+    let name = "\(path)/\(Self.formatTime(time(nil), "%Y-%m-%d-%H%M%S"))-\(getpid())"
     // Add a counter if needed, because one process can start several journals within a second.
-    var number = 1
+    var counter = 1
     var path = name + ".pbft"
     while access(path, F_OK) == 0 {
-      number += 1
-      path = "\(name)-\(number).pbft"
+      counter += 1
+      path = "\(name)-\(counter).pbft"
     }
     let file = try JournalFile(creating: path)
     JournalFile.syncFolder(self.path)
@@ -95,22 +95,22 @@ struct StateFolder {
   /// Deletes all but the newest `maxJournals` journals; a journal that a running program has locked
   /// is kept.
   func prune() {
-    for entry in entries.dropFirst(Self.maxJournals) {
+    for entry in journals.dropFirst(Self.maxJournals) {
       guard let file = try? JournalFile(appendingTo: entry.path) else { continue }
       file.remove()
     }
   }
 
   /// The current UTC time in ISO 8601 format, such as `2026-12-23T09:30:00Z`.
-  static var universalTime: String { text(time(nil), "%Y-%m-%dT%H:%M:%SZ", isUniversal: true) }
+  static var utcTimestamp: String { formatTime(time(nil), "%Y-%m-%dT%H:%M:%SZ", isUniversal: true) }
 
-  private static func text(
+  private static func formatTime(
     _ time: time_t, _ format: String, isUniversal: Bool = false
   ) -> String {
-    var (time, parts) = (time, tm())
-    _ = isUniversal ? gmtime_r(&time, &parts) : localtime_r(&time, &parts)
+    var (time, calendarTime) = (time, tm())
+    _ = isUniversal ? gmtime_r(&time, &calendarTime) : localtime_r(&time, &calendarTime)
     var buffer = [CChar](repeating: 0, count: 64)
-    let count = strftime(&buffer, buffer.count, format, &parts)
+    let count = strftime(&buffer, buffer.count, format, &calendarTime)
     return String(decoding: buffer[..<count].map { UInt8(bitPattern: $0) }, as: UTF8.self)
   }
 }
@@ -118,8 +118,8 @@ struct StateFolder {
 /// The output of `resume --list`.
 extension StateFolder {
   /// One line for each journal, the newest first.
-  var list: [String] {
-    entries.map { "\($0.formattedTime)  \($0.summary)  \($0.path)" }
+  var listingLines: [String] {
+    journals.map { "\($0.formattedTime)  \($0.summary)  \($0.path)" }
   }
 }
 
@@ -130,22 +130,22 @@ extension StateFolder.Entry {
   /// The journal's last step and title, as in `step 57 "The primary crashes"`, or the reason why it
   /// cannot be resumed.
   var summary: String {
-    guard length <= TextLimits.fileSize else { return "unreadable: longer than 64 MB" }
-    guard let head = readPiece(of: path, from: 0, count: Self.sampleBytes),
-      let tail = readPiece(
-        of: path, from: max(0, length - Self.sampleBytes), count: Self.sampleBytes)
+    guard byteCount <= TextLimits.maxFileSize else { return "unreadable: longer than 64 MB" }
+    guard let head = readBytes(of: path, from: 0, count: Self.sampleBytes),
+      let tail = readBytes(
+        of: path, from: max(0, byteCount - Self.sampleBytes), count: Self.sampleBytes)
     else { return "unreadable: permission denied" }
     let lines = ((try? DecodedText(head).text) ?? "").split(
       separator: "\n", omittingEmptySubsequences: false)
     // Parse the scenario that precedes the `session` line. If that line is beyond the bytes that
     // were read, assume that the scenario is valid.
-    if let heading = lines.dropLast().firstIndex(where: { $0.hasPrefix("session ") }) {
+    if let sessionLineIndex = lines.dropLast().firstIndex(where: { $0.hasPrefix("session ") }) {
       do throws(LanguageError) {
-        _ = try Scenario(parsing: lines[...heading].joined(separator: "\n"))
+        _ = try Scenario(parsing: lines[...sessionLineIndex].joined(separator: "\n"))
       } catch {
         return "unreadable: \(error)"
       }
-    } else if length <= Self.sampleBytes {
+    } else if byteCount <= Self.sampleBytes {
       return "empty session"
     }
     let step =

@@ -31,10 +31,10 @@ struct CheckCommand: ParsableCommand {
 
   func run() throws {
     var output = LineWriter()
-    var (count, isReadable) = (0, true)
+    var (problemCount, areAllFilesReadable) = (0, true)
     for file in files {
       guard let scenario = try? readScenario(file) else {
-        isReadable = false
+        areAllFilesReadable = false
         continue
       }
       let problems = Self.problems(scenario)
@@ -42,7 +42,7 @@ struct CheckCommand: ParsableCommand {
         output.write("\(file):\(problem.line):\(problem.column): \(problem.message)")
         for reason in problem.reasons { output.write("  \(reason)") }
       }
-      count += problems.count
+      problemCount += problems.count
       let warnings: [Problem] = Self.warnings(scenario)
       for warning in warnings {
         output.write("\(file):\(warning.line):\(warning.column): warning: \(warning.message)")
@@ -56,8 +56,8 @@ struct CheckCommand: ParsableCommand {
       }
     }
     try output.finish()
-    if !isReadable { throw ExitCode(2) }
-    if count > 0 { throw ExitCode(1) }
+    if !areAllFilesReadable { throw ExitCode(2) }
+    if problemCount > 0 { throw ExitCode(1) }
   }
 
   struct Problem {
@@ -85,8 +85,8 @@ struct CheckCommand: ParsableCommand {
       problems += player.outcomes.filter { !$0.passed }.map {
         Problem(line: $0.line, message: "`\($0.text)`: \($0.failure ?? "")", reasons: $0.reasons)
       }
-      if !player.passed, let last = problems.indices.last {
-        problems[last].reasons += player.report.lines + player.upgradeAdvice()
+      if !player.passed, let lastIndex = problems.indices.last {
+        problems[lastIndex].reasons += player.report.lines + player.upgradeAdvice()
       }
       if problems.isEmpty { problems += problemsOnScreen(scenario) }
     } catch {

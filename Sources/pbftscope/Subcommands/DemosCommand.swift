@@ -26,25 +26,27 @@ struct DemosCommand: ParsableCommand {
     guard !copy.isEmpty else { throw fail("--copy \"\": expected the name of a folder") }
     // Skip a demo that already exists under its former name, so that the folder does not hold it
     // twice.
-    let missing: [BuiltInScenario] = BuiltInScenario.all.filter { scenario in
-      [scenario.file, RenamedDemos.formerName(for: scenario.file)].compactMap(\.self).allSatisfy {
+    let missingDemos: [BuiltInScenario] = BuiltInScenario.all.filter { scenario in
+      [scenario.relativePath, RenamedDemos.formerName(for: scenario.relativePath)].compactMap(
+        \.self
+      ).allSatisfy {
         access(joinPath(copy, $0), F_OK) != 0
       }
     }
-    for scenario in missing {
-      let path = joinPath(copy, scenario.file)
+    for scenario in missingDemos {
+      let path = joinPath(copy, scenario.relativePath)
       try makeFolder(folder(of: path))
       let file = try OutputFile(path, isSession: true)
       file.write(scenario.text)
       try file.finish()
     }
     var output = LineWriter()
-    let existingCount = BuiltInScenario.all.count - missing.count
+    let existingCount = BuiltInScenario.all.count - missingDemos.count
     output.write(
-      "\(missing.count) demos written"
+      "\(missingDemos.count) demos written"
         + (existingCount == 0 ? "" : ", \(existingCount) already existed"))
     if let first = BuiltInScenario.all.first {
-      output.write("open one: pbftscope \(shellWord(joinPath(copy, first.file)))")
+      output.write("open one: pbftscope \(shellQuoted(joinPath(copy, first.relativePath)))")
     }
     try output.finish()
   }

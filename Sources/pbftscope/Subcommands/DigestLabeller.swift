@@ -9,7 +9,8 @@ struct DigestLabeller {
 
   /// Creates a labeller that starts with the labels in `requestLabels`.
   init(_ configuration: Configuration, requestLabels: DigestList = []) {
-    formatter = EventFormatter(digests: requestLabels, cluster: configuration.settings.cluster)
+    formatter = EventFormatter(
+      labelledDigests: requestLabels, cluster: configuration.settings.cluster)
   }
 
   /// Assigns a label to the digest of each proposal that is sent in the events.
@@ -30,7 +31,7 @@ struct DigestLabeller {
     switch message {
     case .prePrepare, .benign:
       guard let digest = message.digest, digest != Batch.null.digest else { return }
-      formatter.digests.insert(digest)
+      formatter.labelledDigests.insert(digest)
     default: break
     }
   }

@@ -31,9 +31,10 @@ struct DisplayOptions: ParsableArguments {
       }
       displayPreferences.theme = chosenTheme
     }
-    displayPreferences.ascii = ascii ?? displayPreferences.ascii
-    displayPreferences.mouse = mouse ?? displayPreferences.mouse
-    displayPreferences.motion = motion ?? displayPreferences.motion
-    return ResolvedPreferences(displayPreferences: displayPreferences, problems: file.problems)
+    displayPreferences.isASCIIOnly = ascii ?? displayPreferences.isASCIIOnly
+    displayPreferences.capturesMouse = mouse ?? displayPreferences.capturesMouse
+    displayPreferences.isAnimated = motion ?? displayPreferences.isAnimated
+    return ResolvedPreferences(
+      displayPreferences: displayPreferences, settingsErrors: file.problems)
   }
 }

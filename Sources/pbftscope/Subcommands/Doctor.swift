@@ -17,9 +17,9 @@ struct Doctor: ParsableCommand {
   func run() throws {
     let terminalInfo = TerminalInfo()
     var output = LineWriter()
-    for diagnostic in Self.lines(terminalInfo, ProcessInfo.processInfo.environment) {
+    for diagnostic in Self.diagnostics(terminalInfo, ProcessInfo.processInfo.environment) {
       output.write(
-        "\(diagnostic.isProblem ? "!" : " ") \(diagnostic.subject.padded(10)) \(diagnostic.text)")
+        "\(diagnostic.isProblem ? "!" : " ") \(diagnostic.topic.padded(10)) \(diagnostic.text)")
     }
     try output.finish()
     if terminalInfo.error != nil { throw ExitCode(1) }
@@ -29,26 +29,29 @@ struct Doctor: ParsableCommand {
   /// problem.
   private struct Diagnostic {
     var isProblem = false
-    let subject, text: String
+    let topic, text: String
 
-    init(_ subject: String, _ text: String, isProblem: Bool = false) {
-      (self.subject, self.text, self.isProblem) = (subject, text, isProblem)
+    init(_ topic: String, _ text: String, isProblem: Bool = false) {
+      (self.topic, self.text, self.isProblem) = (topic, text, isProblem)
     }
   }
 
-  private static func lines(_ terminalInfo: TerminalInfo, _ environment: [String: String])
+  private static func diagnostics(_ terminalInfo: TerminalInfo, _ environment: [String: String])
     -> [Diagnostic]
   {
     [
-      Diagnostic("program", PBFTScope.fullVersion), Diagnostic("system", system),
-      terminal(terminalInfo),
+      Diagnostic("program", PBFTScope.fullVersion), Diagnostic("system", systemDescription),
+      terminalDiagnostic(terminalInfo),
     ]
-      + (terminalInfo.error == nil ? screen(terminalInfo, environment) : [])
-      + settings(environment)
-      + [state(environment), Diagnostic("demos", "\(BuiltInScenario.all.count) built in")]
+      + (terminalInfo.error == nil ? screenDiagnostics(terminalInfo, environment) : [])
+      + settingsDiagnostics(environment)
+      + [
+        autosaveDiagnostic(environment),
+        Diagnostic("demos", "\(BuiltInScenario.all.count) built in"),
+      ]
   }
 
-  private static var system: String {
+  private static var systemDescription: String {
     var names = utsname()
     guard uname(&names) == 0 else { return "unknown" }
     func text<Field>(_ field: Field) -> String {
@@ -57,47 +60,52 @@ struct Doctor: ParsableCommand {
     return "\(text(names.sysname)) \(text(names.release)) \(text(names.machine))"
   }
 
-  private static func terminal(_ terminalInfo: TerminalInfo) -> Diagnostic {
+  private static func terminalDiagnostic(_ terminalInfo: TerminalInfo) -> Diagnostic {
     if let error = terminalInfo.error {
       let advice = error.description.replacing("\n", with: "; ")
       return Diagnostic("terminal", "\(advice); or `pbftscope --plain`", isProblem: true)
     }
     var text = "TERM=\(terminalInfo.name)"
-    if let relative = terminalInfo.fallbackName { text += ", treated as \(relative)" }
+    if let fallbackName = terminalInfo.fallbackName { text += ", treated as \(fallbackName)" }
     if terminalInfo.usesBuiltInDescription {
       text += "; using a built-in description because the system has none"
     }
     return Diagnostic("terminal", text)
   }
 
-  private static func screen(_ terminalInfo: TerminalInfo, _ environment: [String: String])
+  private static func screenDiagnostics(
+    _ terminalInfo: TerminalInfo, _ environment: [String: String]
+  )
     -> [Diagnostic]
   {
     let size = terminalInfo.size
     let isSizeKnown = size.columns > 0 && size.rows > 0
-    let isSmall =
+    let isTooSmall =
       isSizeKnown
       && (size.columns < minimumScreenSize.columns || size.rows < minimumScreenSize.rows)
     let sizeAdvice =
       "; the tabs need \(minimumScreenSize.columns)x\(minimumScreenSize.rows), so make the window larger"
-    let noColour =
+    let noColourNote =
       environment["NO_COLOR", default: ""].isEmpty ? "" : "; turned off because NO_COLOR is set"
-    let locale = ["LC_ALL", "LC_CTYPE", "LANG"].first { !environment[$0, default: ""].isEmpty }
-    let localeText = locale.map { "\($0)=\(environment[$0, default: ""])" } ?? "no locale is set"
+    let localeVariable = ["LC_ALL", "LC_CTYPE", "LANG"].first {
+      !environment[$0, default: ""].isEmpty
+    }
+    let localeText =
+      localeVariable.map { "\($0)=\(environment[$0, default: ""])" } ?? "no locale is set"
     return [
       Diagnostic(
         "size",
         isSizeKnown
-          ? "\(size.columns)x\(size.rows)" + (isSmall ? sizeAdvice : "")
+          ? "\(size.columns)x\(size.rows)" + (isTooSmall ? sizeAdvice : "")
           : "not reported by the terminal",
-        isProblem: isSmall),
-      Diagnostic("colours", "\(terminalInfo.colours)" + noColour),
+        isProblem: isTooSmall),
+      Diagnostic("colours", "\(terminalInfo.colourCount)" + noColourNote),
       Diagnostic("characters", "\(terminalInfo.encoding.rawValue); \(localeText)"),
       Diagnostic("mouse", terminalInfo.hasMouse ? "supported" : "not supported by this terminal"),
     ]
   }
 
-  private static func settings(_ environment: [String: String]) -> [Diagnostic] {
+  private static func settingsDiagnostics(_ environment: [String: String]) -> [Diagnostic] {
     let file = SettingsFile(environment)
     guard file.problems.isEmpty else {
       return file.problems.map { Diagnostic("settings", $0, isProblem: true) }
@@ -106,12 +114,12 @@ struct Doctor: ParsableCommand {
     return [
       Diagnostic(
         "settings",
-        file.name.map { $0 + (file.exists ? "" : " (does not exist)") } ?? noFolderMessage)
+        file.displayPath.map { $0 + (file.exists ? "" : " (does not exist)") } ?? noFolderMessage)
     ]
   }
 
   /// Reports the folder in which sessions are autosaved, and whether it is writable.
-  private static func state(_ environment: [String: String]) -> Diagnostic {
+  private static func autosaveDiagnostic(_ environment: [String: String]) -> Diagnostic {
     guard let folder = StateFolder(environment) else {
       return Diagnostic(
         "sessions", "not saved: neither XDG_STATE_HOME nor HOME names a folder", isProblem: true)
@@ -120,21 +128,22 @@ struct Doctor: ParsableCommand {
       try folder.create()
       try folder.checkReadable()
     } catch {
-      return Diagnostic("sessions", "not saved: \(error.line)", isProblem: true)
+      return Diagnostic("sessions", "not saved: \(error.message)", isProblem: true)
     }
     guard access(folder.path, W_OK) == 0 else {
       return Diagnostic(
         "sessions", "not saved: \(shortPath(folder.path, environment)) cannot be written to",
         isProblem: true)
     }
-    var system = statvfs()
-    let isKnown = statvfs(folder.path, &system) == 0
-    let freeMegabytes = isKnown ? Int(system.f_bavail) * Int(system.f_frsize) / 1_000_000 : 0
-    let count = folder.entries.count
+    var fileSystem = statvfs()
+    let isFreeSpaceKnown = statvfs(folder.path, &fileSystem) == 0
+    let freeMegabytes =
+      isFreeSpaceKnown ? Int(fileSystem.f_bavail) * Int(fileSystem.f_frsize) / 1_000_000 : 0
+    let journalCount = folder.journals.count
     return Diagnostic(
       "sessions",
-      "\(count) saved in \(shortPath(folder.path, environment))"
-        + (isKnown ? ", \(freeMegabytes) MB free" : ""),
-      isProblem: isKnown && freeMegabytes < 10)
+      "\(journalCount) saved in \(shortPath(folder.path, environment))"
+        + (isFreeSpaceKnown ? ", \(freeMegabytes) MB free" : ""),
+      isProblem: isFreeSpaceKnown && freeMegabytes < 10)
   }
 }

@@ -82,7 +82,9 @@ struct ExportCommand: ParsableCommand {
           ?? "expected --output with a name such as run.html, or --format to print to stdout")
     }
     // Open the output first, so that a bad path fails before the possibly slow run.
-    let target: OutputFile? = try output.map { try OutputFile(exportingTo: $0, sparing: [file]) }
+    let outputFile: OutputFile? = try output.map {
+      try OutputFile(exportingTo: $0, sparing: [file])
+    }
     let model: Model = try play(file, for: format)
     let exporter: RunExporter = RunExporter(
       model.history, lesson: model.lesson, name: runName(of: file), options: options)
@@ -90,13 +92,15 @@ struct ExportCommand: ParsableCommand {
     do throws(ExportError) { result = try exporter.export(as: format) } catch {
       throw fail("\(file): \(error)")
     }
-    if let target {
-      target.write(result.text)
-      try target.finishAndReport()
+    if let outputFile {
+      outputFile.write(result.text)
+      try outputFile.finishAndReport()
     } else {
       try LineWriter.print(text: result.text.dropLast())
     }
-    if let remark = result.remark { StandardStreams.writeMessage("pbftscope: \(file): \(remark)") }
+    if let warning = result.warning {
+      StandardStreams.writeMessage("pbftscope: \(file): \(warning)")
+    }
   }
 
   private func makeOptions() throws -> ExportOptions {
@@ -118,9 +122,11 @@ struct ExportCommand: ParsableCommand {
   }
 
   private func exportCourse(_ options: ExportOptions) throws {
-    var allowed: ExportOptions = ExportOptions()
-    (allowed.format, allowed.includesHousekeeping) = (format == nil ? nil : .html, housekeeping)
-    guard file == nil, options == allowed else {
+    var allowedOptions: ExportOptions = ExportOptions()
+    (allowedOptions.format, allowedOptions.includesHousekeeping) = (
+      format == nil ? nil : .html, housekeeping
+    )
+    guard file == nil, options == allowedOptions else {
       throw fail(
         "--course writes every lesson as HTML; expected only --output FOLDER and --housekeeping")
     }
@@ -128,21 +134,24 @@ struct ExportCommand: ParsableCommand {
       throw fail(
         "--course: expected the folder to write, as in `pbftscope export --course -o site`")
     }
-    let count: Int = try CourseFolder(path: folder).write(options)
+    let lessonCount: Int = try CourseFolder(path: folder).write(options)
     try LineWriter.print(
       text:
-        "\(count) lessons written; open \(joinPath(folder, CourseSite.indexFile).escapingControls)")
+        "\(lessonCount) lessons written; open \(joinPath(folder, CourseSite.indexFile).escapingControls)"
+    )
   }
 
   /// Returns the model to export: a session in its saved state, or a scenario played to its end.
   private func play(_ file: String, for format: ExportFormat) throws -> Model {
-    let opened: SessionFile.Opened = try SessionFile.loadOrExit(file)
-    var model: Model = Model(history: opened.history, lesson: opened.lesson)
-    let problems: [String] = opened.session == nil ? model.playWholeLesson() : opened.report.lines
+    let loadedRun: SessionFile.LoadedRun = try SessionFile.loadOrExit(file)
+    var model: Model = Model(history: loadedRun.history, lesson: loadedRun.lesson)
+    let problems: [String] =
+      loadedRun.session == nil ? model.playWholeLesson() : loadedRun.report.lines
     for line in problems { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
     // If the format shows only one branch of the history, use the lesson's first branch. That is
     // the main run, and later branches are variations.
-    if opened.session == nil, !opened.scenario.stops.isEmpty, !format.followsLesson {
+    if loadedRun.session == nil, !loadedRun.scenario.pauseLineIndices.isEmpty, !format.followsLesson
+    {
       model.seek(Moment(branch: 0, step: 0))
     }
     return model

@@ -50,30 +50,31 @@ struct GradeCommand: ParsableCommand {
   func run() throws {
     let scenario: Scenario = try readScenario(exercise)
     var roster: Roster = try Roster(submissions, ignoring: [exercise, output].compactMap { $0 })
-    printNotes(roster.notes)
+    printNotes(roster.warnings)
     guard !roster.students.isEmpty else {
       throw fail("\(submissions.joined(separator: ", ")): no submissions found")
     }
-    let start: Int = Self.milliseconds
-    let shared: Exercise
+    let startMilliseconds: Int = Self.unixTimeMilliseconds
+    let baseExercise: Exercise
     do throws(LanguageError) {
-      shared = try Exercise(
-        scenario, seed: seedFrom.flatMap { $0 == "file" ? nil : Seed.named($0) })
+      baseExercise = try Exercise(
+        scenario, seed: seedFrom.flatMap { $0 == "file" ? nil : Seed.derivedFromName($0) })
     } catch { throw fail("\(exercise): \(error)") }
-    if try mustBeOneStudent(roster.students, shared) { roster.merge() }
+    if try mustMergeStudents(roster.students, baseExercise) { roster.mergeIntoOneStudent() }
     let students: [Student] = roster.students
     let scenarioToReseed: Scenario? = seedFrom == "file" ? scenario : nil
-    let results: [Result] = [Int].concurrently(students.count) {
-      Self.grade(students[$0], shared, seeding: scenarioToReseed)
+    let results: [StudentResult] = [Int].concurrently(students.count) {
+      Self.grade(students[$0], baseExercise, seeding: scenarioToReseed)
     }
     printNotes(results.flatMap(\.notes))
     let report: GradeReport = GradeReport(
-      exercise: shared.title, grades: results.map(\.grade), start: start, stop: Self.milliseconds)
+      exerciseTitle: baseExercise.title, grades: results.map(\.grade), startTime: startMilliseconds,
+      endTime: Self.unixTimeMilliseconds)
     try write(report, labels: results.map(\.label))
     if format != .exercism, !report.grades.allSatisfy(\.hasFullMarks) { throw ExitCode(1) }
   }
 
-  private static var milliseconds: Int { Int(Date().timeIntervalSince1970 * 1_000) }
+  private static var unixTimeMilliseconds: Int { Int(Date().timeIntervalSince1970 * 1_000) }
 
   private func printNotes(_ notes: [String]) {
     StandardStreams.writeMessage(notes.map { "pbftscope: \($0)" }.joined(separator: "\n"))
@@ -81,20 +82,22 @@ struct GradeCommand: ParsableCommand {
 
   /// Returns whether all files must be treated as one student's upload, because the output can hold
   /// only one result.
-  private func mustBeOneStudent(_ students: [Student], _ exercise: Exercise) throws -> Bool {
+  private func mustMergeStudents(_ students: [Student], _ exercise: Exercise) throws -> Bool {
     guard format.isSingleSubmission, students.count > 1 else { return false }
     if let output {
       let isFile: Bool = output.lowercased().hasSuffix(".json") || FileIdentity(of: output) != nil
-      guard isFile, !Self.namesFolder(output) else { return false }
+      guard isFile, !Self.isFolderPath(output) else { return false }
       printNotes(["\(output) holds one result; to grade several students, give --output a folder"])
-    } else if students.count(where: { $0.choose(for: exercise).resemblance == .answer }) > 1 {
+    } else if students.count(where: {
+      $0.chooseSubmission(for: exercise).answerResemblance == .answer
+    }) > 1 {
       throw fail(
         "--format \(format.rawValue): this format has one file per submission; add --output FOLDER")
     }
     return true
   }
 
-  private struct Result: Sendable {
+  private struct StudentResult: Sendable {
     let grade: Grade
     let label: String
     let notes: [String]
@@ -104,64 +107,71 @@ struct GradeCommand: ParsableCommand {
   ///
   /// If `scenario` is given, the exercise is rebuilt from it with a seed derived from the submitted
   /// file's name.
-  private static func grade(_ student: Student, _ shared: Exercise, seeding scenario: Scenario?)
-    -> Result
+  private static func grade(
+    _ student: Student, _ baseExercise: Exercise, seeding scenario: Scenario?
+  )
+    -> StudentResult
   {
-    let choice: Student.Choice = student.choose(for: shared)
+    let choice: Student.ChosenSubmission = student.chooseSubmission(for: baseExercise)
     var grade: Grade
     do throws(LanguageError) {
-      var exercise: Exercise = shared
-      if let scenario { exercise = try Exercise(scenario, seed: Seed.named(choice.label)) }
+      var exercise: Exercise = baseExercise
+      if let scenario {
+        exercise = try Exercise(scenario, seed: Seed.derivedFromName(choice.label))
+      }
       grade = exercise.grade(choice.submission)
     } catch {
       let problem: String = "the exercise does not run with this submission's seed: \(error)"
-      grade = shared.grade(Submission(choice.submission.name, unreadable: problem))
+      grade = baseExercise.grade(Submission(choice.submission.name, unreadable: problem))
     }
     grade.student = student.name
-    return Result(grade: grade, label: choice.label, notes: choice.notes)
+    return StudentResult(grade: grade, label: choice.label, notes: choice.notes)
   }
 
   private func write(_ report: GradeReport, labels: [String]) throws {
-    guard format.isSingleSubmission, let output, report.grades.count > 1 || Self.namesFolder(output)
+    guard format.isSingleSubmission, let output,
+      report.grades.count > 1 || Self.isFolderPath(output)
     else {
       return try write(report, to: output)
     }
     try makeFolder(output)
-    var names: ResultNames = ResultNames(
+    var fileNamer: ResultFileNamer = ResultFileNamer(
       in: output, labels: labels, students: report.grades.map { $0.student ?? $0.name })
     var failures: [String] = []
     for (index, grade) in report.grades.enumerated() {
       do throws(FileError) {
-        try names.withPath(index) { path throws(FileError) in
-          try write(GradeReport(exercise: report.exercise, grades: [grade]), to: path)
+        try fileNamer.withPath(index) { path throws(FileError) in
+          try write(GradeReport(exerciseTitle: report.exerciseTitle, grades: [grade]), to: path)
         }
-      } catch { failures.append(error.line) }
+      } catch { failures.append(error.message) }
     }
     printNotes(failures)
     if !failures.isEmpty { throw ExitCode(2) }
   }
 
-  private static func namesFolder(_ path: String) -> Bool {
+  private static func isFolderPath(_ path: String) -> Bool {
     path.hasSuffix("/") || isFolder(path)
   }
 
   private func write(_ report: GradeReport, to path: String?) throws(FileError) {
-    let text: String = report.text(format, context: context)
+    let text: String = report.text(format, context: classroomMetadata)
     // Do not escape control characters in CSV output: its fields are already escaped, and its CR LF
     // line endings must stay intact.
-    let safe: String = format == .csv ? text : visibleLines(text)
+    let escapedText: String = format == .csv ? text : escapingControlsInLines(text)
     guard let path else {
-      guard let problem = StandardStreams.write(Array(safe.utf8), to: STDOUT_FILENO) else { return }
+      guard let problem = StandardStreams.write(Array(escapedText.utf8), to: STDOUT_FILENO) else {
+        return
+      }
       throw FileError("stdout: the output is incomplete: \(problem)")
     }
     let file: OutputFile = try OutputFile(path, sparing: [exercise] + submissions)
-    file.write(safe)
+    file.write(escapedText)
     try file.finishAndReport()
   }
 
   /// The submission's metadata, from the environment variables that the autograding service
   /// Classroom 50 sets.
-  private var context: GradeReport.Context {
+  private var classroomMetadata: GradeReport.Context {
     guard format == .classroom50 else { return [] }
     let environment = ProcessInfo.processInfo.environment
     func value(_ name: String, _ fallback: String) -> String {
@@ -174,7 +184,7 @@ struct GradeCommand: ParsableCommand {
       ("owner", value("OWNER", value("USERNAME", "unknown"))),
       ("submission", value("SUBMISSION_TAG", "submit/unknown")), ("commit", commit),
       ("release", value("RELEASE_URL", commit)), ("review", value("REVIEW_URL", commit)),
-      ("datetime", StateFolder.universalTime),
+      ("datetime", StateFolder.utcTimestamp),
     ]
   }
 }

@@ -25,26 +25,26 @@ struct NotesCommand: ParsableCommand {
   var once = false
 
   func run() throws {
-    guard let path = session ?? StateFolder()?.entries.first?.path else {
+    guard let path = session ?? StateFolder()?.journals.first?.path else {
       throw fail(
         "no lesson is open; open one in another terminal, for example with pbftscope 1-normal-case")
     }
     let start = ContinuousClock.now
     var shownText = ""
-    let isScreen = isatty(STDOUT_FILENO) == 1 && !once
+    let redrawsInPlace = isatty(STDOUT_FILENO) == 1 && !once
     while true {
       let notes = try Self.notes(path)
       if notes.text != shownText {
         shownText = notes.text
-        if !isScreen { try LineWriter.print(text: shownText) }
+        if !redrawsInPlace { try LineWriter.print(text: shownText) }
       }
       if once { return }
-      if isScreen {
+      if redrawsInPlace {
         let minutes = Int(start.duration(to: .now).components.seconds) / 60
-        let plannedMinutes = notes.minutes.map { " of \($0)" } ?? ""
+        let plannedMinutesText = notes.minutes.map { " of \($0)" } ?? ""
         // Move the cursor to the top left and clear the screen, so that the notes do not scroll.
         if StandardStreams.send(
-          "\u{1b}[H\u{1b}[2J\(visibleLines(shownText))\n\n\(minutes)\(plannedMinutes) minutes\n",
+          "\u{1b}[H\u{1b}[2J\(escapingControlsInLines(shownText))\n\n\(minutes)\(plannedMinutesText) minutes\n",
           on: STDOUT_FILENO) != nil
         {
           return
@@ -57,11 +57,11 @@ struct NotesCommand: ParsableCommand {
   /// Returns the speaker notes for the point that the session's lesson has reached, and the
   /// lesson's planned duration.
   private static func notes(_ path: String) throws -> (text: String, minutes: Int?) {
-    let opened = try SessionFile.loadOrExit(path)
-    guard let lesson = opened.lesson else { return ("no lesson is open in \(path)", nil) }
-    let stopIndex = lesson.lastPassedStop(in: opened.history)
+    let loadedRun = try SessionFile.loadOrExit(path)
+    guard let lesson = loadedRun.lesson else { return ("no lesson is open in \(path)", nil) }
+    let stopIndex = lesson.lastPassedStop(in: loadedRun.history)
     do throws(LanguageError) {
-      var scenario = opened.scenario
+      var scenario = loadedRun.scenario
       scenario.session = nil
       return (
         SpeakerNotes(try LessonOutline(scenario), at: stopIndex).text, scenario.metadata.minutes
@@ -83,17 +83,17 @@ struct SpeakerNotes {
   }
 
   var text: String {
-    let count = outline.stops.count
+    let stopCount = outline.stops.count
     var lines = [outline.scenario.title ?? "A lesson"]
-    if let stopIndex, stopIndex < count {
-      lines.append("stop \(stopIndex + 1) of \(count)")
+    if let stopIndex, stopIndex < stopCount {
+      lines.append("stop \(stopIndex + 1) of \(stopCount)")
       lines += describe(outline.stops[stopIndex])
     } else if stopIndex == nil {
-      lines.append("before stop 1 of \(count)")
+      lines.append("before stop 1 of \(stopCount)")
     }
-    let next = stopIndex.map { $0 + 1 } ?? 0
-    if next < count {
-      lines += ["", "next:"] + describe(outline.stops[next]).map { "  \($0)" }
+    let nextStopIndex = stopIndex.map { $0 + 1 } ?? 0
+    if nextStopIndex < stopCount {
+      lines += ["", "next:"] + describe(outline.stops[nextStopIndex]).map { "  \($0)" }
     } else {
       lines += ["", "the lesson ends here"]
     }
@@ -107,7 +107,7 @@ struct SpeakerNotes {
       lines += question.listedChoices
       let solution = stop.solution ?? answer(to: question)
       if let solution {
-        lines.append("answer: \(question.answer(solution))")
+        lines.append("answer: \(question.correctAnswerText(solution))")
         lines += solution.reasons
       }
     }

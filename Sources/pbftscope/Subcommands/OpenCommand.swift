@@ -61,32 +61,35 @@ struct OpenCommand: ParsableCommand {
     let limit = try historyOptions.limit()
     // Record the file's size and modification time before reading it, so that `save` does not
     // overwrite a change that another program makes meanwhile.
-    let files = OverwritableFiles([file].compactMap { $0 }.map(SessionFile.absolutePath))
-    let opened = try openSession(limit, preferences)
-    let scenarioArgument = file.map(shellWord) ?? "1-normal-case"
+    let overwritableFiles = OverwritableFiles(
+      [file].compactMap { $0 }.map(SessionFile.absolutePath))
+    let loadedRun = try openSession(limit, preferences)
+    let scenarioArgument = file.map(shellQuoted) ?? "1-normal-case"
     if !plain {
-      let plainCommand = "pbftscope --plain" + (file.map { " " + shellWord($0) } ?? "")
+      let plainCommand = "pbftscope --plain" + (file.map { " " + shellQuoted($0) } ?? "")
       try preferences.requireTerminal(
         "`\(plainCommand)`, `pbftscope run \(scenarioArgument) --plain` or `pbftscope shot \(scenarioArgument)`"
       )
     }
-    var model = Model(history: opened.history, lesson: opened.lesson, theme: preferences.theme)
+    var model = Model(
+      history: loadedRun.history, lesson: loadedRun.lesson, theme: preferences.theme)
     let folder = historyOptions.journal ? StateFolder() : nil
     // By default, show the introductory tour on the first start, unless a file or `--plain` was
     // given.
     if tour ?? (!plain && file == nil && folder?.isFirstRun() == true) { model.toggleTour() }
     if let tab { model.start(on: tab) }
-    let journal = folder.map { Journal(of: model, from: opened, in: $0) }
+    let journal = folder.map { Journal(of: model, from: loadedRun, in: $0) }
     model.library.isAutosaved = folder != nil
     if historyOptions.journal, folder == nil {
       model.showFileError("autosave is off because neither XDG_STATE_HOME nor HOME names a folder")
     }
-    model.show(report: opened.report.lines)
+    model.show(report: loadedRun.report.lines)
     var eventLoop = EventLoop(
-      model, on: opened.scenario, journal: journal, limit: limit, launchFile: file,
-      overwritableFiles: opened.canResaveLosslessly && toLine == nil ? files : OverwritableFiles())
+      model, on: loadedRun.scenario, journal: journal, maxSteps: limit, launchFile: file,
+      overwritableFiles: loadedRun.canResaveLosslessly && toLine == nil
+        ? overwritableFiles : OverwritableFiles())
     if plain {
-      try eventLoop.runPlainMode(reporting: preferences.problems)
+      try eventLoop.runPlainMode(reporting: preferences.settingsErrors)
     } else {
       try eventLoop.run(preferences)
     }
@@ -94,7 +97,7 @@ struct OpenCommand: ParsableCommand {
 
   private func openSession(
     _ limit: Int, _ preferences: ResolvedPreferences
-  ) throws -> SessionFile.Opened {
+  ) throws -> SessionFile.LoadedRun {
     if let toLine, toLine < 1 {
       throw fail("--to-line \(toLine): expected a line number, such as 56")
     }
@@ -108,10 +111,10 @@ struct OpenCommand: ParsableCommand {
           reader throws(SessionProblem) in
           try plain ? readAtOnce(&reader) : preferences.read(&reader, of: file)
         } partialLoadCommand: {
-          "`pbftscope \(shellWord(file)) --to-line \($0)`"
+          "`pbftscope \(shellQuoted(file)) --to-line \($0)`"
         }
       } catch {
-        throw fail(error.line)
+        throw fail(error.message)
       }
     }
     guard toLine == nil else { throw fail("--to-line needs a session file") }
@@ -128,12 +131,12 @@ struct OpenCommand: ParsableCommand {
   }
 
   /// Opens a scenario with the rules named by `--without` disabled from the start.
-  private func openWithRulesDisabled(_ file: String, _ limit: Int) throws -> SessionFile.Opened {
+  private func openWithRulesDisabled(_ file: String, _ limit: Int) throws -> SessionFile.LoadedRun {
     var scenario = try readScenario(file)
     guard scenario.session == nil else {
       throw fail("--without: \(file) is a saved session, so its rules cannot be changed")
     }
     try scenario.configuration.disableRules(without)
-    return SessionFile.Opened(History(scenario.configuration, limit: limit), scenario)
+    return SessionFile.LoadedRun(History(scenario.configuration, limit: limit), scenario)
   }
 }

@@ -43,12 +43,13 @@ struct OutlineCommand: ParsableCommand {
 
   /// The index of the built-in lessons and exercises.
   static var course: CourseIndex {
-    func read(_ builtIns: [BuiltInScenario]) -> [(String, Scenario)] {
+    func parseScenarios(_ builtIns: [BuiltInScenario]) -> [(String, Scenario)] {
       builtIns.compactMap { builtIn in
         (try? Scenario(parsing: builtIn.text)).map { (builtIn.qualifiedName, $0) }
       }
     }
     return CourseIndex(
-      lessons: read(BuiltInScenario.lessons), exercises: read(BuiltInScenario.exercises))
+      lessons: parseScenarios(BuiltInScenario.lessons),
+      exercises: parseScenarios(BuiltInScenario.exercises))
   }
 }

@@ -18,20 +18,20 @@ struct ParallelOptions: ParsableArguments {
   var json: Bool = false
 
   /// How many processors this process may use.
-  static var processors: Int { ProcessInfo.processInfo.activeProcessorCount }
+  static var processorCount: Int { ProcessInfo.processInfo.activeProcessorCount }
   private static let maxJobs: Int = 1_000
 
-  func checked() throws -> (jobs: Int, shard: Shard) {
-    let jobs: Int = jobs ?? Self.processors
+  func validatedValues() throws -> (jobs: Int, shard: Shard) {
+    let jobs: Int = jobs ?? Self.processorCount
     guard (1...Self.maxJobs).contains(jobs) else {
       throw fail("--jobs \(jobs): expected a number from 1 to \(Self.maxJobs)")
     }
     guard let shard else { return (jobs, .wholeSearch) }
-    guard let part = Shard(shard) else {
+    guard let parsedShard = Shard(shard) else {
       throw fail(
         "--shard \(shard): expected I/N with I from 1 to N, such as 2/4, and N up to \(Shard.maxCount)"
       )
     }
-    return (jobs, part)
+    return (jobs, parsedShard)
   }
 }

@@ -15,7 +15,7 @@ struct QuizCommand: ParsableCommand {
       Each question is about one step of a scenario, and the simulation computes the answer. The same \
       scenario and seed give the same questions. The kinds of question are:
 
-      \(QuizKind.allCases.map { "  \($0.word.padded(18))\($0.title)" }.joined(separator: "\n"))
+      \(QuizKind.allCases.map { "  \($0.keyword.padded(18))\($0.title)" }.joined(separator: "\n"))
 
       EXAMPLE:
         pbftscope quiz --count 20 --export html --key -o quiz.html
@@ -28,7 +28,7 @@ struct QuizCommand: ParsableCommand {
 
   @Option(
     help: "Ask only these kinds of question, such as phase,o-set.",
-    completion: .list(QuizKind.allCases.map(\.word)))
+    completion: .list(QuizKind.allCases.map(\.keyword)))
   var kind: [String] = []
 
   @Option(help: "The random seed that selects the questions.")
@@ -61,7 +61,7 @@ struct QuizCommand: ParsableCommand {
       throw fail(
         "--export qti: this format has several files; add --output FILE.zip or --output FOLDER")
     }
-    let seed = seedFrom.map(Seed.named) ?? seed
+    let seed = seedFrom.map(Seed.derivedFromName) ?? seed
     var quiz = Quiz(seed: seed, kinds: try kinds())
     let items = try items(&quiz, seed)
     guard !items.isEmpty else {
@@ -70,16 +70,17 @@ struct QuizCommand: ParsableCommand {
     }
     if items.count < count { reportShortfall(items.count) }
     guard let export else { return try ask(items) }
-    let name = seedFrom.map { "for \($0.escapingControls)" } ?? "seed \(seed)"
-    let sheet = QuizSheet(title: "Questions on PBFT, \(name)", items: items, hasAnswerKey: key)
+    let titleSuffix = seedFrom.map { "for \($0.escapingControls)" } ?? "seed \(seed)"
+    let sheet = QuizSheet(
+      title: "Questions on PBFT, \(titleSuffix)", items: items, hasAnswerKey: key)
     try write(sheet, as: export)
   }
 
   private func reportShortfall(_ foundCount: Int) {
-    let questions: String = foundCount == 1 ? "question" : "questions"
+    let questionNoun: String = foundCount == 1 ? "question" : "questions"
     let advice: String = kind.isEmpty ? "ask about another scenario" : "add kinds to --kind"
     StandardStreams.writeMessage(
-      "pbftscope: --count \(count): found only \(foundCount) distinct \(questions); for more, \(advice)"
+      "pbftscope: --count \(count): found only \(foundCount) distinct \(questionNoun); for more, \(advice)"
     )
   }
 
@@ -88,7 +89,7 @@ struct QuizCommand: ParsableCommand {
       guard let kind = QuizKind(rawValue: word.lowercased()) else {
         throw fail(
           "--kind \(word): there is no such kind; the kinds are "
-            + QuizKind.allCases.map(\.word).joined(separator: ", "))
+            + QuizKind.allCases.map(\.keyword).joined(separator: ", "))
       }
       return kind
     }
@@ -139,9 +140,9 @@ struct QuizCommand: ParsableCommand {
 
   private func write(_ sheet: QuizSheet, as format: QuizSheet.Format) throws {
     if format == .qti, let output, Self.isArchive(output) {
-      let target: OutputFile = try OutputFile(output)
-      target.write(bytes: sheet.archive(format))
-      return try target.finishAndReport()
+      let outputFile: OutputFile = try OutputFile(output)
+      outputFile.write(bytes: sheet.archive(format))
+      return try outputFile.finishAndReport()
     }
     let files: [QuizSheet.File] = sheet.files(format)
     guard let output else { return try LineWriter.print(text: files[0].text.dropLast()) }
@@ -154,9 +155,9 @@ struct QuizCommand: ParsableCommand {
       try makeFolder(output)
     }
     for file in files {
-      let target = try OutputFile(files.count == 1 ? output : joinPath(output, file.name))
-      target.write(file.text)
-      try target.finishAndReport()
+      let outputFile = try OutputFile(files.count == 1 ? output : joinPath(output, file.name))
+      outputFile.write(file.text)
+      try outputFile.finishAndReport()
     }
   }
 
@@ -166,20 +167,20 @@ struct QuizCommand: ParsableCommand {
     var output = LineWriter()
     var (correctCount, answeredCount) = (0, 0)
     let input: LineReader = LineReader(.standardInput())
-    asking: for (number, item) in items.enumerated() {
-      output.write("\(number + 1) of \(items.count): \(item.question.text)")
+    asking: for (index, item) in items.enumerated() {
+      output.write("\(index + 1) of \(items.count): \(item.question.text)")
       for choice in item.question.listedChoices { output.write("  \(choice)") }
       while true {
         output.flush()
         if isInteractive { StandardStreams.send("answer> ", on: STDOUT_FILENO) }
         guard let line = try input.nextText() else { break asking }
         do throws(LanguageError) {
-          let guess = try item.question.guess(
+          let guess = try item.question.studentAnswer(
             parsing: line, in: Vocabulary(), acceptsPosition: !isInteractive)
           answeredCount += 1
           let isRight = item.solution.isRight(guess)
           if isRight { correctCount += 1 }
-          let remark = item.solution.remark(on: guess).map { ": \($0)" } ?? ""
+          let remark = item.solution.feedback(on: guess).map { ": \($0)" } ?? ""
           output.write(isRight ? "right" : "wrong\(remark)")
           if !isRight { output.write("the answer is: \(item.answer)") }
           for reason in item.solution.reasons { output.write("  \(reason)") }
@@ -199,7 +200,7 @@ extension QuizSheet.Format: ExpressibleByArgument {}
 
 /// Derives a random seed from a name, as the FNV-1a hash of its bytes.
 enum Seed {
-  static func named(_ name: String) -> UInt64 {
+  static func derivedFromName(_ name: String) -> UInt64 {
     name.utf8.reduce(0xcbf2_9ce4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01b3 }
   }
 }

@@ -40,11 +40,11 @@ struct Resume: ParsableCommand {
       throw fail("neither XDG_STATE_HOME nor HOME names a folder, so there is nothing to resume")
     }
     if file == nil {
-      do { try folder.checkReadable() } catch { throw fail(error.line) }
+      do { try folder.checkReadable() } catch { throw fail(error.message) }
     }
     if list {
-      try LineWriter.print(folder.list)
-      if folder.list.isEmpty {
+      try LineWriter.print(folder.listingLines)
+      if folder.listingLines.isEmpty {
         StandardStreams.writeMessage("pbftscope: there are no autosaved sessions yet")
       }
       return
@@ -52,41 +52,48 @@ struct Resume: ParsableCommand {
     let preferences = try displayOptions.preferences()
     let limit = try checkedLimit(historyLimit)
     do {
-      let (journal, recovery) = try recover(folder, limit, preferences)
-      guard let session = recovery.opened.session else { throw noSessionError(journal.path) }
-      if !plain {
-        let plainCommand = "pbftscope resume --plain" + (file.map { " " + shellWord($0) } ?? "")
-        try preferences.requireTerminal(
-          "`\(plainCommand)` or `pbftscope run \(shellWord(journal.path)) --plain`")
+      let (journalFile, recoveredSession) = try recover(folder, limit, preferences)
+      guard let session = recoveredSession.loadedRun.session else {
+        throw noSessionError(journalFile.path)
       }
-      let opened = recovery.opened
-      var model = Model(history: opened.history, lesson: opened.lesson, theme: preferences.theme)
+      if !plain {
+        let plainCommand = "pbftscope resume --plain" + (file.map { " " + shellQuoted($0) } ?? "")
+        try preferences.requireTerminal(
+          "`\(plainCommand)` or `pbftscope run \(shellQuoted(journalFile.path)) --plain`")
+      }
+      let loadedRun = recoveredSession.loadedRun
+      var model = Model(
+        history: loadedRun.history, lesson: loadedRun.lesson, theme: preferences.theme)
       model.showNotice("resumed the last session; you can quit with q and resume it again")
       folder.prune()
-      let writer: Journal
-      if recovery.isAppendable {
-        writer = Journal(of: model, on: opened.scenario, continuing: session, in: journal, folder)
-        model.show(report: recovery.warnings)
+      let journal: Journal
+      if recoveredSession.isAppendable {
+        journal = Journal(
+          of: model, on: loadedRun.scenario, continuing: session, in: journalFile, folder)
+        model.show(report: recoveredSession.warnings)
       } else {
-        writer = Journal(of: model, from: opened, in: folder)
+        journal = Journal(of: model, from: loadedRun, in: folder)
         model.show(
-          report: recovery.warnings + ["the file is unchanged, and new steps go into a new journal"]
+          report: recoveredSession.warnings + [
+            "the file is unchanged, and new steps go into a new journal"
+          ]
         )
       }
-      var eventLoop = EventLoop(model, on: opened.scenario, journal: writer, limit: limit)
+      var eventLoop = EventLoop(model, on: loadedRun.scenario, journal: journal, maxSteps: limit)
       if plain {
-        try eventLoop.runPlainMode(reporting: preferences.problems)
+        try eventLoop.runPlainMode(reporting: preferences.settingsErrors)
       } else {
         try eventLoop.run(preferences)
       }
     } catch let fileError as FileError {
-      throw fail(fileError.line)
+      throw fail(fileError.message)
     }
   }
 
   private func noSessionError(_ path: String) -> FileError {
     FileError(
-      "\(path): this file holds no session to resume; open it with `pbftscope \(shellWord(path))`")
+      "\(path): this file holds no session to resume; open it with `pbftscope \(shellQuoted(path))`"
+    )
   }
 
   /// Opens and replays the journal to resume; if the newest journal cannot be loaded, the error
@@ -104,16 +111,16 @@ struct Resume: ParsableCommand {
     } catch {
       guard file == nil else { throw error }
       // Suggest an older journal only after checking that it loads.
-      let olderEntry = folder.entries.drop { $0.path != journal.path }.dropFirst().first { entry in
-        guard let older = try? JournalFile(appendingTo: entry.path) else { return false }
-        return (try? RecoveredSession(of: older, limit: limit))?.opened.session != nil
+      let olderEntry = folder.journals.drop { $0.path != journal.path }.dropFirst().first { entry in
+        guard let olderJournal = try? JournalFile(appendingTo: entry.path) else { return false }
+        return (try? RecoveredSession(of: olderJournal, limit: limit))?.loadedRun.session != nil
       }
       let suggestion =
         olderEntry.map {
-          "resume the previous session with `pbftscope resume \(shellWord($0.path))`"
+          "resume the previous session with `pbftscope resume \(shellQuoted($0.path))`"
         }
         ?? "there is no other session to resume in \(folder.path)"
-      throw FileError("\(error.line); \(suggestion)")
+      throw FileError("\(error.message); \(suggestion)")
     }
   }
 
@@ -127,7 +134,7 @@ struct Resume: ParsableCommand {
       guard try RecoveredSession.hasSession(journal) else { throw noSessionError(file) }
       return journal
     }
-    for entry in folder.entries {
+    for entry in folder.journals {
       // Skip journals that are in use, and those that lost their `session` line in a power cut.
       if let journal = try? JournalFile(appendingTo: entry.path),
         (try? RecoveredSession.hasSession(journal)) == true
@@ -136,7 +143,7 @@ struct Resume: ParsableCommand {
       }
     }
     throw FileError(
-      folder.entries.contains { JournalFile.isLocked($0.path) }
+      folder.journals.contains { JournalFile.isLocked($0.path) }
         ? "there is nothing to resume: every session in \(folder.path) is open in a running program"
         : "there is nothing to resume in \(folder.path)")
   }

@@ -61,13 +61,13 @@ struct Run: ParsableCommand {
     guard trace != nil || traceProtocol == nil else {
       throw fail("--trace-protocol: no trace is being written; add --trace FILE")
     }
-    var worst = ExitCode.success
+    var worstExitCode = ExitCode.success
     for file in files {
       do { try play(file, limit) } catch let code as ExitCode {
-        if code.rawValue > worst.rawValue { worst = code }
+        if code.rawValue > worstExitCode.rawValue { worstExitCode = code }
       }
     }
-    if worst != .success { throw worst }
+    if worstExitCode != .success { throw worstExitCode }
   }
 
   private func play(_ file: String, _ limit: Int) throws {
@@ -97,7 +97,7 @@ struct Run: ParsableCommand {
           if tracesWhileRunning { traceFile?.write(Trace.line(traceEvent) + "\n") }
           guard plain else { continue }
           labeller.trackMembership(traceEvent)
-          output.write(labeller.formatter.plain(traceEvent))
+          output.write(labeller.formatter.traceLine(traceEvent))
         }
       }
     }
@@ -111,10 +111,11 @@ struct Run: ParsableCommand {
       }
       try traceFile.finishAndReport()
     }
-    for skipped in player.skipped {
+    for skippedLine in player.skippedCommands {
       output.write(
         StandardStreams.abbreviated(
-          "\(file): line \(skipped.line): `\(skipped.text)` skipped: \(skipped.failure ?? "")"))
+          "\(file): line \(skippedLine.line): `\(skippedLine.text)` skipped: \(skippedLine.failure ?? "")"
+        ))
     }
     for outcome in player.outcomes where !outcome.passed {
       output.write(
@@ -157,31 +158,35 @@ struct Run: ParsableCommand {
       }
       return protocols[0]
     }
-    guard let chosen = protocols.first(where: { $0.rawValue == traceProtocol.lowercased() }) else {
+    guard let chosenProtocol = protocols.first(where: { $0.rawValue == traceProtocol.lowercased() })
+    else {
       throw fail("--trace-protocol \(traceProtocol): \(file) runs only \(names)")
     }
-    return chosen
+    return chosenProtocol
   }
 
   /// Returns the history of `tracedProtocol` when it receives the same commands at the same times
   /// as in `mainHistory`.
-  private func history(of traced: ReplicationProtocol, beside main: History) throws -> History {
-    guard traced != main.world.settings.protocol else { return main }
-    var main: History = main
-    main.seek(main.end)
-    var mirror: MirroredSimulation = MirroredSimulation(
-      of: traced, beside: main.world.configuration)
-    mirror.follow(main)
-    guard mirror.history.stepCount < mirror.history.limit else {
+  private func history(of tracedProtocol: ReplicationProtocol, beside mainHistory: History) throws
+    -> History
+  {
+    guard tracedProtocol != mainHistory.world.settings.protocol else { return mainHistory }
+    var mainHistory: History = mainHistory
+    mainHistory.seek(mainHistory.end)
+    var mirroredSimulation: MirroredSimulation = MirroredSimulation(
+      of: tracedProtocol, beside: mainHistory.world.configuration)
+    mirroredSimulation.follow(mainHistory)
+    guard mirroredSimulation.history.stepCount < mirroredSimulation.history.limit else {
       throw fail(
-        "--trace-protocol: \(traced.name) exceeds \(mirror.history.limit) steps; "
-          + "run it alone, with `world protocol=\(traced.rawValue)`")
+        "--trace-protocol: \(tracedProtocol.name) exceeds \(mirroredSimulation.history.limit) steps; "
+          + "run it alone, with `world protocol=\(tracedProtocol.rawValue)`")
     }
-    for skipped in mirror.inapplicableCommands {
+    for skippedCommand in mirroredSimulation.inapplicableCommands {
       StandardStreams.writeMessage(
-        "pbftscope: \(traced.name) skips `\(skipped.command.text)`: \(skipped.error.reason)")
+        "pbftscope: \(tracedProtocol.name) skips `\(skippedCommand.command.text)`: \(skippedCommand.error.reason)"
+      )
     }
-    return mirror.history
+    return mirroredSimulation.history
   }
 
   /// Returns the comment that `--plain` prints for a statement: its narration, or the command
@@ -190,7 +195,7 @@ struct Run: ParsableCommand {
     switch statement {
     case .say(let text): text
     case .time: statement.text
-    case .lesson(.ask(let text)), .lesson(.free(let text)), .lesson(.task(let text)),
+    case .lesson(.ask(let text)), .lesson(.freePlay(let text)), .lesson(.task(let text)),
       .lesson(.reveal(let text?)):
       text
     case .command, .expect, .control, .stop, .lesson: nil

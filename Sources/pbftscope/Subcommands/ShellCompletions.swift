@@ -10,11 +10,11 @@ extension CompletionKind {
   /// Completes demo names and file paths; with an empty prefix, the only demos offered are the
   /// lessons.
   static var scenario: CompletionKind {
-    .custom { _, _, typed in
+    .custom { _, _, typedPrefix in
       let demos = BuiltInScenario.all.filter {
-        $0.qualifiedName.hasPrefix(typed) && !(typed.isEmpty && $0.kind != .lesson)
+        $0.qualifiedName.hasPrefix(typedPrefix) && !(typedPrefix.isEmpty && $0.kind != .lesson)
       }
-      return demos.map(\.qualifiedName) + files(typed)
+      return demos.map(\.qualifiedName) + matchingPaths(typedPrefix)
     }
   }
 
@@ -24,11 +24,11 @@ extension CompletionKind {
 
   /// Returns the paths that start with the typed text; hidden files are included only if the typed
   /// name starts with a dot.
-  private static func files(_ typed: String) -> [String] {
-    let folder = typed.lastIndex(of: "/").map { String(typed[...$0]) } ?? ""
+  private static func matchingPaths(_ typedPrefix: String) -> [String] {
+    let folder = typedPrefix.lastIndex(of: "/").map { String(typedPrefix[...$0]) } ?? ""
     let names =
       (try? FileManager.default.contentsOfDirectory(atPath: folder.isEmpty ? "." : folder)) ?? []
-    let namePrefix = typed.dropFirst(folder.count)
+    let namePrefix = typedPrefix.dropFirst(folder.count)
     return names.sorted().compactMap { name in
       // Do not offer names that contain terminal control characters.
       guard name.hasPrefix(namePrefix), !name.hasPrefix(".") || namePrefix.hasPrefix("."),

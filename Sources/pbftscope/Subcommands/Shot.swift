@@ -59,7 +59,7 @@ struct Shot: ParsableCommand {
   func run() throws {
     let format = try makeFormat()
     guard let size = Size(ofScreen: size) else {
-      throw fail("--size \(size): \(Size.screenAdvice)")
+      throw fail("--size \(size): \(Size.invalidScreenSizeMessage)")
     }
     let chosenTab = try tab.map(Tab.init(option:))
     guard let theme = Themes.named(theme) else {
@@ -69,16 +69,16 @@ struct Shot: ParsableCommand {
     }
     let keys = try makeKeys()
     // Open the output first, so that a bad path fails before the possibly slow run.
-    let target = try output.map { try OutputFile($0, sparing: [file]) }
+    let outputFile = try output.map { try OutputFile($0, sparing: [file]) }
     var model = try makeModel(theme)
-    try goTo(&model)
+    try seekToRequestedStep(&model)
     model.show(chosenTab ?? model.tab, at: size)
     for key in keys { _ = model.update(.key(key)) }
     model.finishHistoryScans()
     let text = ScreenshotFile.text(of: model, size, format)
-    guard let target else { return try LineWriter.print(text: text.dropLast()) }
-    target.write(text)
-    try target.finishAndReport()
+    guard let outputFile else { return try LineWriter.print(text: text.dropLast()) }
+    outputFile.write(text)
+    try outputFile.finishAndReport()
   }
 
   private func makeFormat() throws -> ScreenshotFile.Format {
@@ -116,26 +116,29 @@ struct Shot: ParsableCommand {
   ///
   /// Without that option, a scenario is played to its end.
   private func makeModel(_ theme: Theme) throws -> Model {
-    let opened = try SessionFile.loadOrExit(file)
-    for line in opened.report.lines { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
+    let loadedRun = try SessionFile.loadOrExit(file)
+    for line in loadedRun.report.lines {
+      StandardStreams.writeMessage("pbftscope: \(file): \(line)")
+    }
     var model = Model(
-      history: opened.history, lesson: opened.lesson, theme: theme,
+      history: loadedRun.history, lesson: loadedRun.lesson, theme: theme,
       glyphs: ascii ? .ascii : .unicode)
     model.library.demos = findDemos(beside: file)
     model.openFile = demoPath(of: file, among: model.library.demos)
     if let stop {
-      let total = opened.lesson?.stopCount ?? 0
-      guard (1...max(total, 1)).contains(stop), total > 0 else {
-        let stops = total == 0 ? "no stops" : total == 1 ? "one stop" : "stops 1 to \(total)"
-        throw fail("--stop \(stop): \(file) has \(stops)")
+      let stopCount = loadedRun.lesson?.stopCount ?? 0
+      guard (1...max(stopCount, 1)).contains(stop), stopCount > 0 else {
+        let validStopsText =
+          stopCount == 0 ? "no stops" : stopCount == 1 ? "one stop" : "stops 1 to \(stopCount)"
+        throw fail("--stop \(stop): \(file) has \(validStopsText)")
       }
     }
-    guard stop != nil || opened.session == nil else { return model }
+    guard stop != nil || loadedRun.session == nil else { return model }
     if let problem = model.playLesson(to: stop) { throw fail("\(file): \(problem)") }
     return model
   }
 
-  private func goTo(_ model: inout Model) throws {
+  private func seekToRequestedStep(_ model: inout Model) throws {
     guard let at else { return }
     let end = model.history.end
     let step = at == "end" ? end : Int(at)
@@ -149,7 +152,7 @@ struct Shot: ParsableCommand {
 extension Tab {
   /// The tab that `--tab` names.
   init(option word: String) throws {
-    guard let tab = Tab(word: word) else {
+    guard let tab = Tab(stableName: word) else {
       throw fail("--tab \(word): there is no such tab; the tabs are \(Tab.nameList)")
     }
     self = tab

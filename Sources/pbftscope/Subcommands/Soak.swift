@@ -70,7 +70,7 @@ struct Soak: ParsableCommand {
     if let simulations, simulations < 1 {
       throw fail("--simulations \(simulations): expected a number from 1")
     }
-    let (jobs, shard): (Int, Shard) = try parallel.checked()
+    let (jobs, shard): (Int, Shard) = try parallel.validatedValues()
     guard let replicationProtocol = ReplicationProtocol(rawValue: protocolName.lowercased()) else {
       throw fail("--protocol \(protocolName): expected pbft, vr or paxos")
     }
@@ -88,51 +88,54 @@ struct Soak: ParsableCommand {
     try configuration.disableRules(without)
     let rulesOff = configuration.settings.rulesOff
     let start = ContinuousClock.now
-    var campaign = Campaign(
+    var faultSearch = Campaign(
       of: replicationProtocol, rulesOff: rulesOff, changingMembers: members, mixed: mixed)
     var progress: ProgressLine = ProgressLine()
-    campaign.search(from: seed, count: simulations ?? .max, shard: shard, jobs: jobs) { campaign in
-      let (elapsed, tally): (Double, WalkStatistics) = (
-        Bench.seconds(since: start), campaign.statistics
+    faultSearch.search(from: seed, count: simulations ?? .max, shard: shard, jobs: jobs) {
+      faultSearch in
+      let (elapsedSeconds, statistics): (Double, WalkStatistics) = (
+        Bench.seconds(since: start), faultSearch.statistics
       )
       progress.show(
-        "\(Int(elapsed)) of \(seconds) s: \(tally.runCount) simulations, \(tally.steps) steps",
-        atSecond: Int(elapsed))
-      return elapsed >= Double(seconds)
+        "\(Int(elapsedSeconds)) of \(seconds) s: \(statistics.runCount) simulations, \(statistics.stepCount) steps",
+        atSecond: Int(elapsedSeconds))
+      return elapsedSeconds >= Double(seconds)
     }
     progress.clear()
     var report: SoakReport = SoakReport(
-      campaign, firstSeed: seed, shard: shard, seconds: Bench.seconds(since: start),
+      faultSearch, firstSeed: seed, shard: shard, seconds: Bench.seconds(since: start),
       rulesOff: configuration.settings.rulesDisabledByUser)
     var output: LineWriter = LineWriter()
-    if !parallel.json { for line in report.statistics { output.write(line) } }
-    var problem: (any Error)?
-    if let failure = campaign.failure {
+    if !parallel.json { for line in report.statisticsLines { output.write(line) } }
+    var saveError: (any Error)?
+    if let failure = faultSearch.failure {
       progress.show("a simulation failed; reducing it to a short scenario")
       let minimisingStart: ContinuousClock.Instant = ContinuousClock.now
-      let shortest: WalkOutcome = Minimiser.minimised(failure) {
+      let minimisedFailure: WalkOutcome = Minimiser.minimised(failure) {
         Bench.seconds(since: minimisingStart) >= Double(seconds)
       }
       progress.clear()
-      report.minimisedFailure = shortest
+      report.minimisedFailure = minimisedFailure
       // Save the scenario before printing, in case printing fails. If saving fails, throw that
       // error only after the report is printed.
-      do { report.path = print ? nil : try save(shortest) } catch { problem = error }
+      do { report.savedScenarioPath = print ? nil : try save(minimisedFailure) } catch {
+        saveError = error
+      }
     }
     if parallel.json {
       output.write(report.json.text)
     } else {
       for line in report.failureLines { output.write(line) }
-      if print, let shortest = report.minimisedFailure {
-        output.write(lines: String(shortest.scenario.text.dropLast()))
+      if print, let minimisedFailure = report.minimisedFailure {
+        output.write(lines: String(minimisedFailure.scenario.text.dropLast()))
       }
     }
     try output.finish()
-    if let problem {
-      let reason: String = (problem as? FileError)?.line ?? "\(problem)"
+    if let saveError {
+      let reason: String = (saveError as? FileError)?.message ?? "\(saveError)"
       throw fail("\(reason); run the same seed with --print to get the scenario on stdout")
     }
-    guard campaign.failure == nil else { throw ExitCode(1) }
+    guard faultSearch.failure == nil else { throw ExitCode(1) }
   }
 
   private func save(_ failure: WalkOutcome) throws -> String {

@@ -13,13 +13,14 @@ extension WalkOutcome {
 
   /// The run as a scenario, whose final `expect` line fails if the run failed.
   var scenario: Scenario {
-    let result: String =
+    let outcomeText: String =
       violations.first.map { "violates \($0.invariant.name)" }
       ?? (livenessFailure == nil ? "passes" : "stalls after the faults stop")
     var statements: [Scenario.Statement] = problemDescriptions.map { .say($0) }
     statements += commands.map { .command($0) }
     statements.append(.expect(expectation))
     return Scenario(
-      title: "Random walk \(seed) \(result)", configuration: configuration, statements: statements)
+      title: "Random walk \(seed) \(outcomeText)", configuration: configuration,
+      statements: statements)
   }
 }

@@ -7,7 +7,7 @@ internal import Scenarios
 /// While a command runs, the signal is blocked and polled, so that no operation is cut off in the
 /// middle.
 enum InterruptHandler {
-  private static var signals: sigset_t {
+  private static var interruptSignalSet: sigset_t {
     var signals = sigset_t()
     sigemptyset(&signals)
     sigaddset(&signals, SIGINT)
@@ -16,12 +16,12 @@ enum InterruptHandler {
 
   /// Runs `body` with Ctrl-C blocked, so that `body` can poll `isPending()` and stop early.
   static func blockingInterrupt<Result>(during body: () -> Result) -> Result {
-    var (blocked, previousMask) = (signals, sigset_t())
-    pthread_sigmask(SIG_BLOCK, &blocked, &previousMask)
+    var (blockedSignals, previousMask) = (interruptSignalSet, sigset_t())
+    pthread_sigmask(SIG_BLOCK, &blockedSignals, &previousMask)
     defer {
       // Consume a pending Ctrl-C, so that it does not end the program once it is unblocked.
-      var number: Int32 = 0
-      if isPending() { sigwait(&blocked, &number) }
+      var signalNumber: Int32 = 0
+      if isPending() { sigwait(&blockedSignals, &signalNumber) }
       pthread_sigmask(SIG_SETMASK, &previousMask, nil)
     }
     return body()

@@ -3,7 +3,7 @@ internal import Platform
 /// The memory use of this process.
 enum MemoryUsage {
   /// The resident memory in bytes; nil on systems without `/proc/self/status`.
-  static var resident: Int? {
+  static var residentBytes: Int? {
     guard let status = try? String(contentsOfFile: "/proc/self/status", encoding: .utf8),
       let line = status.split(separator: "\n").first(where: { $0.hasPrefix("VmRSS:") }),
       let kilobytes = line.split(whereSeparator: \.isWhitespace).dropFirst().first

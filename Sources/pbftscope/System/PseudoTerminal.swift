@@ -3,8 +3,8 @@ internal import Platform
 #if os(Linux)
   /// A child process that runs in its own pseudo-terminal.
   final class PseudoTerminal {
-    let master: Int32
-    let process: pid_t
+    let masterDescriptor: Int32
+    let processID: pid_t
     /// The time at which the process was started.
     let start = ContinuousClock.now
     /// Whether the process has ended and its exit status has been collected.
@@ -19,11 +19,11 @@ internal import Platform
       state: String, environment changes: [String: String] = [:]
     ) {
       let master = open("/dev/ptmx", O_RDWR | O_NOCTTY | O_CLOEXEC)
-      var (number, isLocked) = (UInt32(0), Int32(0))
-      guard master >= 0, ioctl(master, Kernel.unlock, &isLocked) == 0,
-        ioctl(master, Kernel.getTerminalNumber, &number) == 0
+      var (terminalNumber, isLocked) = (UInt32(0), Int32(0))
+      guard master >= 0, ioctl(master, LinuxConstants.setTerminalLock, &isLocked) == 0,
+        ioctl(master, LinuxConstants.getTerminalNumber, &terminalNumber) == 0
       else { return nil }
-      let name = "/dev/pts/\(number)"
+      let name = "/dev/pts/\(terminalNumber)"
       var size = winsize(ws_row: rows, ws_col: columns, ws_xpixel: 0, ws_ypixel: 0)
       _ = ioctl(master, UInt(TIOCSWINSZ), &size)
       var actions = posix_spawn_file_actions_t()
@@ -42,7 +42,8 @@ internal import Platform
       sigemptyset(&signalsToReset)
       for signal in [SIGINT, SIGQUIT, SIGHUP, SIGTERM] { sigaddset(&signalsToReset, signal) }
       posix_spawnattr_setsigdefault(&attributes, &signalsToReset)
-      posix_spawnattr_setflags(&attributes, Kernel.newSession | Kernel.defaultSignals)
+      posix_spawnattr_setflags(
+        &attributes, LinuxConstants.newSession | LinuxConstants.defaultSignals)
       var environment = ProcessInfo.processInfo.environment
       environment["TERM"] = "xterm-256color"
       environment["LC_ALL"] = "C.UTF-8"
@@ -55,55 +56,55 @@ internal import Platform
         close(master)
         return nil
       }
-      self.master = master
-      self.process = process
+      self.masterDescriptor = master
+      self.processID = process
     }
 
     /// Constants that Swift does not import: TIOCSPTLCK, TIOCGPTN, POSIX_SPAWN_SETSID and
     /// POSIX_SPAWN_SETSIGDEF.
-    private enum Kernel {
-      static let unlock: UInt = 0x4004_5431
+    private enum LinuxConstants {
+      static let setTerminalLock: UInt = 0x4004_5431
       static let getTerminalNumber: UInt = 0x8004_5430
       static let newSession: Int16 = 0x80
       static let defaultSignals: Int16 = 0x04
     }
 
     deinit {
-      end()
-      close(master)
+      terminate()
+      close(masterDescriptor)
     }
 
     /// Reads the program's output until the time limit or until `expectedText` appears; returns
     /// whether the text appeared.
     @discardableResult
-    func read(for limit: Duration, until wanted: String? = nil) -> Bool {
-      let begin = ContinuousClock.now
-      let wanted = wanted.map { Array($0.utf8) }
-      var tail: [UInt8] = []
-      var piece = [UInt8](repeating: 0, count: 1 << 16)
+    func read(for limit: Duration, until expectedText: String? = nil) -> Bool {
+      let readStart = ContinuousClock.now
+      let expectedBytes = expectedText.map { Array($0.utf8) }
+      var recentBytes: [UInt8] = []
+      var buffer = [UInt8](repeating: 0, count: 1 << 16)
       while true {
-        let remaining = limit - begin.duration(to: .now)
+        let remaining = limit - readStart.duration(to: .now)
         guard remaining > .zero else { return false }
-        var poll = pollfd(fd: master, events: Int16(POLLIN), revents: 0)
+        var poll = pollfd(fd: masterDescriptor, events: Int16(POLLIN), revents: 0)
         let milliseconds = remaining / .milliseconds(1)
         guard Platform.poll(&poll, 1, Int32(milliseconds.rounded(.up))) > 0 else { continue }
-        let count = Platform.read(master, &piece, piece.count)
+        let count = Platform.read(masterDescriptor, &buffer, buffer.count)
         guard count > 0 else { return false }
-        guard let wanted else { continue }
-        tail += piece[..<count]
-        if tail.firstRange(of: wanted) != nil { return true }
-        tail = tail.suffix(wanted.count)
+        guard let expectedBytes else { continue }
+        recentBytes += buffer[..<count]
+        if recentBytes.firstRange(of: expectedBytes) != nil { return true }
+        recentBytes = recentBytes.suffix(expectedBytes.count)
       }
     }
 
     func type(_ text: String) { send(Array(text.utf8)) }
 
     /// Sends bytes to the program as terminal input.
-    func send(_ bytes: [UInt8]) { _ = Platform.write(master, bytes, bytes.count) }
+    func send(_ bytes: [UInt8]) { _ = Platform.write(masterDescriptor, bytes, bytes.count) }
 
     /// The CPU time used by all threads of the process; nil if `/proc` does not report it.
     var processorTime: Duration? {
-      let folder = "/proc/\(process)/task"
+      let folder = "/proc/\(processID)/task"
       guard let tasks = try? FileManager.default.contentsOfDirectory(atPath: folder) else {
         return nil
       }
@@ -111,20 +112,20 @@ internal import Platform
       for task in tasks {
         guard
           let text = try? String(contentsOfFile: "\(folder)/\(task)/schedstat", encoding: .utf8),
-          let spent = text.split(separator: " ").first.flatMap({ Int($0) })
+          let threadNanoseconds = text.split(separator: " ").first.flatMap({ Int($0) })
         else { return nil }
-        nanoseconds += spent
+        nanoseconds += threadNanoseconds
       }
       return .nanoseconds(nanoseconds)
     }
 
     /// Kills the process and waits for it, unless it has already ended.
-    func end() {
+    func terminate() {
       guard !hasEnded else { return }
       hasEnded = true
-      kill(process, SIGKILL)
+      kill(processID, SIGKILL)
       var status: Int32 = 0
-      waitpid(process, &status, 0)
+      waitpid(processID, &status, 0)
     }
   }
 #endif

@@ -48,7 +48,7 @@ import Testing
   ]
 
   /// The modules that come with the toolchain, which Package.swift does not declare.
-  static let toolchain: Set<String> = [
+  static let toolchainModules: Set<String> = [
     "Foundation", "FoundationEssentials", "FoundationXML", "Glibc", "Musl", "Darwin",
     "PackagePlugin", "Testing", "Dispatch",
   ]
@@ -73,24 +73,25 @@ import Testing
   }
 
   @Test func `a target declares every module that it imports, and no other`() throws {
-    let declared = try RepositoryFiles.declaredDependencies()
+    let dependenciesByTarget = try RepositoryFiles.declaredDependencies()
     #expect(
-      declared.count >= 18, "Package.swift was parsed wrongly: found \(declared.keys.sorted())")
-    for (target, modules) in declared.sorted(by: { $0.key < $1.key }) {
+      dependenciesByTarget.count >= 18,
+      "Package.swift was parsed wrongly: found \(dependenciesByTarget.keys.sorted())")
+    for (target, modules) in dependenciesByTarget.sorted(by: { $0.key < $1.key }) {
       let isForTests = ["Tests", "Probe", "Support"].contains { target.hasSuffix($0) }
       let folder = isForTests ? "Tests" : "Sources"
       if target == "CTerminal" { continue }
-      var imported: Set<String> = []
+      var importedModules: Set<String> = []
       for file in try RepositoryFiles.swiftFiles(in: "\(folder)/\(target)") {
-        imported.formUnion(try RepositoryFiles.imports(of: file))
+        importedModules.formUnion(try RepositoryFiles.imports(of: file))
       }
-      imported.subtract(Self.toolchain)
-      let undeclared = imported.subtracting(modules).sorted()
+      importedModules.subtract(Self.toolchainModules)
+      let undeclared = importedModules.subtracting(modules).sorted()
       #expect(
         undeclared == [],
         "\(target) imports \(undeclared) without declaring it, so it would not be rebuilt after a change there"
       )
-      let unused = modules.subtracting(imported).filter {
+      let unused = modules.subtracting(importedModules).filter {
         $0 != "pbftscope" && $0 != "TerminalProbe"
       }
       .sorted()
@@ -110,9 +111,9 @@ import Testing
     for file in try RepositoryFiles.swiftFiles(in: "Sources")
       + RepositoryFiles.swiftFiles(in: "Tests")
     {
-      let end = try #require(file.lastIndex(of: "/"))
-      if let other = pathsByName.updateValue(file, forKey: file[end...]) {
-        Issue.record("\(file) has the same name as \(other)")
+      let lastSlashIndex = try #require(file.lastIndex(of: "/"))
+      if let otherPath = pathsByName.updateValue(file, forKey: file[lastSlashIndex...]) {
+        Issue.record("\(file) has the same name as \(otherPath)")
       }
     }
   }

@@ -10,9 +10,9 @@ import Testing
     @Test func `the start-up benchmark measures the time to the first frame`() throws {
       let result = try Program.run("bench --only start-up")
       #expect(result.status == 0)
-      let figure = try #require(
+      let resultMatch = try #require(
         result.output.firstMatch(of: #/"figure":"start-up","value":([0-9.]+),"unit":"ms"/#))
-      let milliseconds = try #require(Double(figure.output.1))
+      let milliseconds = try #require(Double(resultMatch.output.1))
       #expect(milliseconds > 1 && milliseconds < 10_000)
       // The measured program has exited without leaving any output of its own.
       #expect(result.output.split(separator: "\n").count == 1)

@@ -11,9 +11,9 @@ import TmuxSupport
 
   @Test func `a shell started by a test does not inherit ignored signals`() throws {
     // SIGTRAP is safe to ignore here, because no other test sends it.
-    var before = sigaction()
-    sigaction(SIGTRAP, nil, &before)
-    defer { sigaction(SIGTRAP, &before, nil) }
+    var previousAction = sigaction()
+    sigaction(SIGTRAP, nil, &previousAction)
+    defer { sigaction(SIGTRAP, &previousAction, nil) }
     signal(SIGTRAP, SIG_IGN)
     let output = try Program.shell("( sh -c 'kill -TRAP $$; echo ignored' )").output
     #expect(!output.contains("ignored"), "\(output)")
@@ -67,12 +67,12 @@ import TmuxSupport
     #expect(list.status == 0)
     #expect(list.output.contains("within-watermarks"))
     #expect(list.output.split(separator: "\n").count >= 70)
-    let details = try Program.run("rules prepared")
-    #expect(details.status == 0)
-    #expect(details.output.contains("To disable it, use `rule prepared off`"))
-    let misspelled = try Program.run("rules perpared")
-    #expect(misspelled.status == 2)
-    #expect(misspelled.output.contains("did you mean \"prepared\"?"))
+    let detailsResult = try Program.run("rules prepared")
+    #expect(detailsResult.status == 0)
+    #expect(detailsResult.output.contains("To disable it, use `rule prepared off`"))
+    let misspelledResult = try Program.run("rules perpared")
+    #expect(misspelledResult.status == 2)
+    #expect(misspelledResult.output.contains("did you mean \"prepared\"?"))
   }
 
   @Test func `without a terminal, the program suggests the run command`() throws {
@@ -89,9 +89,9 @@ import TmuxSupport
     )
     #expect(try Program.run("run \(demo) --trace \(firstPath)").status == 0)
     #expect(try Program.run("run \(demo) --trace \(secondPath)").status == 0)
-    let first = try Data(contentsOf: URL(fileURLWithPath: firstPath))
-    #expect(first.count > 10_000)
-    #expect(try Data(contentsOf: URL(fileURLWithPath: secondPath)) == first)
+    let firstTrace = try Data(contentsOf: URL(fileURLWithPath: firstPath))
+    #expect(firstTrace.count > 10_000)
+    #expect(try Data(contentsOf: URL(fileURLWithPath: secondPath)) == firstTrace)
   }
 }
 

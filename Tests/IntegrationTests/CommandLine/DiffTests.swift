@@ -43,8 +43,10 @@ import Testing
     #expect(result.status == 1)
     let lines = result.output.split(separator: "\n")
     #expect(lines.count == 8, "\(result.output)")
-    let first = try #require(lines.first)
-    #expect(first.contains(#/^first difference at step \d+ \(A line 4, B line 4\):$/#), "\(first)")
+    let firstLine = try #require(lines.first)
+    #expect(
+      firstLine.contains(#/^first difference at step \d+ \(A line 4, B line 4\):$/#), "\(firstLine)"
+    )
     #expect(lines[1].hasPrefix("A: ") && lines[1].hasSuffix("crash R1"), "\(lines[1])")
     #expect(lines[2].hasPrefix("B: ") && lines[2].hasSuffix("crash R2"), "\(lines[2])")
     #expect(lines[3] == "different: line crash R1 in A, crash R2 in B")
@@ -81,18 +83,20 @@ import Testing
 
   @Test func `diff reports when one run ends and the other continues`() throws {
     let pathA = try scratch.file(scenario, "one.pbft")
-    let withExtraCommand = try scratch.file(scenario + "\ncrash R0\n", "more.pbft")
-    let withExtraTime = try scratch.file(scenario + "\nrun 1us\n", "later.pbft")
+    let extraCommandPath = try scratch.file(scenario + "\ncrash R0\n", "more.pbft")
+    let extraTimePath = try scratch.file(scenario + "\nrun 1us\n", "later.pbft")
 
-    let longer = try Program.run("diff \(pathA) \(withExtraCommand)")
-    #expect(longer.status == 1)
+    let longerRunDiff = try Program.run("diff \(pathA) \(extraCommandPath)")
+    #expect(longerRunDiff.status == 1)
     #expect(
-      longer.output.contains(#/^A ends at step \d+; B continues: \d+ .*crash R0\n/#),
-      "\(longer.output)")
-    let shorter = try Program.run("diff \(withExtraCommand) \(pathA)")
-    #expect(shorter.status == 1)
-    #expect(shorter.output.contains(#/^B ends at step \d+; A continues: /#), "\(shorter.output)")
-    let timeOnlyDiff = try Program.run("diff \(withExtraTime) \(pathA)")
+      longerRunDiff.output.contains(#/^A ends at step \d+; B continues: \d+ .*crash R0\n/#),
+      "\(longerRunDiff.output)")
+    let shorterRunDiff = try Program.run("diff \(extraCommandPath) \(pathA)")
+    #expect(shorterRunDiff.status == 1)
+    #expect(
+      shorterRunDiff.output.contains(#/^B ends at step \d+; A continues: /#),
+      "\(shorterRunDiff.output)")
+    let timeOnlyDiff = try Program.run("diff \(extraTimePath) \(pathA)")
     #expect(timeOnlyDiff.status == 1)
     #expect(
       timeOnlyDiff.output.contains(
@@ -111,9 +115,9 @@ import Testing
       "\(result.output)")
     #expect(result.output.contains("\nfirst difference at step 1"), "\(result.output)")
 
-    let idle = try scratch.file("world seed=1 idle=1s\nstep\n", "idle.pbft")
-    let withoutIdle = try scratch.file("world seed=1\nrun 1us\n", "same.pbft")
-    let idleDiff = try Program.run("diff \(withoutIdle) \(idle)")
+    let pathWithIdle = try scratch.file("world seed=1 idle=1s\nstep\n", "idle.pbft")
+    let pathWithoutIdle = try scratch.file("world seed=1\nrun 1us\n", "same.pbft")
+    let idleDiff = try Program.run("diff \(pathWithoutIdle) \(pathWithIdle)")
     #expect(idleDiff.status != 0, "\(idleDiff.output)")
     #expect(
       idleDiff.output.hasPrefix("the cluster settings differ: idle none in A, 1000000 in B\n"))
@@ -123,23 +127,23 @@ import Testing
     let scenarioPath = try scratch.file(scenario, "page.pbft")
     let validTrace = try trace(of: scenarioPath, "whole.jsonl")
     let text = try scratch.text(of: "whole.jsonl")
-    let truncated = try scratch.file(String(text.dropLast(40)), "torn.jsonl")
+    let truncatedPath = try scratch.file(String(text.dropLast(40)), "torn.jsonl")
     let notATrace = try scratch.file("{\"a\":1}\n", "foreign.jsonl")
     let newerVersion = try scratch.file(
       text.replacing("\"version\":1", with: "\"version\":2"), "future.jsonl")
-    let misspelled = try scratch.file("crsh R0\n", "wrong.pbft")
-    let empty = try scratch.file("", "empty")
-    for (path, words) in [
-      (truncated, "line \(text.split(separator: "\n").count): this is not a trace line"),
+    let misspelledPath = try scratch.file("crsh R0\n", "wrong.pbft")
+    let emptyPath = try scratch.file("", "empty")
+    for (path, expectedError) in [
+      (truncatedPath, "line \(text.split(separator: "\n").count): this is not a trace line"),
       (notATrace, "line 1: this is not a trace;"),
       (newerVersion, "line 1: the trace has version 2"),
-      (misspelled, "did you mean \"crash\"?"), (empty, "the scenario has no commands"),
+      (misspelledPath, "did you mean \"crash\"?"), (emptyPath, "the scenario has no commands"),
       ("/nowhere", "there is no such file"), ("demos", "this is a folder"),
     ] {
       for arguments in ["\(validTrace) \(path)", "\(path) \(validTrace)"] {
         let result = try Program.run("diff \(arguments)")
         #expect(result.status == 2, "\(arguments): \(result.output)")
-        #expect(result.output.contains(words), "\(arguments): \(result.output)")
+        #expect(result.output.contains(expectedError), "\(arguments): \(result.output)")
         #expect(result.output.split(separator: "\n").count == 1, "\(result.output)")
       }
     }

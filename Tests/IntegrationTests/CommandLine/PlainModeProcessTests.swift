@@ -27,9 +27,9 @@ import Testing
 
   @Test func `--plain mode plays a demo and autosaves the user's commands`() throws {
     let scratch = try ScratchDirectory()
-    let session = "\(scratch.path)/saved.pbft"
+    let sessionPath = "\(scratch.path)/saved.pbft"
     let result = try runPlainMode(
-      ["", "", "crash R3", "save \"\(session)\"", "quit", "crash R2"],
+      ["", "", "crash R3", "save \"\(sessionPath)\"", "quit", "crash R2"],
       "demos/2-primary-crash.pbft", in: scratch)
     #expect(result.status == 0, "\(result.output)")
     #expect(result.output.contains("# stop 2 of 15: "))
@@ -42,7 +42,7 @@ import Testing
     #expect(journal.contains("crash R3"))
     // Input after `quit` is not processed.
     #expect(!journal.contains("crash R2"))
-    #expect(try Program.run("run \(session)").status == 0)
+    #expect(try Program.run("run \(sessionPath)").status == 0)
   }
 
   @Test func `saving overwrites a session's own file, unless the user has added comments to it`()
@@ -121,7 +121,7 @@ import Testing
   @Test func `a command is autosaved before its output appears, so a kill cannot lose it`()
     throws
   {
-    for steps in 1...8 {
+    for stepCount in 1...8 {
       let scratch = try ScratchDirectory()
       let program = Process()
       let (input, output) = (Pipe(), Pipe())
@@ -130,7 +130,7 @@ import Testing
       program.environment = ["XDG_STATE_HOME": scratch.path]
       (program.standardInput, program.standardOutput) = (input, output)
       try program.run()
-      func read(to words: String) -> String {
+      func readOutput(until words: String) -> String {
         var text = ""
         while !(text.contains(words) && text.hasSuffix("\n")) {
           let data = output.fileHandleForReading.availableData
@@ -139,16 +139,16 @@ import Testing
         }
         return text
       }
-      _ = read(to: "\nwaiting:")
-      for step in 1...steps {
+      _ = readOutput(until: "\nwaiting:")
+      for step in 1...stepCount {
         try input.fileHandleForWriting.write(contentsOf: Data("step\n".utf8))
-        #expect(read(to: "step ").hasPrefix("step \(step + 1), "))
+        #expect(readOutput(until: "step ").hasPrefix("step \(step + 1), "))
       }
       kill(program.processIdentifier, SIGKILL)
       program.waitUntilExit()
       let journal = try #require(
         try FileManager.default.contentsOfDirectory(atPath: "\(scratch.path)/pbftscope").first)
-      #expect(try scratch.text(of: "pbftscope/\(journal)").contains("\ncheck \(steps + 1) ~"))
+      #expect(try scratch.text(of: "pbftscope/\(journal)").contains("\ncheck \(stepCount + 1) ~"))
     }
   }
 

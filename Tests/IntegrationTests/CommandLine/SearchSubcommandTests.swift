@@ -7,7 +7,7 @@ import Simulation
 import Testing
 
 @Suite struct `pbftscope search` {
-  private func field(_ name: String, _ output: some StringProtocol) throws -> Int {
+  private func integerField(_ name: String, _ output: some StringProtocol) throws -> Int {
     try #require(
       String(output).firstMatch(of: Regex<(Substring, Substring)>("\"\(name)\":(\\d+)")).flatMap {
         Int($0.output.1)
@@ -67,7 +67,7 @@ import Testing
     var world = history.world
     _ = try world.perform(Command(parsing: "rule \(rule) off", in: Vocabulary()))
     var search = try AttackSearch(
-      for: .violated(.agreement), from: world, limits: SearchLimits(plans: 20_000))
+      for: .violated(.agreement), from: world, limits: SearchLimits(planLimit: 20_000))
     search.finish()
     for command in try #require(search.attack).commands { _ = try world.perform(command) }
     #expect(world.holds(.violated(.agreement)) && world.faultCount <= 1)
@@ -85,11 +85,13 @@ import Testing
   func `the counts of all shards add up to those of an unsharded run`(command: String, unit: String)
     throws
   {
-    let unsharded = try Program.run("\(command) --json").output
-    let parts = try (1...4).map { try Program.run("\(command) --json --shard \($0)/4").output }
+    let unshardedOutput = try Program.run("\(command) --json").output
+    let shardOutputs = try (1...4).map {
+      try Program.run("\(command) --json --shard \($0)/4").output
+    }
     for name in [unit, "steps"] {
-      let counts = try parts.map { try field(name, $0) }
-      #expect(try counts.reduce(0, +) == field(name, unsharded) && !counts.contains(0))
+      let counts = try shardOutputs.map { try integerField(name, $0) }
+      #expect(try counts.reduce(0, +) == integerField(name, unshardedOutput) && !counts.contains(0))
     }
   }
 

@@ -8,17 +8,20 @@ import Testing
   func `the Compare tab is selected by its old name, its new name and their prefixes`(name: String)
     throws
   {
-    let shot = try Program.run("shot 30-leader-crash-compared --stop 1 --tab \(name)")
-    #expect(shot.status == 0 && shot.output.contains("Multi-Paxos,"), "\(shot.output)")
+    let screenshotResult = try Program.run("shot 30-leader-crash-compared --stop 1 --tab \(name)")
     #expect(
-      try Program.run("shot 30-leader-crash-compared --stop 1 --page \(name)").output == shot.output
+      screenshotResult.status == 0 && screenshotResult.output.contains("Multi-Paxos,"),
+      "\(screenshotResult.output)")
+    #expect(
+      try Program.run("shot 30-leader-crash-compared --stop 1 --page \(name)").output
+        == screenshotResult.output
     )
-    #expect(Tab(word: name) == .compare)
+    #expect(Tab(stableName: name) == .compare)
   }
 
   @Test func `old tab abbreviations, keys and the --page flag still work`() throws {
-    #expect(Tab(word: "c") == .cluster)
-    #expect(Tab.compare.title == "Compare" && Tab.compare.letter == "B")
+    #expect(Tab(stableName: "c") == .cluster)
+    #expect(Tab.compare.title == "Compare" && Tab.compare.shortcutKey == "B")
     for flag in ["--tab", "--page"] {
       #expect(try Program.run("\(flag) ladder --plain --no-journal").status == 0)
       #expect(try Program.run("\(flag) nothing --plain --no-journal").status == 2)
@@ -26,7 +29,9 @@ import Testing
   }
 
   @Test(arguments: [("beside", "compare"), ("page ladder", "tab ladder")])
-  func `old command names give the same output as new ones in --plain mode`(old: String, new: String)
+  func `old command names give the same output as new ones in --plain mode`(
+    old: String, new: String
+  )
     throws
   {
     let outputs = try [old, new].map {
@@ -45,10 +50,12 @@ import Testing
   @Test(arguments: ["07f9d94", "93a83adb"])
   func `the settings file accepts every key action name of earlier releases`(release: String) throws
   {
-    let released = try RepositoryFiles.text(of: "Tests/Released/\(release)/key-actions.txt")
-      .split(separator: "\n").map(String.init)
-    #expect(released.count > 70)
-    for name in released {
+    let releasedActionNames = try RepositoryFiles.text(
+      of: "Tests/Released/\(release)/key-actions.txt"
+    )
+    .split(separator: "\n").map(String.init)
+    #expect(releasedActionNames.count > 70)
+    for name in releasedActionNames {
       #expect(DisplayPreferences(parsing: "key F9 \(name)").parseErrors == [], "\(name)")
     }
   }

@@ -20,7 +20,9 @@ import Testing
     }
   }
 
-  @Test func `an old scenario that fails because of the "reconnect" rule is told to disable it`() throws {
+  @Test func `an old scenario that fails because of the "reconnect" rule is told to disable it`()
+    throws
+  {
     let text = try RepositoryFiles.text(of: "\(folder)/resend.pbft")
     for command in ["run", "check"] {
       let result = try run(text, command)
@@ -106,10 +108,10 @@ import Testing
     ("expect R1 refused committed", false),
   ])
   func `expect lines distinguish rejected messages, redundant ones and unmet conditions`(
-    line: String, passes: Bool
+    line: String, shouldPass: Bool
   ) throws {
     let result = try run(duplicateScenario + "run 1s\n\(line)\n")
-    #expect(result.status == (passes ? 0 : 1), "\(result.output)")
+    #expect(result.status == (shouldPass ? 0 : 1), "\(result.output)")
   }
 
   @Test func `waiting for a duplicate to be "refused" fails and suggests "nothing new"`() throws {

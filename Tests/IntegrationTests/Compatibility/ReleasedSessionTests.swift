@@ -11,8 +11,8 @@ import Testing
       $0.allSatisfy(\.isHexDigit)
     }
 
-  private static func files(_ kind: String) -> [String] {
-    releases.map { "Tests/Released/\($0)/\(kind)" }.flatMap { folder in
+  private static func files(_ subfolder: String) -> [String] {
+    releases.map { "Tests/Released/\($0)/\(subfolder)" }.flatMap { folder in
       ((try? RepositoryFiles.entryNames(in: folder)) ?? []).map { "\(folder)/\($0)" }
     }
   }
@@ -22,32 +22,41 @@ import Testing
     release: String
   ) throws {
     let folder = "Tests/Released/\(release)"
-    let replayed = try Program.shell(
+    let replayResult = try Program.shell(
       "Tests/Released/record-events '\(Program.path)' \(folder)/sessions/*.pbft")
-    let recorded = try RepositoryFiles.text(of: "\(folder)/events.txt").split(separator: "\n")
-    #expect(recorded.count > 10)
-    #expect(Set(replayed.output.split(separator: "\n")).symmetricDifference(recorded) == [])
+    let recordedLines = try RepositoryFiles.text(of: "\(folder)/events.txt").split(separator: "\n")
+    #expect(recordedLines.count > 10)
+    #expect(
+      Set(replayResult.output.split(separator: "\n")).symmetricDifference(recordedLines) == [])
   }
 
   @Test(arguments: files("sessions") + files("corrected"))
   func `old sessions load completely and migrate to the current format`(file: String) throws {
     let text = try RepositoryFiles.text(of: file)
-    let old = try SessionReader.read(text)
-    #expect(old.report.matches == file.contains("/sessions/"), "\(old.report.lines)")
-    #expect(try old.linesPlayed == Scenario(parsing: text).session?.lines.count)
-    let new = try SessionReader.read(
-      SessionWriter.file(old.scenario, old.history, reached: old.reachedStops, program: "test"))
-    #expect(new.report.lines == [])
-    #expect(new.history.world == old.history.world && new.reachedStops == old.reachedStops)
-    #expect(new.history.branches.map(\.name) == old.history.branches.map(\.name))
-    #expect(new.history.branches.map(\.end) == old.history.branches.map(\.end))
-    #expect(new.history.branches.map(\.notes) == old.history.branches.map(\.notes))
+    let oldSession = try SessionReader.read(text)
+    #expect(
+      oldSession.report.matchesSavedRun == file.contains("/sessions/"), "\(oldSession.report.lines)"
+    )
+    #expect(try oldSession.linesPlayed == Scenario(parsing: text).session?.lines.count)
+    let migratedSession = try SessionReader.read(
+      SessionWriter.file(
+        oldSession.scenario, oldSession.history, reached: oldSession.reachedStops, program: "test"))
+    #expect(migratedSession.report.lines == [])
+    #expect(
+      migratedSession.history.world == oldSession.history.world
+        && migratedSession.reachedStops == oldSession.reachedStops)
+    #expect(migratedSession.history.branches.map(\.name) == oldSession.history.branches.map(\.name))
+    #expect(migratedSession.history.branches.map(\.end) == oldSession.history.branches.map(\.end))
+    #expect(
+      migratedSession.history.branches.map(\.notes) == oldSession.history.branches.map(\.notes))
   }
 
   @Test func `an old session keeps the branches and notes that follow a heal command`() throws {
     let history = try read("4009fe6/sessions/heal-then-branch").history
     #expect(
-      history.branches.map { "\($0.name) \($0.fork) \($0.end)" } == ["main 0 64", "no-heal 5 51"])
+      history.branches.map { "\($0.name) \($0.forkStep) \($0.end)" } == [
+        "main 0 64", "no-heal 5 51",
+      ])
     #expect(
       history.branches.flatMap(\.notes)
         == [Note(step: 61, text: "before"), Note(step: 51, text: "no link was touched here")])
@@ -63,7 +72,9 @@ import Testing
     #expect(try read(name).history.world.rulesOff.contains(.reconnect) == isOff)
   }
 
-  @Test func `every way of opening an old session reports a replay that differs from the record`() throws {
+  @Test func `every way of opening an old session reports a replay that differs from the record`()
+    throws
+  {
     let scratch = try ScratchDirectory()
     let text = try RepositoryFiles.text(
       of: "Tests/Released/4009fe6/corrected/demo-stable-checkpoint.pbft")
@@ -97,21 +108,21 @@ import Testing
     }
     #expect(try resume("") == text)
     #expect(try resume("heal\nrun 1s\n").hasPrefix(text + "session 2 "))
-    let loaded = try SessionReader.read(resume("crash R1\n"))
-    #expect(loaded.report.matches && !loaded.report.lines.joined().contains("edited"))
-    #expect(loaded.history.world.isCrashed(ReplicaID(1)))
+    let session = try SessionReader.read(resume("crash R1\n"))
+    #expect(session.report.matchesSavedRun && !session.report.lines.joined().contains("edited"))
+    #expect(session.history.world.isCrashed(ReplicaID(1)))
   }
 
   @Test func `an old session keeps its branches and notes when its replay changes`() throws {
     // Changing the cluster size imitates a protocol fix that alters the replay.
     let text = try RepositoryFiles.text(of: "Tests/Released/07f9d94/sessions/vr-branches.pbft")
-    let loaded = try SessionReader.read(text.replacing("n=5", with: "n=7"))
-    #expect(loaded.history.branches.map(\.name) == ["main", "split"])
-    #expect(loaded.history.note(at: loaded.history.end) == "healed")
-    #expect(loaded.report.differences.first?.branch == "main")
+    let session = try SessionReader.read(text.replacing("n=5", with: "n=7"))
+    #expect(session.history.branches.map(\.name) == ["main", "split"])
+    #expect(session.history.note(at: session.history.end) == "healed")
+    #expect(session.report.differences.first?.branchName == "main")
   }
 
-  private func read(_ name: String) throws -> SessionReader.Loaded {
+  private func read(_ name: String) throws -> SessionReader.LoadedSession {
     try SessionReader.read(RepositoryFiles.text(of: "Tests/Released/\(name).pbft"))
   }
 }

@@ -21,13 +21,15 @@ import Testing
       String.init)
   }
 
-  @Test func `every demo name from an earlier release maps to a demo with the same number`() throws {
+  @Test func `every demo name from an earlier release maps to a demo with the same number`() throws
+  {
     let names = try releasedLines(of: "demos.txt")
     #expect(names.count > 150)
     for name in names {
-      let current = RenamedDemos.currentName(for: name)
-      #expect(FileManager.default.fileExists(atPath: RepositoryFiles.path("demos/\(current).pbft")))
-      #expect(current.prefix { $0 != "-" } == name.prefix { $0 != "-" })
+      let currentName = RenamedDemos.currentName(for: name)
+      #expect(
+        FileManager.default.fileExists(atPath: RepositoryFiles.path("demos/\(currentName).pbft")))
+      #expect(currentName.prefix { $0 != "-" } == name.prefix { $0 != "-" })
     }
   }
 
@@ -72,7 +74,8 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `the list of solved exercises keeps its entries when exercises are renamed`(hasOldCopy: Bool) throws
+  func `the list of solved exercises keeps its entries when exercises are renamed`(hasOldCopy: Bool)
+    throws
   {
     if hasOldCopy {
       _ = try run("demos --copy demos")

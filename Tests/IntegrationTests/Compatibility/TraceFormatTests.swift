@@ -38,7 +38,7 @@ import Testing
     let line = try #require(trace(scenario).first { $0["type"] as? String == "PRE-PREPARE" })
     var player = ScenarioPlayer(try Scenario(parsing: scenario))
     try player.play()
-    let request = try #require(player.history.world.clients[0].outstanding)
+    let request = try #require(player.history.world.clients[0].outstandingRequest)
     #expect((line["clock"] == nil) == settings.isEmpty)
     #expect(
       Batch([request], clock: line["clock"] as? Int).digest.description == line["digest"] as? String
@@ -48,7 +48,7 @@ import Testing
   @Test func `the trace has fields for MACs and optimisations only when they are enabled`()
     throws
   {
-    let run = """
+    let commands = """
       cut COMMIT *>* v0
       request alice put x 1
       run 1s
@@ -59,34 +59,40 @@ import Testing
       run 5s
 
       """
-    let lines = try trace("world auth=macs tentative=on reads=fast digest-replies=on\n" + run)
-    func first(_ field: String, _ value: String) throws -> [String: Any] {
+    let lines = try trace("world auth=macs tentative=on reads=fast digest-replies=on\n" + commands)
+    func firstLineWithField(_ field: String, _ value: String) throws -> [String: Any] {
       try #require(lines.first { $0[field] as? String == value }, "\(value)")
     }
     #expect(
       lines[0]["keyRefresh"] as? Int == 10_000_000 && lines[0]["replies"] as? String == "quorum")
     #expect(
-      try first("type", "PRE-PREPARE")["macs"] as? [String: Int] == ["R1": 0, "R2": 0, "R3": 0])
-    #expect(try first("type", "REPLY")["macs"] as? [String: Int] == ["alice": 0])
-    #expect(try first("type", "NEW-KEY")["macs"] == nil)
-    let digest = try #require(lines.first { $0["isDigest"] as? Bool == true })
-    #expect(digest["result"] as? String == Reply.digest(of: "nil") && digest["tentative"] != nil)
-    let batch = try first("kind", "rollback")["digest"] as? String
-    let claims = try first("type", "VIEW-CHANGE")["claims"] as? [String: Any]
+      try firstLineWithField("type", "PRE-PREPARE")["macs"] as? [String: Int] == [
+        "R1": 0, "R2": 0, "R3": 0,
+      ])
+    #expect(try firstLineWithField("type", "REPLY")["macs"] as? [String: Int] == ["alice": 0])
+    #expect(try firstLineWithField("type", "NEW-KEY")["macs"] == nil)
+    let digestReplyLine = try #require(lines.first { $0["isDigest"] as? Bool == true })
     #expect(
-      batch != nil && (claims?["Q"] as? [[String: Any]])?.first?["digest"] as? String == batch)
-    #expect(try first("type", "DECIDED")["digest"] as? String == batch)
-    let ack = try first("type", "VIEW-CHANGE-ACK")
+      digestReplyLine["result"] as? String == Reply.digest(of: "nil")
+        && digestReplyLine["tentative"] != nil)
+    let batchDigest = try firstLineWithField("kind", "rollback")["digest"] as? String
+    let claims = try firstLineWithField("type", "VIEW-CHANGE")["claims"] as? [String: Any]
     #expect(
-      try first("digest", ack["digest"] as? String ?? "")["author"] as? String == ack["subject"]
+      batchDigest != nil
+        && (claims?["Q"] as? [[String: Any]])?.first?["digest"] as? String == batchDigest)
+    #expect(try firstLineWithField("type", "DECIDED")["digest"] as? String == batchDigest)
+    let ack = try firstLineWithField("type", "VIEW-CHANGE-ACK")
+    #expect(
+      try firstLineWithField("digest", ack["digest"] as? String ?? "")["author"] as? String == ack[
+        "subject"]
         as? String)
-    #expect(try first("kind", "read")["result"] as? String == "1")
+    #expect(try firstLineWithField("kind", "read")["result"] as? String == "1")
 
     let optionalFields: Set = [
       "auth", "macs", "requestMacs", "claims", "tentative", "isDigest", "digestReplies",
     ]
     #expect(optionalFields.isSubset(of: lines.flatMap(\.keys)))
-    #expect(optionalFields.isDisjoint(with: try trace(run).flatMap(\.keys)))
+    #expect(optionalFields.isDisjoint(with: try trace(commands).flatMap(\.keys)))
   }
 
   @Test func `the trace lists the receivers whose MACs are invalid`() throws {
@@ -102,41 +108,46 @@ import Testing
 
   @Test(arguments: ["one-vote", "stable-checkpoint", "latest-normal-view", "highest-ballot-value"])
   func `a traced violation names the view in which it was detected`(rule: String) throws {
-    var views: [String: String] = [:]
-    var checked: [String] = []
-    var actor = ""
+    var viewByReplica: [String: String] = [:]
+    var violationViews: [String] = []
+    var currentReplica = ""
     for line in try trace(RepositoryFiles.text(of: "demos/rules/\(rule).pbft")) {
       let view = line["view"].map { "\($0)" } ?? ""
-      actor = line["replica"] as? String ?? actor
-      if line["kind"] as? String == "view" { views[actor] = view }
+      currentReplica = line["replica"] as? String ?? currentReplica
+      if line["kind"] as? String == "view" { viewByReplica[currentReplica] = view }
       guard ["agreement", "stable-held"].contains(line["invariant"] as? String) else { continue }
-      #expect(view == views[actor, default: "0"])
-      checked.append(view)
+      #expect(view == viewByReplica[currentReplica, default: "0"])
+      violationViews.append(view)
     }
-    #expect(checked.contains { $0 != "0" })
+    #expect(violationViews.contains { $0 != "0" })
   }
 
-  private let failover =
+  private let failoverCommands =
     "request alice put x 1\nrun 1s\ncrash R0\nrequest bob get x\nrun 9s\nrestart R0\nrun 3s\n"
 
   @Test(arguments: ["pbft", "vr", "paxos"])
   func `a protocol's trace is the same in a comparison as when it runs alone`(name: String) throws {
     let comparisonTrace = try traceText(
-      "beside pbft vr paxos\n" + failover, "--trace-protocol \(name)")
-    #expect(try comparisonTrace == traceText("world protocol=\(name)\n" + failover))
+      "beside pbft vr paxos\n" + failoverCommands, "--trace-protocol \(name)")
+    #expect(try comparisonTrace == traceText("world protocol=\(name)\n" + failoverCommands))
   }
 
-  @Test func `tracing a scenario with several protocols lists the ones that can be traced`() throws {
-    let run = "run \(try scratch.file("beside vr paxos\n" + failover)) --trace /dev/null"
+  @Test func `tracing a scenario with several protocols lists the ones that can be traced`() throws
+  {
+    let arguments =
+      "run \(try scratch.file("beside vr paxos\n" + failoverCommands)) --trace /dev/null"
     #expect(
-      try Program.run(run).output.contains("tracing vr; --trace-protocol selects one of vr, paxos"))
-    let wrong = try Program.run(run + " --trace-protocol pbft")
-    #expect(wrong.status == 2 && wrong.output.contains("runs only vr, paxos"))
+      try Program.run(arguments).output.contains(
+        "tracing vr; --trace-protocol selects one of vr, paxos"))
+    let wrongProtocolResult = try Program.run(arguments + " --trace-protocol pbft")
+    #expect(
+      wrongProtocolResult.status == 2 && wrongProtocolResult.output.contains("runs only vr, paxos"))
   }
 
   @Test func `diff accepts an earlier release's trace that lacks newer fields`() throws {
-    let old = "Tests/Released/07f9d94/short"
-    #expect(try Program.run("diff \(old).jsonl \(old).pbft").output == "same: 2 steps\n")
+    let oldPathStem = "Tests/Released/07f9d94/short"
+    #expect(
+      try Program.run("diff \(oldPathStem).jsonl \(oldPathStem).pbft").output == "same: 2 steps\n")
   }
 
   /// When updating these checksums because the events of a run changed, also raise
@@ -148,8 +159,8 @@ import Testing
       "world spare=2 compat=93a83adb\nrequest admin members 0: +R4 -R3\nrun 3s", "3699977611 334637"
     ),
   ])
-  func `traces match their pinned checksums`(start: String, checksum: String) throws {
-    _ = try traceText(start + "\n" + failover)
+  func `traces match their pinned checksums`(setupLines: String, checksum: String) throws {
+    _ = try traceText(setupLines + "\n" + failoverCommands)
     #expect(try Program.shell("(tail -n +2 \(scratch.path)/out | cksum)").output == checksum + "\n")
   }
 }

@@ -14,26 +14,26 @@ import Testing
   func `the trace contains the votes for every quorum that a replica claims`(path: String) throws {
     var player = ScenarioPlayer(try Scenario(parsing: RepositoryFiles.text(of: path)))
     try player.play()
-    var checked = 0
-    for history in [player.history] + player.mirrors.map(\.history)
+    var checkedQuorumCount = 0
+    for history in [player.history] + player.comparedSimulations.map(\.history)
     where history.world.settings.protocol.toleratesOnlyCrashes {
       let (header, lines) = try `JSON traces`.trace(of: history)
       var tracedVotes = try TracedVotes(header)
       for line in lines {
-        if let claim = tracedVotes.read(line) {
-          #expect(claim.votes >= claim.need, "\(path): \(line)")
-          checked += 1
+        if let quorumCounts = tracedVotes.read(line) {
+          #expect(quorumCounts.votes >= quorumCounts.need, "\(path): \(line)")
+          checkedQuorumCount += 1
         }
       }
     }
-    #expect(checked >= 1)
+    #expect(checkedQuorumCount >= 1)
   }
 }
 
 /// The votes that have reached each replica, according to the trace.
 private struct TracedVotes {
   private let quorum: Int
-  private var received: [`JSON traces`.Line] = []
+  private var receiveLines: [`JSON traces`.Line] = []
 
   init(_ header: `JSON traces`.Line) throws { quorum = try #require(header["q"] as? Int) }
 
@@ -43,7 +43,7 @@ private struct TracedVotes {
   /// needed; otherwise returns `nil`. A replica does not send itself its own vote, so a quorum of q
   /// needs q - 1 received votes.
   mutating func read(_ line: `JSON traces`.Line) -> (votes: Int, need: Int)? {
-    if line["kind"] as? String == "receive" { received.append(line) }
+    if line["kind"] as? String == "receive" { receiveLines.append(line) }
     let values = line["values"] as? `JSON traces`.Line ?? [:]
     guard line["kind"] as? String == "phase" || line["kind"] as? String == "rule",
       line["verdict"] as? String == "accepted",
@@ -52,10 +52,10 @@ private struct TracedVotes {
     let view = "\(line["view"] ?? values["view"] ?? "")"
     let n = line["sequence"] as? Int ?? 0
 
-    func votes(_ type: String, where counts: (Int) -> Bool = { _ in true }) -> (Int, Int) {
-      let voters = received.filter {
+    func votes(_ type: String, where matchesSequence: (Int) -> Bool = { _ in true }) -> (Int, Int) {
+      let voters = receiveLines.filter {
         $0["to"] as? String == replica && $0["type"] as? String == type
-          && "\($0["view"] ?? "")" == view && counts($0["sequence"] as? Int ?? 0)
+          && "\($0["view"] ?? "")" == view && matchesSequence($0["sequence"] as? Int ?? 0)
       }
       return (Set(voters.compactMap { $0["author"] as? String }).count, quorum - 1)
     }
@@ -67,7 +67,7 @@ private struct TracedVotes {
     case "do-view-change-quorum": return votes("DO-VIEW-CHANGE")
     case "majority-promises": return votes("PROMISE")
     case "commit-told", "commit-own-ballot":
-      let wasNotified = received.contains {
+      let wasNotified = receiveLines.contains {
         $0["to"] as? String == replica && Self.announcesCommit($0, of: n)
       }
       return (wasNotified ? 1 : 0, 1)

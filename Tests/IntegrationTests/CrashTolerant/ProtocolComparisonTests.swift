@@ -27,7 +27,7 @@ import Testing
     }
     #expect(player.outcomes.count >= 2)
     // Each additional protocol that the scenario names must get a simulation of its own (a mirror).
-    #expect(player.mirrors.count == scenario.otherProtocols.count)
+    #expect(player.comparedSimulations.count == scenario.otherProtocols.count)
   }
 
   /// Counts the messages of one fault-free request, first until the client has its result, then
@@ -55,7 +55,9 @@ import Testing
 
   /// Counts the messages that replace the crashed leader R0, with the same latency on all links.
   @Test func `a leader change takes 7 messages in VR, 3 in Multi-Paxos and 12 in PBFT`() throws {
-    func count(_ replicationProtocol: ReplicationProtocol, _ kinds: [Message.Kind]) throws -> Int {
+    func messageCount(_ replicationProtocol: ReplicationProtocol, _ kinds: [Message.Kind]) throws
+      -> Int
+    {
       var configuration = Configuration(settings: Settings(of: replicationProtocol), scheme: .ideal)
       configuration.leastLatency = configuration.mostLatency
       var world = World(configuration)
@@ -70,9 +72,9 @@ import Testing
           + world.copiesSent(like: LinkPattern(from: nil, to: nil, only: MessageFilter(kind)))
       }
     }
-    #expect(try count(.vr, [.startViewChange, .doViewChange, .startView]) == 7)
-    #expect(try count(.paxos, [.prepare, .promise, .nack]) == 3)
-    #expect(try count(.pbft, [.viewChange, .newView]) == 12)
+    #expect(try messageCount(.vr, [.startViewChange, .doViewChange, .startView]) == 7)
+    #expect(try messageCount(.paxos, [.prepare, .promise, .nack]) == 3)
+    #expect(try messageCount(.pbft, [.viewChange, .newView]) == 12)
   }
 
   private static let firstRequest = RequestName(ClientID(0), Timestamp(1))

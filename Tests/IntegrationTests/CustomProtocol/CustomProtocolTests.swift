@@ -60,7 +60,8 @@ import Testing
       #expect(world.lastExecuted(of: replica) == SequenceNumber(8), "seed \(seed): \(replica)")
       #expect(world.state(of: replica) == world.state(of: ReplicaID(0)), "seed \(seed)")
     }
-    #expect(world.clients.allSatisfy { $0.accepted?.timestamp == Timestamp(4) }, "seed \(seed)")
+    #expect(
+      world.clients.allSatisfy { $0.lastAcceptedReply?.timestamp == Timestamp(4) }, "seed \(seed)")
   }
 
   @Test func `the invariant checker catches followers that execute out of order`() throws {
@@ -84,13 +85,13 @@ import Testing
 
     let scenario = Scenario(configuration: history.world.configuration, lines: [])
     let text = SessionWriter.file(scenario, history, program: "test")
-    let loaded = try SessionReader.read(text, playedBy: SequencerReplica<InOrder>.self)
-    #expect(loaded.history.world == history.world)
+    let session = try SessionReader.read(text, playedBy: SequencerReplica<InOrder>.self)
+    #expect(session.history.world == history.world)
     #expect(
-      [10, 40].map { loaded.history.stateHash(at: Moment(branch: 0, step: $0)) }
+      [10, 40].map { session.history.stateHash(at: Moment(branch: 0, step: $0)) }
         == hashes.dropLast())
     // Replayed under PBFT, the same session fails its hash checks.
-    #expect(try loaded.report.matches && !SessionReader.read(text).report.matches)
+    #expect(try session.report.matchesSavedRun && !SessionReader.read(text).report.matchesSavedRun)
   }
 
   @Test func `PBFT-only commands are rejected with an error that names the custom protocol`() throws
@@ -174,11 +175,11 @@ import Testing
   @Test(arguments: 1...60 as ClosedRange<UInt64>)
   func `the screen still draws after random keys, clicks and commands`(seed: UInt64) throws {
     var random = SplitMix64(seed)
-    func below(_ bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
+    func randomInt(below bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
     var model = try Self.model(seed)
     let sizes = [(80, 24), (120, 36), (50, 17), (200, 60)]
     let keys = KeyTable.table.filter { $0.action != .quit }.flatMap(\.keys)
-    let lines = [
+    let commandLines = [
       "why", "replicas", "state R1", "log R1", "quorums 1", "view-change", "where", "messages",
       "page ladder", "R1 prepared 1", "watch R1 view", "crash R1", "step 5", "branches", "rules",
       "expect R1 view 1", "R1 view 1", "page quorums", "fire R0 view-change", "invariants",
@@ -186,15 +187,15 @@ import Testing
       "misbehave R2 false-votes", "twin R0 R1 | R2", "in vr crash R0", "back 3", "message #2",
     ]
     for _ in 0..<300 {
-      let (columns, rows) = sizes[below(sizes.count)]
+      let (columns, rows) = sizes[randomInt(below: sizes.count)]
       let size = Size(columns: columns, rows: rows)
       _ = model.update(.resize(size))
-      switch below(10) {
+      switch randomInt(below: 10) {
       case 0:
-        let position = Position(x: below(columns), y: below(rows))
-        _ = model.update(.mouse(Mouse(below(2) == 0 ? .left : .wheelUp, at: position)))
-      case 1: _ = model.handleLine(lines[below(lines.count)]) { _ in }
-      default: _ = model.update(.key(keys[below(keys.count)]))
+        let position = Position(x: randomInt(below: columns), y: randomInt(below: rows))
+        _ = model.update(.mouse(Mouse(randomInt(below: 2) == 0 ? .left : .wheelUp, at: position)))
+      case 1: _ = model.handleLine(commandLines[randomInt(below: commandLines.count)]) { _ in }
+      default: _ = model.update(.key(keys[randomInt(below: keys.count)]))
       }
       #expect(draw(model, size).size == size, "seed \(seed)")
     }
@@ -259,8 +260,8 @@ private struct WrappedReplica: Node {
       }
       return lines
     }
-    let direct = try trace(playedBy: nil)
-    #expect(direct.count > 500)
-    #expect(try trace(playedBy: WrappedReplica.self) == direct)
+    let builtInTrace = try trace(playedBy: nil)
+    #expect(builtInTrace.count > 500)
+    #expect(try trace(playedBy: WrappedReplica.self) == builtInTrace)
   }
 }

@@ -21,7 +21,7 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
   /// The batches executed so far, in order.
   private var executedBatches: [Batch] = []
   /// The batches that arrived out of order and are waiting to be executed.
-  private var pending: [PendingBatch] = []
+  private var pendingBatches: [PendingBatch] = []
   private(set) var state = Snapshot()
   private(set) var settings: Settings
   private var timerToken = 0
@@ -40,7 +40,7 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
   ) {
     (self.id, self.signer, self.settings) = (id, signer, settings)
     var discardedEffects: [Effect] = []
-    for case let committed? in disk.entries.map(\.committed) {
+    for case let committed? in disk.entries.map(\.committedBatch) {
       execute(committed.batch, &discardedEffects)
     }
   }
@@ -74,16 +74,16 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
   private mutating func handleRequest(
     _ request: Request, over link: Principal, _ effects: inout [Effect]
   ) -> RuleResult {
-    if let last = state.replies[request.client], request.timestamp <= last.timestamp {
+    if let lastReply = state.replies[request.client], request.timestamp <= lastReply.timestamp {
       switch link {
-      case .client: reply(request, last.result, &effects)
+      case .client: reply(request, lastReply.result, &effects)
       // If a replica forwards a request that is already executed here, that replica has missed a
       // proposal.
-      case .replica(let other): if isLeader { resendAllProposals(to: other, &effects) }
+      case .replica(let sender): if isLeader { resendAllProposals(to: sender, &effects) }
       }
       return RuleResult(
         .requestFresh, .accepted,
-        Values(.timestamp, request.timestamp.number, .lastTimestamp, last.timestamp.number))
+        Values(.timestamp, request.timestamp.number, .lastTimestamp, lastReply.timestamp.number))
     }
     guard isLeader else {
       effects.append(.send(.request(request), to: .replica(Self.leader)))
@@ -100,10 +100,10 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
     PrePrepare(view: View(0), sequence: n, digest: batch.digest, replica: id, by: signer)
   }
 
-  private func resendAllProposals(to other: ReplicaID, _ effects: inout [Effect]) {
+  private func resendAllProposals(to recipient: ReplicaID, _ effects: inout [Effect]) {
     for (index, batch) in executedBatches.enumerated() {
       let proposal = proposal(batch, at: SequenceNumber(index + 1))
-      effects.append(.send(.prePrepare(proposal, batch), to: .replica(other)))
+      effects.append(.send(.prePrepare(proposal, batch), to: .replica(recipient)))
     }
   }
 
@@ -111,19 +111,19 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
     _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> RuleResult {
     let values = Values(.n, n.number, .executed, executedBatches.count)
-    guard n >= nextSequence, !pending.contains(where: { $0.sequence == n }) else {
+    guard n >= nextSequence, !pendingBatches.contains(where: { $0.sequence == n }) else {
       return RuleResult(.onePrePrepare, .nothingNew, Values(.n, n.number))
     }
-    pending.append(PendingBatch(sequence: n, batch: batch))
-    let pendingCountBefore = pending.count
-    while let index = pending.firstIndex(where: {
+    pendingBatches.append(PendingBatch(sequence: n, batch: batch))
+    let pendingCountBefore = pendingBatches.count
+    while let index = pendingBatches.firstIndex(where: {
       $0.sequence == nextSequence || !Execution.executesInOrder
     }) {
-      let batch = pending.remove(at: index).batch
+      let batch = pendingBatches.remove(at: index).batch
       effects.append(.write(.committed(proposal(batch, at: nextSequence), [], batch)))
       execute(batch, &effects)
     }
-    guard pending.count == pendingCountBefore else {
+    guard pendingBatches.count == pendingCountBefore else {
       return RuleResult(.executeInOrder, .accepted, values)
     }
     // An earlier batch is missing. If it has not arrived when the timer fires, ask R0 for it.
@@ -134,7 +134,7 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
 
   mutating func step(_ event: Event, into effects: inout [Effect]) {
     guard case .timer(.resend, timerToken) = event,
-      let request = pending.first?.batch.requests.first
+      let request = pendingBatches.first?.batch.requests.first
     else { return }
     effects.append(.send(.request(request), to: .replica(Self.leader)))
   }
@@ -166,21 +166,22 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
 
   /// The summary of the replica's role and log that the screen displays.
   var portrait: NodeSummary {
-    let executed = executedBatches.enumerated().map { index, batch in
+    let executedRows = executedBatches.enumerated().map { index, batch in
       NodeSummary.LogRow(SequenceNumber(index + 1), batch.digest, [.reached, .reached])
     }
-    let waiting = pending.sorted { $0.sequence < $1.sequence }.map {
+    let pendingRows = pendingBatches.sorted { $0.sequence < $1.sequence }.map {
       NodeSummary.LogRow($0.sequence, $0.batch.digest, [.reached, .empty])
     }
     return NodeSummary(
       leads: isLeader, role: isLeader ? "tells" : "listens",
       columns: ["told", "executed"],
-      numbers: executed + waiting)
+      numbers: executedRows + pendingRows)
   }
 
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(
-      id, executedBatches.map(\.digest), pending.map(\.sequence), pending.map(\.batch.digest))
+      id, executedBatches.map(\.digest), pendingBatches.map(\.sequence),
+      pendingBatches.map(\.batch.digest))
     fingerprint.combine(state, timerToken)
   }
 }

@@ -10,7 +10,7 @@ import Testing
 /// For comparison, the tests also run each scenario with the rule enabled (the control run).
 @Suite struct `Demos that disable one rule` {
   /// The one demo that disables no rule, and instead makes more than f replicas faulty.
-  static let moreThanF = "demos/rules/more-than-f.pbft"
+  static let tooManyFaultsDemoPath = "demos/rules/more-than-f.pbft"
 
   static func scenario(_ path: String) throws -> Scenario {
     try Scenario(parsing: RepositoryFiles.text(of: path))
@@ -24,15 +24,16 @@ import Testing
   @Test func `every rule that can be disabled has a demo, unless it is redundant`() throws {
     let rulesWithDemo = try RepositoryFiles.ruleDemos().compactMap(Self.rule)
     for rule in Rule.allCases {
-      let breaksSomething = rule.reasonCannotBeDisabled == nil && rule.protects != .nothing
-      #expect(rulesWithDemo.contains(rule) == breaksSomething, "\(rule.name)")
-      #expect((rule.redundancyReason != nil) == (rule.protects == .nothing), "\(rule.name)")
+      let needsDemo = rule.reasonCannotBeDisabled == nil && rule.protectedProperty != .nothing
+      #expect(rulesWithDemo.contains(rule) == needsDemo, "\(rule.name)")
+      #expect(
+        (rule.redundancyReason != nil) == (rule.protectedProperty == .nothing), "\(rule.name)")
     }
   }
 
   @Test(arguments: try RepositoryFiles.ruleDemos())
   func `each rule demo is named after a rule that it disables`(path: String) throws {
-    guard path != Self.moreThanF else { return }
+    guard path != Self.tooManyFaultsDemoPath else { return }
     let scenario = try Self.scenario(path)
     let rule = try #require(Self.rule(of: path))
     #expect(scenario.configuration.settings.rulesOff.contains(rule))
@@ -42,13 +43,14 @@ import Testing
   /// Violations of `withinWindow` are ignored, because a sequence number outside the watermarks
   /// concerns memory use, not safety.
   @Test(arguments: try RepositoryFiles.ruleDemos())
-  func `a demo violates an invariant if and only if its disabled rule protects safety`(path: String) throws
+  func `a demo violates an invariant if and only if its disabled rule protects safety`(path: String)
+    throws
   {
     guard let rule = Self.rule(of: path) else { return }
     var player = ScenarioPlayer(try Self.scenario(path))
     try player.play()
-    let violated = player.history.world.violations.filter { $0.invariant != .withinWindow }
-    #expect(violated.isEmpty == (rule.protects != .safety), "\(violated)")
+    let safetyViolations = player.history.world.violations.filter { $0.invariant != .withinWindow }
+    #expect(safetyViolations.isEmpty == (rule.protectedProperty != .safety), "\(safetyViolations)")
     let world = player.history.world
     #expect(
       world.guarantee.count <= max(1, world.cluster.faultsTolerated),
@@ -58,7 +60,7 @@ import Testing
   @Test(arguments: try RepositoryFiles.ruleDemos())
   func `each rule demo has an expectation that fails when the rule is enabled`(path: String) throws
   {
-    guard path != Self.moreThanF else { return }
+    guard path != Self.tooManyFaultsDemoPath else { return }
     let scenario = try Self.scenario(path)
     let statements = scenario.statements.compactMap { statement -> Scenario.Statement? in
       switch statement {
@@ -82,13 +84,16 @@ import Testing
     for outcome in player.outcomes where !outcome.passed {
       Issue.record("\(path): line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
     }
-    let expected = scenario.statements.count { if case .expect = $0 { true } else { false } }
-    #expect(expected >= 1)
-    #expect(player.outcomes.count >= expected)
+    let expectationCount = scenario.statements.count {
+      if case .expect = $0 { true } else { false }
+    }
+    #expect(expectationCount >= 1)
+    #expect(player.outcomes.count >= expectationCount)
   }
 
   @Test(arguments: try RepositoryFiles.ruleDemos())
-  func `each rule demo shows correct behaviour when its rule is enabled again`(path: String) throws {
+  func `each rule demo shows correct behaviour when its rule is enabled again`(path: String) throws
+  {
     let scenario = try Self.scenario(path)
     var player = ScenarioPlayer(scenario, isControlRun: true)
     try player.play()
@@ -99,7 +104,7 @@ import Testing
     #expect(!player.outcomes.isEmpty)
     // The demo with two faulty replicas out of four violates safety even with all rules enabled.
     // Its `control` check passes because it comes before the second fault.
-    if path != Self.moreThanF { #expect(player.history.world.violations.isEmpty) }
+    if path != Self.tooManyFaultsDemoPath { #expect(player.history.world.violations.isEmpty) }
   }
 
   @Test(arguments: try RepositoryFiles.ruleDemos())
@@ -108,13 +113,13 @@ import Testing
   ) throws {
     let scenario = try Self.scenario(path)
     var narrationCount = 0
-    var stops = 0
+    var stopCount = 0
     for statement in scenario.statements {
       if case .say = statement { narrationCount += 1 }
-      if case .stop = statement { stops += 1 }
+      if case .stop = statement { stopCount += 1 }
     }
     #expect(narrationCount >= 2)
-    #expect(stops >= 2)
+    #expect(stopCount >= 2)
     let reparsed = try Scenario(parsing: scenario.text)
     #expect(reparsed.title == scenario.title)
     #expect(reparsed.statements == scenario.statements)

@@ -11,8 +11,8 @@ import Testing
 
   @Test func `the built-in demos are exactly the repository's demo files`() throws {
     let scratch = try ScratchDirectory()
-    let copied = try Program.run("demos --copy '\(scratch.path)/new/folder'")
-    #expect(copied.status == 0, "\(copied.output)")
+    let copyResult = try Program.run("demos --copy '\(scratch.path)/new/folder'")
+    #expect(copyResult.status == 0, "\(copyResult.output)")
     let demoPaths =
       try RepositoryFiles.demos() + RepositoryFiles.exercises() + RepositoryFiles.ruleDemos()
     for path in demoPaths {
@@ -22,8 +22,8 @@ import Testing
     }
     let files = try FileManager.default.subpathsOfDirectory(atPath: "\(scratch.path)/new/folder")
     #expect(files.filter { $0.hasSuffix(".pbft") }.count == demoPaths.count)
-    let listed = try runInEmptyFolder("demos").output.split(separator: "\n")
-    #expect(listed.count == demoPaths.count)
+    let listedDemos = try runInEmptyFolder("demos").output.split(separator: "\n")
+    #expect(listedDemos.count == demoPaths.count)
   }
 
   @Test func `a demo can be opened by its number, unless a file has that name`() throws {
@@ -59,10 +59,10 @@ import Testing
     #expect(run.status == 0, "\(run.output)")
     #expect(run.output.contains("expectations held"))
     #expect(try runInEmptyFolder("shot \(name) --size 80x24").output.contains(" faulty 0/1 "))
-    let plain = try runInEmptyFolder(
+    let plainModeResult = try runInEmptyFolder(
       "--plain < /dev/null; printf 'open \(name)\\n\\n' | '\(Program.path)' --plain")
-    #expect(plain.output.contains("opened: demos/"), "\(plain.output)")
-    #expect(plain.output.contains("# stop 1 of "), "\(plain.output)")
+    #expect(plainModeResult.output.contains("opened: demos/"), "\(plainModeResult.output)")
+    #expect(plainModeResult.output.contains("# stop 1 of "), "\(plainModeResult.output)")
   }
 
   @Test func `a local file takes precedence over a built-in demo of the same name`() throws {
@@ -78,9 +78,9 @@ import Testing
   }
 
   @Test func `shell completion offers the names of demos`() throws {
-    func completions(_ typed: String) throws -> [Substring] {
+    func completions(_ typedPrefix: String) throws -> [Substring] {
       try runInEmptyFolder(
-        "---completion run -- positional@0 2 \(typed.count) pbftscope run '\(typed)'"
+        "---completion run -- positional@0 2 \(typedPrefix.count) pbftscope run '\(typedPrefix)'"
       ).output.split(separator: "\n")
     }
     #expect(try completions("4") == ["4-equivocation"])
@@ -116,15 +116,15 @@ import Testing
 @Suite struct `Running several scenarios in one command` {
   @Test func `running several scenarios exits with the worst of their exit codes`() throws {
     let scratch = try ScratchDirectory()
-    let failing = try scratch.file("world n=4\nexpect view 7\n", "wrong.pbft")
-    let unparsable = try scratch.file("nonsense\n", "broken.pbft")
-    let both = try Program.run("run 1-normal-case 3-delayed-link")
-    #expect(both.status == 0)
-    #expect(both.output.split(separator: "\n").count == 2)
-    #expect(try Program.run("run '\(failing)' 1-normal-case").status == 1)
-    let all = try Program.run("run '\(unparsable)' '\(failing)' 1-normal-case")
-    #expect(all.status == 2)
-    #expect(all.output.contains("The normal case"))
+    let failingPath = try scratch.file("world n=4\nexpect view 7\n", "wrong.pbft")
+    let unparsablePath = try scratch.file("nonsense\n", "broken.pbft")
+    let passingResult = try Program.run("run 1-normal-case 3-delayed-link")
+    #expect(passingResult.status == 0)
+    #expect(passingResult.output.split(separator: "\n").count == 2)
+    #expect(try Program.run("run '\(failingPath)' 1-normal-case").status == 1)
+    let mixedResult = try Program.run("run '\(unparsablePath)' '\(failingPath)' 1-normal-case")
+    #expect(mixedResult.status == 2)
+    #expect(mixedResult.output.contains("The normal case"))
   }
 
   @Test func `the --trace option accepts only one scenario`() throws {
@@ -150,7 +150,9 @@ import Testing
     #expect(result.status == 1)
     #expect(result.output.contains("! terminal   there is no terminal to draw on"))
     #expect(result.output.contains("0 saved in ~/.local/state/pbftscope"))
-    let withoutHome = try Program.shell("env -u HOME -u XDG_STATE_HOME '\(Program.path)' doctor")
-    #expect(withoutHome.output.contains("! sessions   not saved: neither XDG_STATE_HOME nor HOME"))
+    let resultWithoutHome = try Program.shell(
+      "env -u HOME -u XDG_STATE_HOME '\(Program.path)' doctor")
+    #expect(
+      resultWithoutHome.output.contains("! sessions   not saved: neither XDG_STATE_HOME nor HOME"))
   }
 }

@@ -18,24 +18,26 @@ import Testing
     #expect(!topics.contains("Scenarios without a topic"))
     // The demos of each topic are listed consecutively.
     #expect(zip(topics, topics.dropFirst()).count { $0 != $1 } == Set(topics).count - 1)
-    let topic = Dictionary(uniqueKeysWithValues: zip(names, topics))
+    let topicByName = Dictionary(uniqueKeysWithValues: zip(names, topics))
     for name in ["10-computing-set-o", "exercises/24-old-certificate", "rules/highest-view"] {
-      #expect(topic[name] == "View changes")
+      #expect(topicByName[name] == "View changes")
     }
-    #expect(topic["rules/majority"] == "Viewstamped Replication and Multi-Paxos")
+    #expect(topicByName["rules/majority"] == "Viewstamped Replication and Multi-Paxos")
   }
 
   @Test func `the Start tab lists the core lessons first, and Tab jumps between topics`() throws {
     func screen(_ keys: String) throws -> String {
       try Program.run("shot 1-normal-case --stop 1 --size 80x30 --keys 'S \(keys)'").output
     }
-    let first = try screen("")
-    #expect(first.contains("Start here") && first.contains("►Lesson 1 "), "\(first)")
+    let initialScreen = try screen("")
+    #expect(
+      initialScreen.contains("Start here") && initialScreen.contains("►Lesson 1 "),
+      "\(initialScreen)")
     #expect(try screen("down down down down").contains("►Lesson 9 "))
     #expect(try screen("tab").contains("►Lesson 7 "))
     #expect(try screen("E").contains("All exercises in order"))
     #expect(try screen("E tab tab").contains("►n "))
-    #expect(try screen("E tab tab tab") == first)
+    #expect(try screen("E tab tab tab") == initialScreen)
   }
 
   @Test func `the help groups the subcommands and gives examples`() throws {

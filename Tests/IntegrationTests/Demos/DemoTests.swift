@@ -34,14 +34,14 @@ import Testing
     let scenario = try Scenario(parsing: RepositoryFiles.text(of: demo))
     #expect(scenario.title != nil)
     var narrationCount = 0
-    var stops = 0
+    var stopCount = 0
     for statement in scenario.statements {
       if case .say = statement { narrationCount += 1 }
       if case .lesson(.ask) = statement { narrationCount += 1 }
-      if statement.isStop { stops += 1 }
+      if statement.pausesLesson { stopCount += 1 }
     }
     #expect(narrationCount >= 3)
-    #expect(stops >= 4)
+    #expect(stopCount >= 4)
   }
 
   @Test(arguments: try RepositoryFiles.demos())
@@ -51,7 +51,7 @@ import Testing
     try player.play()
     var history = player.history
     let end = history.step
-    let last = Trace.lines(of: history.traceEvents(of: end))
+    let lastStepTrace = Trace.lines(of: history.traceEvents(of: end))
     let replicas = history.world.replicas
     // Rewind in large jumps to save time, because every backward move replays from the last
     // snapshot.
@@ -60,7 +60,7 @@ import Testing
     #expect(history.world.replicas == World(scenario.configuration).replicas)
     history.seek(end)
     #expect(history.world.replicas == replicas)
-    #expect(Trace.lines(of: history.traceEvents(of: end)) == last)
+    #expect(Trace.lines(of: history.traceEvents(of: end)) == lastStepTrace)
   }
 
   @Test(arguments: try RepositoryFiles.demos())

@@ -22,15 +22,15 @@ import Testing
     ("a.puml", "@startuml"), ("a.cast", "{\"version\":2,"),
   ])
   func `the file extension selects the export format`(
-    name: String, start: String
+    name: String, expectedPrefix: String
   ) throws {
     #expect(try run("export 1 --to 40 -o \(name)") == (0, ""))
-    let first = try scratch.text(of: name)
-    #expect(first.hasPrefix(start))
+    let firstExport = try scratch.text(of: name)
+    #expect(firstExport.hasPrefix(expectedPrefix))
     #expect(
       try run("export 1 --to 40 -o \(name)") == (0, "pbftscope: \(name) replaced an exported run\n")
     )
-    #expect(try scratch.text(of: name) == first)
+    #expect(try scratch.text(of: name) == firstExport)
     #expect(try run("run \(name)").output.contains("this is an exported run"))
   }
 

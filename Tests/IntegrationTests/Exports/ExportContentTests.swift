@@ -18,29 +18,33 @@ import Testing
 @Suite struct `Exported runs` {
   @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
   func `the export of a random run has one arrow per message and recipient`(seed: UInt64) throws {
-    let walk = RandomWalk.outcome(of: seed, mixed: true)
+    let randomRun = RandomWalk.outcome(of: seed, mixed: true)
     let replicationProtocol = ReplicationProtocol.allCases[
       seed % 4 == 0 ? 1 : seed % 4 == 1 ? 2 : 0]
-    var history = History(walk.configuration.adapted(to: replicationProtocol))
-    for command in walk.commands where history.step < 300 { _ = try? history.perform(command) }
+    var history = History(randomRun.configuration.adapted(to: replicationProtocol))
+    for command in randomRun.commands where history.step < 300 { _ = try? history.perform(command) }
     let end = min(history.end, 300)
-    var sent: [Int: Message.Kind] = [:]
+    var kindsByMessageID: [Int: Message.Kind] = [:]
     for event in history.traceEvents(in: 1...end).joined() {
       switch event.kind.unwrappingTwin {
       case .send(let id, let message, _, _, _), .duplicate(let id, _, let message, _, _, _):
-        sent[id] = message.kind
+        kindsByMessageID[id] = message.kind
       default: break
       }
     }
     let run = ExportedRun(history)
     let html = try run.text(.html, "--to \(end) --housekeeping")
-    #expect(Set(ExportedRun.arrows(in: html)) == Set(sent.keys), "seed \(seed)")
-    #expect(try ExportedRun.page(in: html).steps == Array(0...end), "seed \(seed)")
-    let defaultArrows = try run.arrows(.html, "--to \(end)")
     #expect(
-      !defaultArrows.isEmpty && !defaultArrows.contains { sent[$0] == .status }, "seed \(seed)")
+      Set(ExportedRun.drawnMessageIDs(in: html)) == Set(kindsByMessageID.keys), "seed \(seed)")
+    #expect(try ExportedRun.page(in: html).steps == Array(0...end), "seed \(seed)")
+    let defaultArrows = try run.drawnMessageIDs(.html, "--to \(end)")
+    #expect(
+      !defaultArrows.isEmpty && !defaultArrows.contains { kindsByMessageID[$0] == .status },
+      "seed \(seed)")
     for format in [ExportFormat.svg, .mermaid, .plantuml] {
-      #expect(try run.fittingText(format, "--to \(end)").contains(exportSignature), "seed \(seed)")
+      #expect(
+        try run.textWithinSizeLimit(format, "--to \(end)").contains(exportSignature), "seed \(seed)"
+      )
     }
   }
 
@@ -49,13 +53,13 @@ import Testing
     let run = try ExportedRun(demo: demo)
     for options in ["--to 150", "--to 150 --housekeeping", "--seq 2", "--view 0 --from 20 --to 90"]
     {
-      let arrows = try run.arrows(.svg, options)
+      let arrows = try run.drawnMessageIDs(.svg, options)
       #expect(Set(arrows).count == arrows.count && !arrows.isEmpty)
       #expect(
         try run.text(.mermaid, options).matches(of: #/\n  \w+--?(>>|x|\))\w+: /#).count
           == arrows.count)
       #expect(try run.text(.plantuml, options).matches(of: #/\w+ o--?>/#).count == arrows.count)
-      #expect(Set(try run.arrows(.html, options)).isSuperset(of: arrows))
+      #expect(Set(try run.drawnMessageIDs(.html, options)).isSuperset(of: arrows))
     }
   }
 
@@ -121,24 +125,30 @@ import Testing
     demo: String
   ) throws {
     let run = try ExportedRun(demo: demo)
-    let (page, moments) = (try run.page(), try #require(run.model.lesson?.reachedMoments))
-    #expect(page.stops == Array(moments.indices) && Set(page.branches).count > 1)
+    let (page, stopPositions) = (try run.page(), try #require(run.model.lesson?.reachedMoments))
+    #expect(page.lessonStopIndices == Array(stopPositions.indices) && Set(page.branches).count > 1)
     for frame in page.frames {
-      guard let stop = frame[3] as? Int, let event = frame[4] as? Int else { continue }
+      guard let stopIndex = frame[3] as? Int, let eventTextIndex = frame[4] as? Int else {
+        continue
+      }
       var model = run.model
-      model.seek(moments[stop])
+      model.seek(stopPositions[stopIndex])
       #expect(
-        frame[1] as? Int == moments[stop].step && page.texts[event] == StepSummary(model).lastEvent)
+        frame[1] as? Int == stopPositions[stopIndex].step
+          && page.texts[eventTextIndex] == StepSummary(model).lastEventText)
     }
     #expect(
-      try run.text(.cast).components(separatedBy: ",\"m\",\"Stop ").count == moments.count + 1)
+      try run.text(.cast).components(separatedBy: ",\"m\",\"Stop ").count == stopPositions.count + 1
+    )
     #expect(try run.page("--branch main").branches == ["main"])
   }
 
   @Test(arguments: [
     "1-normal-case", "2-primary-crash", "3-delayed-link", "4-equivocation", "9-checkpoints",
   ])
-  func `at each pause in a lesson, the web page shows the same diagram as the Diagram tab`(demo: String)
+  func `at each pause in a lesson, the web page shows the same diagram as the Diagram tab`(
+    demo: String
+  )
     throws
   {
     let run = try ExportedRun(demo: demo)
@@ -146,7 +156,7 @@ import Testing
       .dropFirst().map {
         $0.components(separatedBy: "data-title=\"")[1].prefix { $0 != "\"" }
       }
-    var compared = 0
+    var comparisonCount = 0
     for frame in try run.page().frames where frame[3] is Int {
       var model = run.model
       model.goTo(step: try #require(frame[1] as? Int))
@@ -158,15 +168,15 @@ import Testing
       guard title.hasPrefix("Seq") || title.hasPrefix("Change"), !screen.contains("\n Request ")
       else { continue }
       #expect(screen.contains("\n \(title)"), "step \(frame[1]): \(title)")
-      compared += 1
+      comparisonCount += 1
     }
-    #expect(compared > 4)
+    #expect(comparisonCount > 4)
   }
 
   @Test func `the export of a protocol comparison includes every protocol`() throws {
     let run = try ExportedRun(demo: "32-byzantine-fault-compared")
     for format in [ExportFormat.svg, .mermaid, .plantuml] {
-      let text = try run.fittingText(format, "--branch main --to 31")
+      let text = try run.textWithinSizeLimit(format, "--branch main --to 31")
       #expect(
         ["PBFT", "VR", "Multi-Paxos", "agreement is violated"].allSatisfy(text.contains),
         "\(format)")
@@ -182,16 +192,18 @@ import Testing
       try run.page().texts.contains {
         $0.contains("buffers the message under rule higher-view-kept")
       })
-    var record = DiagramSource(History(run.model.world.configuration), at: 0)
-    record.follow(run.model.history, at: 1)
-    let buffered = (1...run.model.world.copiesSent).map(record.log.states).filter {
-      $0.dropLast().last?.arrow.status.category == .kept
-    }
-    #expect(!buffered.isEmpty)
-    for states in buffered {
+    var diagramSource = DiagramSource(History(run.model.world.configuration), at: 0)
+    diagramSource.follow(run.model.history, at: 1)
+    let bufferedMessageStates = (1...run.model.world.copiesSent).map(diagramSource.log.states)
+      .filter {
+        $0.dropLast().last?.arrow.status.category == .kept
+      }
+    #expect(!bufferedMessageStates.isEmpty)
+    for states in bufferedMessageStates {
       let id = states[0].arrow.id
-      let later = try #require(run.model.history.sentMessage(of: id)?.copy(id)?.judgedLater)
-      #expect(states.last?.arrow.status == .judged(later.finding))
+      let deferredResult = try #require(
+        run.model.history.sentMessage(of: id)?.copy(id)?.judgedLater)
+      #expect(states.last?.arrow.status == .judged(deferredResult.finding))
     }
     #expect(try !run.text(.html).contains("Have the class predict"))
   }
@@ -202,13 +214,13 @@ import Testing
   {
     let run = try ExportedRun(
       scenario: "world clients=2 scheme=ideal\nload 300ms\nstep 300\ncrash R0\nstep 2500")
-    #expect(try run.fittingText(.animation, "--view 1").contains(exportSignature))
+    #expect(try run.textWithinSizeLimit(.animation, "--view 1").contains(exportSignature))
     for format in [ExportFormat.svg, .mermaid, .plantuml, .animation] {
       let error = #expect(throws: ExportError.self) { try run.text(format) }
       #expect(
         error?.description.contains(
           "narrow it with --seq N, --view V or a range of steps, such as --from 0 --to ") == true)
-      #expect(try run.fittingText(format).contains(exportSignature))
+      #expect(try run.textWithinSizeLimit(format).contains(exportSignature))
     }
     #expect(try run.titles("--seq 40").allSatisfy { $0.hasPrefix("Seq 40 in view") })
   }
@@ -235,15 +247,17 @@ import Testing
         note "at the stop"
         stop "three"
         """)
-    #expect(try run.page().stops == [0, 2])
-    let cast = try run.text(.cast)
+    #expect(try run.page().lessonStopIndices == [0, 2])
+    let recording = try run.text(.cast)
     #expect(
-      cast.contains(#""m","on the way""#) && cast.contains("Stop 3: three Note: at the stop")
-        && !cast.contains("space to begin"))
+      recording.contains(#""m","on the way""#)
+        && recording.contains("Stop 3: three Note: at the stop")
+        && !recording.contains("space to begin"))
     #expect(try run.text(.mermaid, "--to 9").contains("title run\n"))
   }
 
-  @Test func `the export of a range of steps includes messages held back before that range`() throws {
+  @Test func `the export of a range of steps includes messages held back before that range`() throws
+  {
     let run = try ExportedRun(
       scenario: """
         world scheme=ideal clients=2
@@ -261,24 +275,27 @@ import Testing
         run 1s
         """)
     let end = run.model.history.end
-    let first = try #require((1...end).last { run.model.history.marks(of: $0).contains(.fault) })
-    func released(_ options: String) throws -> Int {
+    let healStep = try #require((1...end).last { run.model.history.marks(of: $0).contains(.fault) })
+    func releasedCount(_ options: String) throws -> Int {
       try run.text(.mermaid, options).components(separatedBy: "held, then released").count - 1
     }
-    let held = run.model.history.world(at: first - 1).inFlight.count(where: \.isHeld)
-    #expect(first > 1_000 && held > 20)
-    #expect(try released("--from \(first)") == held && released("--from \(first) --view 1") == held)
-    #expect(throws: ExportError.self) { try run.text(.svg, "--from \(first) --view 0") }
+    let heldCount = run.model.history.world(at: healStep - 1).inFlight.count(where: \.isHeld)
+    #expect(healStep > 1_000 && heldCount > 20)
+    #expect(
+      try releasedCount("--from \(healStep)") == heldCount
+        && releasedCount("--from \(healStep) --view 1") == heldCount)
+    #expect(throws: ExportError.self) { try run.text(.svg, "--from \(healStep) --view 0") }
   }
 
   @Test func `the --seq and --view options also work for VR and Multi-Paxos`() throws {
-    for (name, change) in [("vr", "Change to view 1"), ("paxos", "Change to ballot 1.")] {
+    for (name, expectedTitle) in [("vr", "Change to view 1"), ("paxos", "Change to ballot 1.")] {
       let run = try ExportedRun(
         scenario:
           "world protocol=\(name)\ncut R1>R0\ncut R2>R0\nrequest alice get x\nrun 500ms\ncrash R0\nrun until alice/1 accepted"
       )
       for options in ["--seq 1", "--view 1"] {
-        #expect(try run.titles(options).contains { $0.hasPrefix(change) }, "\(name) \(options)")
+        #expect(
+          try run.titles(options).contains { $0.hasPrefix(expectedTitle) }, "\(name) \(options)")
       }
       #expect(try !run.titles("--view 1").contains { $0.hasSuffix(" 0") })
     }
@@ -289,12 +306,14 @@ import Testing
     `of two conflicting PRE-PREPAREs, an export draws only the forged one dashed`()
     throws
   {
-    let forged = try ExportedRun(
+    let runWithForgery = try ExportedRun(
       scenario:
         "world clients=2\nhold bob>*\nrequest bob get y\nforge R2>R1 PRE-PREPARE v0 n1 bob/1\nrun 200ms\nrequest alice get x\nrun 600ms"
     )
-    let dashed = try forged.text(.mermaid).split(separator: "\n").filter { $0.contains("-->>") }
-    #expect(dashed.count == 1 && dashed[0].hasSuffix("(rejected)"))
+    let dashedArrows = try runWithForgery.text(.mermaid).split(separator: "\n").filter {
+      $0.contains("-->>")
+    }
+    #expect(dashedArrows.count == 1 && dashedArrows[0].hasSuffix("(rejected)"))
     #expect(
       try ExportedRun(demo: "exercises/03-reorder-requests").text(.html).contains(#""solution":[]"#)
     )

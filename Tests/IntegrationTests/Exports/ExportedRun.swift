@@ -36,7 +36,7 @@ struct ExportedRun {
 
   /// Returns the export or, if it is too large, the export of the range that the error message
   /// suggests.
-  func fittingText(_ format: ExportFormat, _ options: String = "") throws -> String {
+  func textWithinSizeLimit(_ format: ExportFormat, _ options: String = "") throws -> String {
     do { return try text(format, options) } catch let error as ExportError {
       let range = try #require(
         error.description.components(separatedBy: "such as ").dropFirst().first, "\(error)")
@@ -45,11 +45,11 @@ struct ExportedRun {
   }
 
   /// Returns the IDs of the messages drawn in an SVG or HTML export.
-  func arrows(_ format: ExportFormat, _ options: String = "") throws -> [Int] {
-    Self.arrows(in: try text(format, options))
+  func drawnMessageIDs(_ format: ExportFormat, _ options: String = "") throws -> [Int] {
+    Self.drawnMessageIDs(in: try text(format, options))
   }
 
-  static func arrows(in text: String) -> [Int] {
+  static func drawnMessageIDs(in text: String) -> [Int] {
     text.components(separatedBy: " data-message=\"").dropFirst()
       .compactMap { Int($0.prefix(while: \.isNumber)) }
   }
@@ -81,7 +81,7 @@ struct PageContent {
   var texts: [String] { data["texts"] as? [String] ?? [] }
   var steps: [Int] { frames.compactMap { $0[1] as? Int } }
   /// The indices of the lesson pauses that the page shows.
-  var stops: [Int] { frames.compactMap { $0[3] as? Int } }
+  var lessonStopIndices: [Int] { frames.compactMap { $0[3] as? Int } }
   var branches: [String] {
     (data["parts"] as? [[String: Any]] ?? []).compactMap { $0["branch"] as? String }
   }

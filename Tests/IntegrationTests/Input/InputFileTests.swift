@@ -22,8 +22,8 @@ import Testing
   }
 
   @Test func `curly quotes and no-break spaces do not change a scenario's meaning`() throws {
-    let start = "request alice put x a\u{a0}\r\nrun 1s\r\n"
-    let text = start + "expect R1 holds x a\r\nexpect not R1 holds x “a”\r\n"
+    let setupLines = "request alice put x a\u{a0}\r\nrun 1s\r\n"
+    let text = setupLines + "expect R1 holds x a\r\nexpect not R1 holds x “a”\r\n"
     for encoding in [String.Encoding.utf8, .utf16, .windowsCP1252] {
       let result = try Program.run("run \(try file(text, encoding, "a.pbft"))")
       #expect(result.status == 1 && result.output.contains("line 4: `expect not R1 holds x a`"))
@@ -34,15 +34,15 @@ import Testing
   @Test func `a settings file may end its lines with CR, and be in UTF-16`() throws {
     try FileManager.default.createDirectory(
       atPath: "\(scratch.path)/pbftscope", withIntermediateDirectories: true)
-    func doctor(_ text: String, _ encoding: String.Encoding) throws -> String {
+    func doctorOutput(_ text: String, _ encoding: String.Encoding) throws -> String {
       _ = try file(text, encoding, "pbftscope/config")
       return try Program.shell(
         "XDG_CONFIG_HOME=\(scratch.path) '\(Program.path)' doctor | grep -i 'settings\\|theme'"
       ).output
     }
-    #expect(try !doctor("# mine\rtheme\u{a0}light\r", .utf8).contains("line "))
+    #expect(try !doctorOutput("# mine\rtheme\u{a0}light\r", .utf8).contains("line "))
     for encoding in [String.Encoding.utf8, .utf16] {
-      #expect(try doctor("# mine\rtheme lihgt\r", encoding).contains("line 2, column 7"))
+      #expect(try doctorOutput("# mine\rtheme lihgt\r", encoding).contains("line 2, column 7"))
     }
     #expect(DisplayPreferences(parsing: "# mine\rtheme light\r").theme?.name == "light")
   }
@@ -51,37 +51,39 @@ import Testing
     let scenario = try scratch.file("request alice put x é\nstep 3\n")
     _ = try Program.run("run \(scenario) --trace \(scratch.path)/a.jsonl")
     let trace = try scratch.text(of: "a.jsonl")
-    let others = [
+    let otherPaths = [
       try file("\u{feff}" + trace, .utf8, "bom.jsonl"),
       try file("\n" + trace.replacing("\n", with: "\r\n") + "\n", .utf16, "wide.jsonl"),
       "/dev/stdin",
     ]
-    for other in others {
+    for otherPath in otherPaths {
       let result = try Program.shell(
-        "cat \(scenario) | '\(Program.path)' diff \(scratch.path)/a.jsonl \(other)")
+        "cat \(scenario) | '\(Program.path)' diff \(scratch.path)/a.jsonl \(otherPath)")
       #expect(result.status == 0 && result.output.hasPrefix("same"), "\(result.output)")
     }
   }
 
-  @Test func `--plain mode accepts UTF-16 input with code fences and typographic characters`() throws
+  @Test func `--plain mode accepts UTF-16 input with code fences and typographic characters`()
+    throws
   {
     func output(_ text: String, _ encoding: String.Encoding) throws -> String {
       try Program.shell("'\(Program.path)' --plain < \(try file(text, encoding, "in"))").output
     }
-    let clean = try output("crash R1\nwhy alice\nnote \"é\"\ncut R0>R2\n", .utf8)
-    let pasted = "```\r\n:crash\u{a0}R1\r\n: why\u{a0}alice\rnote “é”\r\ncut R0＞R2\r\n```"
-    #expect(clean.contains("R1 crash"), "\(clean)")
-    #expect(try output(pasted, .utf16) == clean)
+    let cleanOutput = try output("crash R1\nwhy alice\nnote \"é\"\ncut R0>R2\n", .utf8)
+    let pastedInput = "```\r\n:crash\u{a0}R1\r\n: why\u{a0}alice\rnote “é”\r\ncut R0＞R2\r\n```"
+    #expect(cleanOutput.contains("R1 crash"), "\(cleanOutput)")
+    #expect(try output(pastedInput, .utf16) == cleanOutput)
   }
 
   @Test func `a session mangled by a word processor can still be graded`() throws {
     let exercise = "exercises/02-two-two-partition"
-    let saved = "\(scratch.path)/saved.pbft"
+    let savedPath = "\(scratch.path)/saved.pbft"
     _ = try Program.shell(
-      "printf '\\nheal\\nrun 5s\\nsave \"\(saved)\"\\n' | '\(Program.path)' --plain \(exercise)")
+      "printf '\\nheal\\nrun 5s\\nsave \"\(savedPath)\"\\n' | '\(Program.path)' --plain \(exercise)"
+    )
     let text = try scratch.text(of: "saved.pbft")
-    let start = try #require(text.firstRange(of: "\nsession ")).lowerBound
-    let mangled = text[..<start] + text[start...].replacing(" ", with: "\u{a0}")
+    let sessionStart = try #require(text.firstRange(of: "\nsession ")).lowerBound
+    let mangled = text[..<sessionStart] + text[sessionStart...].replacing(" ", with: "\u{a0}")
     let result = try Program.run("grade \(exercise) \(try file(String(mangled), .utf16, "anna"))")
     #expect(result.output.contains("5 of 5 points"), "\(result.output)")
   }
@@ -93,18 +95,20 @@ import Testing
     let path = try scratch.file(text)
     #expect(try resume(path, typing: "crash R2").contains("note: my last words"))
     #expect(try scratch.text(of: "page.pbft").hasPrefix(text + "\n"))
-    let lines = try #require(Scenario(parsing: scratch.text(of: "page.pbft")).session).text
+    let lines = try #require(Scenario(parsing: scratch.text(of: "page.pbft")).session).textLines
     #expect(lines.contains("note \"my last words\"") && lines.contains("crash R2"))
   }
 
   @Test func `resume leaves a file unchanged if it cannot append safely`() throws {
-    for (last, encoding) in [("step 1", String.Encoding.utf8), ("crsh R1\n", .utf8), ("", .utf16)] {
-      let url = URL(fileURLWithPath: try file(Self.session + last, encoding, "mine.pbft"))
-      let before = try Data(contentsOf: url)
+    for (lastLine, encoding) in [
+      ("step 1", String.Encoding.utf8), ("crsh R1\n", .utf8), ("", .utf16),
+    ] {
+      let url = URL(fileURLWithPath: try file(Self.session + lastLine, encoding, "mine.pbft"))
+      let originalData = try Data(contentsOf: url)
       let output = try resume(url.path, typing: "crash R2")
       #expect(output.contains("new steps go into a new journal"), "\(output)")
-      #expect(output.contains("line 4: ignored the last line") == !last.isEmpty, "\(output)")
-      #expect(try Data(contentsOf: url) == before)
+      #expect(output.contains("line 4: ignored the last line") == !lastLine.isEmpty, "\(output)")
+      #expect(try Data(contentsOf: url) == originalData)
     }
   }
 
@@ -117,8 +121,10 @@ import Testing
     ),
     ("yes | tr -d '\\n'", "--plain", "standard input: line 1: the line is too long"),
   ])
-  func `oversized input is refused`(source: String, arguments: String, words: String) throws {
-    let result = try Program.shell("\(source) | '\(Program.path)' \(arguments)")
-    #expect(result.status == 2 && result.output.contains(words), "\(result.output)")
+  func `oversized input is refused`(inputCommand: String, arguments: String, expectedError: String)
+    throws
+  {
+    let result = try Program.shell("\(inputCommand) | '\(Program.path)' \(arguments)")
+    #expect(result.status == 2 && result.output.contains(expectedError), "\(result.output)")
   }
 }

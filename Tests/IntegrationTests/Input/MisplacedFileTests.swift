@@ -11,7 +11,7 @@ import Testing
 
   /// Checks that every command except `validCommand` rejects the file with an error that contains
   /// `words`.
-  private func expectRejected(_ path: String, _ words: [String], except reader: String? = nil)
+  private func expectRejected(_ path: String, _ words: [String], except validCommand: String? = nil)
     throws
   {
     let commands = [
@@ -19,7 +19,7 @@ import Testing
       "diff \(scenarioPath) \(path)",
       "resume \(path)", "\(path) --without join", "--plain \(path)",
     ]
-    for command in commands where reader.map({ !command.hasPrefix($0) }) ?? true {
+    for command in commands where validCommand.map({ !command.hasPrefix($0) }) ?? true {
       let result = try Program.run(command)
       #expect(result.status == 2, "\(command): \(result.output)")
       for word in words { #expect(result.output.contains(word), "\(command): \(result.output)") }

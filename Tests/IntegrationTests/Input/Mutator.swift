@@ -28,35 +28,40 @@ struct Mutator {
 
   mutating func nextFile() -> [UInt8] {
     var bytes = pick(samples)
-    for _ in 0...below(3) where !bytes.isEmpty { damage(&bytes) }
-    switch below(40) {
-    case 0: return [0xff, 0xfe] + bytes.flatMap { [$0, 0] }.dropLast(below(2))
-    case 1: return Array(bytes.prefix(below(bytes.count + 1)))
+    for _ in 0...randomInt(below: 3) where !bytes.isEmpty { damage(&bytes) }
+    switch randomInt(below: 40) {
+    case 0: return [0xff, 0xfe] + bytes.flatMap { [$0, 0] }.dropLast(randomInt(below: 2))
+    case 1: return Array(bytes.prefix(randomInt(below: bytes.count + 1)))
     default: return bytes
     }
   }
 
   private mutating func damage(_ bytes: inout [UInt8]) {
-    let index = below(bytes.count)
-    let other = pick(samples)
-    let word = Self.matchingRange(in: bytes, at: index) { $0 > 0x20 }
-    let line = Self.matchingRange(in: bytes, at: index) { $0 != 0x0a }
-    switch below(10) {
-    case 0: bytes[index] = UInt8(below(256))
-    case 1: bytes.insert(contentsOf: pick(Self.fragments), at: pick([index, word.lowerBound]))
-    case 2: bytes.removeSubrange(pick([word, line, index..<index + 1]))
-    case 3: bytes[word] = other[Self.matchingRange(in: other, at: below(other.count)) { $0 > 0x20 }]
+    let index = randomInt(below: bytes.count)
+    let otherSample = pick(samples)
+    let wordRange = Self.matchingRange(in: bytes, at: index) { $0 > 0x20 }
+    let lineRange = Self.matchingRange(in: bytes, at: index) { $0 != 0x0a }
+    switch randomInt(below: 10) {
+    case 0: bytes[index] = UInt8(randomInt(below: 256))
+    case 1: bytes.insert(contentsOf: pick(Self.fragments), at: pick([index, wordRange.lowerBound]))
+    case 2: bytes.removeSubrange(pick([wordRange, lineRange, index..<index + 1]))
+    case 3:
+      bytes[wordRange] =
+        otherSample[
+          Self.matchingRange(in: otherSample, at: randomInt(below: otherSample.count)) { $0 > 0x20 }
+        ]
     case 4, 5:
-      let new = other[Self.matchingRange(in: other, at: below(other.count)) { $0 != 0x0a }]
-      bytes.insert(contentsOf: new + [0x0a], at: line.lowerBound)
+      let insertedLine = otherSample[
+        Self.matchingRange(in: otherSample, at: randomInt(below: otherSample.count)) { $0 != 0x0a }]
+      bytes.insert(contentsOf: insertedLine + [0x0a], at: lineRange.lowerBound)
     case 6:
-      let piece = pick([pick(Self.fragments), bytes[word] + [0x20]])
+      let piece = pick([pick(Self.fragments), bytes[wordRange] + [0x20]])
       let copies = repeatElement(piece, count: pick([2, 40, 3_000]))
-      bytes.insert(contentsOf: copies.joined().prefix(50_000), at: word.lowerBound)
+      bytes.insert(contentsOf: copies.joined().prefix(50_000), at: wordRange.lowerBound)
     default:
       let digits: ClosedRange<UInt8> = 0x30...0x39
-      guard let digit = bytes[index...].firstIndex(where: digits.contains) else { return }
-      bytes[Self.matchingRange(in: bytes, at: digit, digits.contains)] =
+      guard let digitIndex = bytes[index...].firstIndex(where: digits.contains) else { return }
+      bytes[Self.matchingRange(in: bytes, at: digitIndex, digits.contains)] =
         Array(pick(Self.numbers).utf8)[...]
     }
   }
@@ -69,7 +74,11 @@ struct Mutator {
     return start..<(bytes[index...].firstIndex { !test($0) } ?? bytes.count)
   }
 
-  private mutating func below(_ bound: Int) -> Int { Int.random(in: 0..<bound, using: &random) }
+  private mutating func randomInt(below bound: Int) -> Int {
+    Int.random(in: 0..<bound, using: &random)
+  }
 
-  private mutating func pick<Value>(_ values: [Value]) -> Value { values[below(values.count)] }
+  private mutating func pick<Value>(_ values: [Value]) -> Value {
+    values[randomInt(below: values.count)]
+  }
 }

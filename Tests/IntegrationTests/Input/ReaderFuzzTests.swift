@@ -15,7 +15,7 @@ import Testing
 /// before trying it. `PBFT_SEED` alone prints and reads the file for that one seed. If both are
 /// set, `PBFT_SEED` is the first seed.
 @Suite struct `Fuzzing the file parsers` {
-  private static let seconds = ProcessInfo.processInfo.environment["PBFT_FUZZ_SECONDS"]
+  private static let fuzzingSeconds = ProcessInfo.processInfo.environment["PBFT_FUZZ_SECONDS"]
     .flatMap { Int($0) }
 
   /// Passes randomly damaged copies of the samples to `read`, which returns whether it accepted the
@@ -23,20 +23,28 @@ import Testing
   private func fuzz(_ samples: [String], count: Int, read: ([UInt8], UInt64) -> Bool) {
     let samples = samples.map { Array($0.utf8) }
     let start = ContinuousClock.now
-    let isSingle = Seeds.fromEnvironment != nil && Self.seconds == nil
-    var (tried, accepted) = (0, 0)
-    while Self.seconds.map({ start.duration(to: .now) < .seconds($0) }) ?? (tried < count) {
-      let seed = (Seeds.fromEnvironment ?? 1) + UInt64(tried)
-      tried += 1
-      if Self.seconds != nil { FileHandle.standardError.write(Data("PBFT_SEED=\(seed)\n".utf8)) }
+    let isSingleSeed = Seeds.fromEnvironment != nil && Self.fuzzingSeconds == nil
+    var (triedCount, acceptedCount) = (0, 0)
+    while Self.fuzzingSeconds.map({ start.duration(to: .now) < .seconds($0) })
+      ?? (triedCount < count)
+    {
+      let seed = (Seeds.fromEnvironment ?? 1) + UInt64(triedCount)
+      triedCount += 1
+      if Self.fuzzingSeconds != nil {
+        FileHandle.standardError.write(Data("PBFT_SEED=\(seed)\n".utf8))
+      }
       var mutator = Mutator(samples, seed: seed)
       let file = mutator.nextFile()
-      if isSingle { FileHandle.standardError.write(Data(file)) }
-      if read(file, seed) { accepted += 1 }
-      if isSingle { return }
+      if isSingleSeed { FileHandle.standardError.write(Data(file)) }
+      if read(file, seed) { acceptedCount += 1 }
+      if isSingleSeed { return }
     }
-    if Self.seconds != nil { print("fuzzed \(tried) files, of which \(accepted) were accepted") }
-    #expect(accepted > tried / 20 && accepted < tried, "\(accepted) of \(tried) were accepted")
+    if Self.fuzzingSeconds != nil {
+      print("fuzzed \(triedCount) files, of which \(acceptedCount) were accepted")
+    }
+    #expect(
+      acceptedCount > triedCount / 20 && acceptedCount < triedCount,
+      "\(acceptedCount) of \(triedCount) were accepted")
   }
 
   @Test func fuzzScenarios() throws {
@@ -59,7 +67,9 @@ import Testing
   ///
   /// An epoch is the period of one cluster membership. A replica accepts the proof that starts a
   /// new epoch while it lacks the proof for its current epoch.
-  @Test func `a replica handles a reconfiguration although it has no proof of the previous one`() throws {
+  @Test func `a replica handles a reconfiguration although it has no proof of the previous one`()
+    throws
+  {
     let demo = try RepositoryFiles.text(of: "demos/rules/change-at-checkpoint.pbft")
     var player = ScenarioPlayer(
       try Scenario(parsing: demo.replacing("hold every COMMIT *>* n1", with: "")))
@@ -68,19 +78,19 @@ import Testing
   }
 
   @Test func fuzzSessions() throws {
-    let released = try ["4009fe6", "07f9d94"].flatMap { release in
+    let releasedSessions = try ["4009fe6", "07f9d94"].flatMap { release in
       let folder = "Tests/Released/\(release)/sessions"
       return try RepositoryFiles.entryNames(in: folder).map {
         try RepositoryFiles.text(of: "\(folder)/\($0)")
       }
     }
     // Use simulated signatures, because real ones would take nearly all of the time.
-    var samples = released.map { $0.replacing("scheme=ed25519", with: "scheme=ideal") }
+    var samples = releasedSessions.map { $0.replacing("scheme=ed25519", with: "scheme=ideal") }
     for text in samples.prefix(12) {
-      guard let loaded = try? SessionReader.read(text, limit: 300) else { continue }
-      samples.append(SessionWriter.file(loaded.scenario, loaded.history, program: "0.1"))
+      guard let session = try? SessionReader.read(text, limit: 300) else { continue }
+      samples.append(SessionWriter.file(session.scenario, session.history, program: "0.1"))
     }
-    try #require(samples.count > released.count, "some samples are in the current format")
+    try #require(samples.count > releasedSessions.count, "some samples are in the current format")
     fuzz(samples, count: 120) { bytes, seed in
       guard let text = try? DecodedText(bytes).text else { return false }
       do throws(SessionProblem) {
@@ -106,11 +116,11 @@ import Testing
       }
       return try Exercise(Scenario(parsing: lines.joined(separator: "\n")))
     }
-    let rules = try RepositoryFiles.ruleDemos().map {
+    let ruleDemoCommands = try RepositoryFiles.ruleDemos().map {
       try Scenario(parsing: RepositoryFiles.text(of: $0)).commands
     }
     let samples =
-      (exercises.map(\.assignment.solution) + rules).map {
+      (exercises.map(\.assignment.solution) + ruleDemoCommands).map {
         $0.prefix(6).map { $0.text + "\n" }.joined()
       } + ["kill primary\ndelay 0 1 500 ms\nput x 1\nsplit {0,1} {2,3}\nwait 2 seconds\n"]
     fuzz(samples, count: 60) { bytes, seed in
@@ -129,22 +139,24 @@ import Testing
     fuzz(samples, count: 300) { bytes, seed in
       guard let text = try? DecodedText(bytes).text else { return false }
       let errors = DisplayPreferences(parsing: text).parseErrors
-      let lines = 1...max(1, Array(TextLines(text)).count)
-      if !errors.allSatisfy({ lines.contains($0.line) }) { fail("a line does not exist", seed) }
+      let validLineNumbers = 1...max(1, Array(TextLines(text)).count)
+      if !errors.allSatisfy({ validLineNumbers.contains($0.line) }) {
+        fail("a line does not exist", seed)
+      }
       return errors.isEmpty
     }
   }
 
   @Test func fuzzTraces() throws {
     let scratch = try ScratchDirectory()
-    let original = "Tests/Released/07f9d94/short.jsonl"
-    let start = try RepositoryFiles.text(of: original).split(separator: "\n").prefix(12)
-    fuzz([start.map { $0 + "\n" }.joined()], count: 100) { bytes, seed in
+    let originalPath = "Tests/Released/07f9d94/short.jsonl"
+    let firstLines = try RepositoryFiles.text(of: originalPath).split(separator: "\n").prefix(12)
+    fuzz([firstLines.map { $0 + "\n" }.joined()], count: 100) { bytes, seed in
       // Starting the executable is slow, so only every fifth file is passed to `diff`.
       if seed.isMultiple(of: 5) {
         let path = "\(scratch.path)/fuzzed.jsonl"
         try? Data(bytes).write(to: URL(fileURLWithPath: path))
-        let result = try? Program.run("diff \(original) \(path)")
+        let result = try? Program.run("diff \(originalPath) \(path)")
         if ![1, 2].contains(result?.status) { fail("diff: \(String(describing: result))", seed) }
       }
       guard let text = try? DecodedText(bytes).text else { return false }

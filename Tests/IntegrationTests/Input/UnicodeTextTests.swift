@@ -42,9 +42,10 @@ import Testing
   @Test(arguments: ["cluster", "ladder", "message", "timeline", "start"])
   func `Unicode text in an SVG screenshot is placed at the right columns`(tab: String) throws {
     let scratch = try ScratchDirectory()
-    let shot = "shot \(Self.scenarioPath) --stop 1 --size 100x28 --page \(tab)"
-    let rows = try Program.run(shot).output.split(separator: "\n", omittingEmptySubsequences: false)
-    #expect(try Program.run("\(shot) -o \(scratch.path)/x.svg").status == 0)
+    let screenshotCommand = "shot \(Self.scenarioPath) --stop 1 --size 100x28 --page \(tab)"
+    let rows = try Program.run(screenshotCommand).output.split(
+      separator: "\n", omittingEmptySubsequences: false)
+    #expect(try Program.run("\(screenshotCommand) -o \(scratch.path)/x.svg").status == 0)
     let svg = try scratch.text(of: "x.svg")
 
     let words = svg.matches(

@@ -8,14 +8,16 @@ import Simulation
 /// The first sentence seen is kept for each outcome of each rule (such as accepted or rejected),
 /// and for each kind of reason for waiting.
 struct CatalogueExamples: Hashable, Sendable {
-  private var verdicts: [RuleResult: String] = [:]
-  private var reasons: [Reason.Topic: String] = [:]
+  private var sentencesByResult: [RuleResult: String] = [:]
+  private var sentencesByTopic: [Reason.Topic: String] = [:]
 
   /// The first recorded sentence in which the rule gave this verdict, or `nil` if there is none.
-  subscript(rule: Rule, verdict: Verdict) -> String? { verdicts[RuleResult(rule, verdict)] }
+  subscript(rule: Rule, verdict: Verdict) -> String? {
+    sentencesByResult[RuleResult(rule, verdict)]
+  }
 
   /// The first sentence about this kind of reason for waiting, or nil.
-  subscript(topic: Reason.Topic) -> String? { reasons[topic] }
+  subscript(topic: Reason.Topic) -> String? { sentencesByTopic[topic] }
 
   /// Records example sentences for the rule check that a trace event reports, if any.
   mutating func record(_ traceEvent: TraceEvent, _ formatter: EventFormatter) {
@@ -28,25 +30,27 @@ struct CatalogueExamples: Hashable, Sendable {
   mutating func record(
     _ result: RuleResult, of kind: Message.Kind? = nil, _ formatter: EventFormatter
   ) {
-    result.conclusions(of: kind) { conclusion in
+    result.forEachConclusion(of: kind) { conclusion in
       // If another protocol shares a rule with PBFT, take the example from a PBFT run.
       guard formatter.protocol == .pbft || !conclusion.rule.applies(to: .pbft) else { return }
       let key = RuleResult(conclusion.rule, conclusion.verdict)
-      if verdicts[key] == nil { verdicts[key] = formatter.sentence(conclusion) }
+      if sentencesByResult[key] == nil { sentencesByResult[key] = formatter.sentence(conclusion) }
     }
   }
 
   /// Records a reason for waiting and, recursively, its causes.
   mutating func record(_ reason: Reason, _ formatter: EventFormatter) {
     let topic = reason.fact.topic
-    let outsidePBFT: [Reason.Topic] = [
+    let nonPBFTTopics: [Reason.Topic] = [
       .recovering, .election, .primaryRecovers, .primarySteppedDown,
     ]
-    guard formatter.protocol == .pbft || outsidePBFT.contains(topic) else {
+    guard formatter.protocol == .pbft || nonPBFTTopics.contains(topic) else {
       for cause in reason.causes { record(cause, formatter) }
       return
     }
-    if reasons[topic] == nil { reasons[topic] = formatter.headline(Reason(reason.fact)) }
+    if sentencesByTopic[topic] == nil {
+      sentencesByTopic[topic] = formatter.headline(Reason(reason.fact))
+    }
     for cause in reason.causes { record(cause, formatter) }
   }
 }

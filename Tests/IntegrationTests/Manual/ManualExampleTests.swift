@@ -8,9 +8,9 @@ import Simulation
 import Testing
 
 @Suite struct `The manual's examples` {
-  private static let interactive = "Interactive commands"
+  private static let interactiveSectionTitle = "Interactive commands"
 
-  @Test(arguments: try ManualPage.all().flatMap { $0.blocks("pbft") })
+  @Test(arguments: try ManualPage.all().flatMap { $0.codeBlocks("pbft") })
   func `every scenario in the manual passes its checks`(scenario: String) throws {
     let scratch = try ScratchDirectory()
     let isSession = scenario.contains("\nsession ")
@@ -20,7 +20,7 @@ import Testing
   }
 
   /// Examples that would open the full-screen interface are run with `--plain` instead.
-  @Test(arguments: try ManualPage.all().flatMap { $0.blocks("sh") })
+  @Test(arguments: try ManualPage.all().flatMap { $0.codeBlocks("sh") })
   func `every shell example in the manual succeeds`(block: String) throws {
     let scratch = try ScratchDirectory()
     let script = """
@@ -41,43 +41,47 @@ import Testing
   @Test func `every example in the language reference runs`() throws {
     let rows = try ManualPage("Scenario-language").exampleRows
     #expect(rows.count > 100)
-    for row in rows where row.section != Self.interactive {
-      let first = try #require(row.lines.first, "\(row.syntax) has no example")
+    for row in rows where row.section != Self.interactiveSectionTitle {
+      let firstLine = try #require(row.exampleLines.first, "\(row.syntax) has no example")
       // Skip an example that is quoted from the complete lesson or exercise above the table.
       // Another test checks that whole scenario.
-      if ["Lessons", "Exercises"].contains(row.section), row.setUp.contains("\(first)\n") {
+      if ["Lessons", "Exercises"].contains(row.section),
+        row.precedingScenario.contains("\(firstLine)\n")
+      {
         continue
       }
-      let isHeader = first.hasPrefix("world ") || first.hasPrefix("compare ")
-      let text = (isHeader ? [first, "request alice get x", "run 1s"] : [row.setUp] + row.lines)
+      let isHeader = firstLine.hasPrefix("world ") || firstLine.hasPrefix("compare ")
+      let text =
+        (isHeader
+        ? [firstLine, "request alice get x", "run 1s"] : [row.precedingScenario] + row.exampleLines)
         .joined(separator: "\n")
-      #expect(throws: Never.self, "\(row.lines)") {
+      #expect(throws: Never.self, "\(row.exampleLines)") {
         var player = ScenarioPlayer(try Scenario(parsing: text))
         try player.play()
-        #expect(player.passed && player.skipped.isEmpty, "\(row.lines)")
+        #expect(player.passed && player.skippedCommands.isEmpty, "\(row.exampleLines)")
       }
     }
   }
 
   @Test func `the manual's interactive commands work in its example lesson or exercise`() throws {
     let page = try ManualPage("Scenario-language")
-    var stops: [Model] = []
-    for scenario in try page.blocks("pbft").suffix(2).map({ try Scenario(parsing: $0) }) {
+    var modelsAtStops: [Model] = []
+    for scenario in try page.codeBlocks("pbft").suffix(2).map({ try Scenario(parsing: $0) }) {
       var model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
       model.library.demos = [
-        DemoFile(name: "2-primary-crash", path: "lesson", title: "", stops: 1, kind: .lesson),
-        DemoFile(name: "example", path: "example", title: "", stops: 1, kind: .exercise),
+        DemoFile(name: "2-primary-crash", path: "lesson", title: "", stopCount: 1, kind: .lesson),
+        DemoFile(name: "example", path: "example", title: "", stopCount: 1, kind: .exercise),
       ]
       model.openFile = "example"
       _ = model.update(.resize(Size(columns: 80, rows: 24)))
       for _ in 0..<scenario.stopCount {
         _ = model.update(.key(.character(" ")))
-        stops.append(model)
+        modelsAtStops.append(model)
       }
     }
-    func works(_ lines: [String]) -> Bool {
-      stops.contains { stop in
-        var model = stop
+    func succeedsAtSomeStop(_ lines: [String]) -> Bool {
+      modelsAtStops.contains { modelAtStop in
+        var model = modelAtStop
         return lines.allSatisfy { line in
           for character in ":" + line { _ = model.update(.key(.character(character))) }
           // A file command returns an effect for the executable to perform, which counts as success
@@ -87,42 +91,44 @@ import Testing
         }
       }
     }
-    let rows = page.exampleRows.filter { $0.section == Self.interactive }
-    #expect(rows.count > 10 && !works(["crash R9"]) && !works(["solution"]))
-    for row in rows { #expect(works(row.lines), "\(row.lines)") }
+    let rows = page.exampleRows.filter { $0.section == Self.interactiveSectionTitle }
+    #expect(
+      rows.count > 10 && !succeedsAtSomeStop(["crash R9"]) && !succeedsAtSomeStop(["solution"]))
+    for row in rows { #expect(succeedsAtSomeStop(row.exampleLines), "\(row.exampleLines)") }
   }
 
   @Test func `the language reference documents every command and setting`() throws {
     let rows = try ManualPage("Scenario-language").exampleRows
-    let spans = rows.flatMap { $0.syntax + $0.lines }
-    let documented = Set(spans.map { String($0.prefix { $0 != " " }) })
+    let spans = rows.flatMap { $0.syntax + $0.exampleLines }
+    let documentedWords = Set(spans.map { String($0.prefix { $0 != " " }) })
     let context = CompletionContext(vocabulary: Vocabulary())
-    let words = completions(for: "", in: context).map(\.text) + Setting.allCases.map(\.word)
+    let words = completions(for: "", in: context).map(\.text) + Setting.allCases.map(\.keyword)
     #expect(words.count > 60)
-    #expect(words.filter { !documented.contains($0) } == [])
+    #expect(words.filter { !documentedWords.contains($0) } == [])
   }
 
   @Test func `each tutorial screenshot is made with the keys pressed up to that point`() throws {
-    let list = try RepositoryFiles.text(of: "demos/pictures/list")
-    var (keys, pictures) = ([String](), 0)
+    let screenshotList = try RepositoryFiles.text(of: "demos/pictures/list")
+    var (keys, screenshotCount) = ([String](), 0)
     for line in try ManualPage("Tutorial").text.split(separator: "\n") {
       if line.hasPrefix("Press ") {
         keys += ManualPage.codeSpans(line.prefix { $0 != "." }).map {
           ["→": "right", "↓": "down", "Home": "home"][$0] ?? $0
         }
       } else if let name = line.firstMatch(of: #/pictures\/(.+)\.svg/#)?.output.1 {
-        pictures += 1
+        screenshotCount += 1
         let arguments = "--size 80x24 --keys \"\(keys.joined(separator: " "))\"\n"
-        #expect(list.contains("\(name) demos/pictures/tutorial.session \(arguments)"))
+        #expect(screenshotList.contains("\(name) demos/pictures/tutorial.session \(arguments)"))
       }
     }
-    #expect(pictures == 8)
+    #expect(screenshotCount == 8)
   }
 
   @Test func `the tutorial's session starts in the program's initial state`() throws {
-    let fresh = try Program.run("--plain --no-journal").output
-    let saved = try Program.run("demos/pictures/tutorial.session --plain --no-journal").output
-    #expect(fresh.contains("alice") && fresh == saved)
+    let newSessionOutput = try Program.run("--plain --no-journal").output
+    let tutorialOutput = try Program.run("demos/pictures/tutorial.session --plain --no-journal")
+      .output
+    #expect(newSessionOutput.contains("alice") && newSessionOutput == tutorialOutput)
   }
 
   @Test func `the manual's Swift example matches this test's code and works`() throws {
@@ -139,7 +145,7 @@ import Testing
     #expect(view == View(1) && isSafe && !isCrashed)
 
     let source = try String(contentsOfFile: #filePath, encoding: .utf8)
-    let example = try #require(ManualPage("Using-the-library").blocks("swift").first)
+    let example = try #require(ManualPage("Using-the-library").codeBlocks("swift").first)
     #expect(source.replacing("\n    ", with: "\n").contains(example))
   }
 }

@@ -12,11 +12,11 @@ import Testing
   }
 
   @Test func `every link in the manual points to an existing file and heading`() throws {
-    var count = 0
+    var linkCount = 0
     for page in try Self.pages() {
       let folder = page.path.split(separator: "/").dropLast()
       for link in page.links {
-        count += 1
+        linkCount += 1
         let parts = link.components(separatedBy: "#")
         let path = parts[0].isEmpty ? page.path : (folder + [parts[0][...]]).joined(separator: "/")
         #expect(
@@ -26,7 +26,7 @@ import Testing
         }
       }
     }
-    #expect(count > 100)
+    #expect(linkCount > 100)
   }
 
   @Test func `the manual's links also resolve in the packaged manual`() throws {
@@ -44,9 +44,10 @@ import Testing
     let rows = readme.text.split(separator: "\n").filter { $0.hasPrefix("| [") }
     #expect(!rows.isEmpty && rows.allSatisfy { table.contains($0) })
     #expect(readme.links.contains("\(ManualPage.folder)/Manual.md"))
-    let linked = try Set(ManualPage.all().flatMap(\.links).map { String($0.prefix { $0 != "#" }) })
+    let linkedPages = try Set(
+      ManualPage.all().flatMap(\.links).map { String($0.prefix { $0 != "#" }) })
     for name in try RepositoryFiles.entryNames(in: ManualPage.folder) where name != "Manual.md" {
-      #expect(linked.contains(name), "\(name)")
+      #expect(linkedPages.contains(name), "\(name)")
     }
   }
 

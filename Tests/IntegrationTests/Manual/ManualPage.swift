@@ -10,9 +10,9 @@ struct ManualPage: CustomStringConvertible, Sendable {
     /// The code spans of the first column.
     let syntax: [String]
     /// The code spans of the last column.
-    let lines: [String]
+    let exampleLines: [String]
     /// The closest scenario above the table.
-    let setUp: String
+    let precedingScenario: String
   }
 
   let path: String
@@ -33,7 +33,7 @@ struct ManualPage: CustomStringConvertible, Sendable {
   var description: String { path }
 
   /// Returns the contents of the fenced code blocks that are tagged with `language`.
-  func blocks(_ language: String) -> [String] {
+  func codeBlocks(_ language: String) -> [String] {
     text.components(separatedBy: "```\(language)\n").dropFirst().map {
       $0.components(separatedBy: "```")[0]
     }
@@ -50,7 +50,7 @@ struct ManualPage: CustomStringConvertible, Sendable {
   }
 
   var exampleRows: [Row] {
-    let scenarios = blocks("pbft")
+    let scenarios = codeBlocks("pbft")
     var (rows, section, scenarioCount, isInTable) = ([Row](), "", 0, false)
     for line in text.components(separatedBy: "\n") {
       if line.hasPrefix("## ") { section = String(line.dropFirst(3)) }
@@ -60,7 +60,8 @@ struct ManualPage: CustomStringConvertible, Sendable {
         rows.append(
           Row(
             section: section, syntax: Self.codeSpans(cells[0]),
-            lines: Self.codeSpans(cells[cells.count - 1]), setUp: scenarios[scenarioCount - 1]))
+            exampleLines: Self.codeSpans(cells[cells.count - 1]),
+            precedingScenario: scenarios[scenarioCount - 1]))
       }
       isInTable = line.hasSuffix("| Example |") || (isInTable && line.hasPrefix("|"))
     }

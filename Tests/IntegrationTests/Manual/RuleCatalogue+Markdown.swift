@@ -60,7 +60,8 @@ extension RuleCatalogue {
     for rule in Rule.allCases {
       lines += [
         "", "### \(rule.title)", "",
-        "`\(rule.name)`, \(rule.definition.source.phrase), \(rule.protects.phrase).", "",
+        "`\(rule.name)`, \(rule.definition.source.inlineText), \(rule.protectedProperty.phrase).",
+        "",
         rule.sentence, "",
       ]
       lines += Self.examples(of: rule, examples)
@@ -70,7 +71,7 @@ extension RuleCatalogue {
       if let redundancyReason = rule.redundancyReason {
         lines.append("- Redundant because \(redundancyReason).")
       }
-      for scenario in scenarios where isAbout(rule, scenario) {
+      for scenario in scenarios where isDemo(of: rule, path: scenario) {
         lines.append("- Demo without this rule: `\(scenario)`.")
       }
     }
@@ -96,7 +97,7 @@ extension RuleCatalogue {
     ]
     for invariant in Invariant.allCases {
       lines.append(
-        "- `\(invariant.name)` (\(invariant.source.phrase)): \(invariant.statement)")
+        "- `\(invariant.name)` (\(invariant.source.inlineText)): \(invariant.statement)")
     }
     return lines
   }
@@ -141,12 +142,12 @@ extension RuleCatalogue {
   ///
   /// `prepared.pbft` and `prepared-2.pbft` belong to the rule `prepared`, but
   /// `prepared-proofs.pbft` does not.
-  private static func isAbout(_ rule: Rule, _ scenario: String) -> Bool {
+  private static func isDemo(of rule: Rule, path scenario: String) -> Bool {
     guard let file = scenario.split(separator: "/").last else { return false }
     let name = String(file.prefix { $0 != "." })
     guard name.hasPrefix(rule.name) else { return false }
-    let rest = name.dropFirst(rule.name.count)
-    return rest.allSatisfy { $0 == "-" || $0.isNumber }
+    let suffix = name.dropFirst(rule.name.count)
+    return suffix.allSatisfy { $0 == "-" || $0.isNumber }
   }
 
   private static func capitalised(_ text: String) -> String {

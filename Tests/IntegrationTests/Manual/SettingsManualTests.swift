@@ -11,13 +11,13 @@ import Testing
     let parts = try RepositoryFiles.text(of: Self.path).components(separatedBy: "```")
     let preferences = DisplayPreferences(parsing: try #require(parts.dropFirst().first))
     #expect(preferences.parseErrors == [])
-    #expect(preferences.theme == Themes.light && preferences.pace == .slow)
+    #expect(preferences.theme == Themes.light && preferences.playbackSpeed == .slow)
   }
 
   @Test func `the manual lists every key action in the key table`() throws {
-    let written = try RepositoryFiles.text(of: Self.path)
-    let start = try #require(written.range(of: Self.heading))
-    let page = String(written[..<start.upperBound]) + Self.actionList
+    let currentText = try RepositoryFiles.text(of: Self.path)
+    let headingRange = try #require(currentText.range(of: Self.heading))
+    let page = String(currentText[..<headingRange.upperBound]) + Self.actionList
     try expectGolden(page, at: Self.path)
   }
 
@@ -25,7 +25,7 @@ import Testing
   private static var actionList: String {
     KeyBinding.Group.allCases.compactMap { group in
       let lines = KeyTable.table.filter { $0.group == group }.compactMap { entry in
-        entry.name.map { "- `\($0)`, \(keys(entry)): \(entry.help).\n" }
+        entry.name.map { "- `\($0)`, \(keys(entry)): \(entry.helpText).\n" }
       }
       return lines.isEmpty ? nil : "\n### \(group.title)\n\n" + lines.joined()
     }

@@ -9,10 +9,10 @@ import Testing
 
   init() throws {
     scratch = try ScratchDirectory()
-    scenarioPath = try scratch.file(Self.text)
+    scenarioPath = try scratch.file(Self.scenarioText)
   }
 
-  private static let text = "world seed=1\nrequest alice append x a\nstep 3\n"
+  private static let scenarioText = "world seed=1\nrequest alice append x a\nstep 3\n"
 
   /// A kind of output file, with the command that writes it and the text that it starts with.
   enum OutputKind: CaseIterable {
@@ -77,15 +77,16 @@ import Testing
   func `replacing a file keeps its mode and symbolic links, and is reported`(
     kind: OutputKind
   ) throws {
-    let old = try scratch.file("what was there", "old")
-    chmod(old, 0o640)
+    let existingPath = try scratch.file("what was there", "old")
+    chmod(existingPath, 0o640)
     try FileManager.default.createSymbolicLink(atPath: path("link"), withDestinationPath: "old")
     let result = try write(kind, path("link"))
     #expect(result.status == 0)
     #expect(
       result.output.contains("pbftscope: \(path("link")) replaced 14 bytes"), "\(result.output)")
     #expect(try scratch.text(of: "old").hasPrefix(kind.expectedPrefix))
-    let mode = try FileManager.default.attributesOfItem(atPath: old)[.posixPermissions] as? Int
+    let mode =
+      try FileManager.default.attributesOfItem(atPath: existingPath)[.posixPermissions] as? Int
     #expect(mode == 0o640)
     #expect(try FileManager.default.destinationOfSymbolicLink(atPath: path("link")) == "old")
   }
@@ -105,7 +106,7 @@ import Testing
           kind == .save
             ? "already exists"
             : target == scenarioPath ? "this is the input file" : "the same file as the input"))
-      #expect(try scratch.text(of: "page.pbft") == Self.text)
+      #expect(try scratch.text(of: "page.pbft") == Self.scenarioText)
     }
     #expect(try fileNames() == ["hard", "page.pbft", "soft"])
   }
@@ -139,9 +140,9 @@ import Testing
   {
     let fifo = path("fifo")
     try #require(mkfifo(fifo, 0o600) == 0)
-    let piped = try Program.shell(
+    let fifoResult = try Program.shell(
       "( cat '\(fifo)' > '\(path("got"))' & \(kind.command(scenarioPath, fifo)); wait )")
-    #expect(piped.status == 0, "\(piped.output)")
+    #expect(fifoResult.status == 0, "\(fifoResult.output)")
     let pipedOutput = try scratch.text(of: "got")
     #expect(pipedOutput.hasPrefix(kind.expectedPrefix))
     var status = stat()
@@ -150,20 +151,20 @@ import Testing
     #expect(try write(kind, "/dev/null").status == 0)
     // When the output path is /dev/stdout, stdout contains only the file's contents, whether stdout
     // is a pipe or a file.
-    let pipe = try Program.shell(
+    let pipeResult = try Program.shell(
       "( \(kind.command(scenarioPath, "/dev/stdout")) 2> /dev/null | cat )")
-    #expect(pipe.output == pipedOutput)
-    let file = try Program.shell(
+    #expect(pipeResult.output == pipedOutput)
+    let redirectResult = try Program.shell(
       "( \(kind.command(scenarioPath, "/dev/stdout")) > '\(path("out"))' 2> /dev/null )")
-    #expect(file.status == 0)
+    #expect(redirectResult.status == 0)
     #expect(try scratch.text(of: "out") == pipedOutput)
   }
 
   @Test func `an invalid scenario leaves an existing trace file unchanged`() throws {
-    let old = try scratch.file("an older trace", "old.jsonl")
-    for parseError in ["crsh R0\n", "restart R0\n"] {
-      let wrong = try scratch.file(Self.text + parseError, "wrong.pbft")
-      let result = try Program.run("run \(wrong) --trace \(old)")
+    let existingPath = try scratch.file("an older trace", "old.jsonl")
+    for invalidLine in ["crsh R0\n", "restart R0\n"] {
+      let invalidScenarioPath = try scratch.file(Self.scenarioText + invalidLine, "wrong.pbft")
+      let result = try Program.run("run \(invalidScenarioPath) --trace \(existingPath)")
       #expect(result.status == 2)
       #expect(try scratch.text(of: "old.jsonl") == "an older trace")
     }
@@ -172,10 +173,10 @@ import Testing
 
   @Test(arguments: ["TERM", "HUP", "KILL"])
   func `a signal during a run leaves an existing trace file unchanged`(signal: String) throws {
-    let old = try scratch.file("an older trace", "old.jsonl")
-    let long = try scratch.file("load 100ms\nrun 900000s\n", "long.pbft")
+    let existingPath = try scratch.file("an older trace", "old.jsonl")
+    let longScenarioPath = try scratch.file("load 100ms\nrun 900000s\n", "long.pbft")
     let result = try Program.shell(
-      "( '\(Program.path)' run '\(long)' --trace '\(old)' & running=$!; "
+      "( '\(Program.path)' run '\(longScenarioPath)' --trace '\(existingPath)' & running=$!; "
         + "until ls -A '\(scratch.path)' | grep -q '^.pbftscope'; do sleep 0.01; done; "
         + "kill -\(signal) $running; wait $running )")
     #expect(result.status > 128, "\(result.output)")
@@ -202,11 +203,11 @@ import Testing
       let name = result.output.firstMatch(of: #/saved the scenario as (soak-\d+(-2)?\.pbft); /#)
       return String(try #require(name?.output.1, "\(result.output)"))
     }
-    let first = try soak("1")
-    #expect(try fileNames() == ["page.pbft", first])
-    let text = try scratch.text(of: first)
-    let seed = String(first.dropFirst(5).dropLast(5))
+    let firstFileName = try soak("1")
+    #expect(try fileNames() == ["page.pbft", firstFileName])
+    let text = try scratch.text(of: firstFileName)
+    let seed = String(firstFileName.dropFirst(5).dropLast(5))
     #expect(try soak(seed) == "soak-\(seed)-2.pbft")
-    #expect(try scratch.text(of: first) == text)
+    #expect(try scratch.text(of: firstFileName) == text)
   }
 }

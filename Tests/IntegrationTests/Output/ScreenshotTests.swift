@@ -9,7 +9,7 @@ import Testing
 @Suite struct `Screenshots` {
   /// Returns the entries that `make pictures` reads: each has a name and the arguments for
   /// `pbftscope shot` or `export`.
-  static func list() throws -> [(name: String, arguments: String)] {
+  static func screenshotList() throws -> [(name: String, arguments: String)] {
     try RepositoryFiles.text(of: "demos/pictures/list").split(separator: "\n")
       .filter { !$0.hasPrefix("#") }
       .map { line in
@@ -20,7 +20,7 @@ import Testing
 
   @Test func `the manual's screenshots are up to date`() throws {
     let scratch = try ScratchDirectory()
-    let list = try Self.list()
+    let list = try Self.screenshotList()
     #expect(list.count >= 2)
     for (name, arguments) in list {
       let command = arguments.hasPrefix("export ") ? arguments : "shot \(arguments)"
@@ -32,7 +32,7 @@ import Testing
 
   @Test func `every screenshot file is listed and is used in the README or the manual`() throws {
     let files = try RepositoryFiles.entryNames(in: "demos/pictures").filter { $0.hasSuffix(".svg") }
-    let names = try Self.list().map { "\($0.name).svg" }
+    let names = try Self.screenshotList().map { "\($0.name).svg" }
     #expect(files == names.sorted())
     let texts = try RepositoryFiles.manual().map { try RepositoryFiles.text(of: $0) }.joined()
     for file in files { #expect(texts.contains("demos/pictures/\(file))"), "\(file)") }
@@ -89,7 +89,7 @@ import Testing
 
 @Suite struct `Rendering a screen as SVG` {
   private func svg(_ buffer: CellBuffer, theme: Theme = Theme(name: "none")) -> String {
-    SVG.picture(buffer, theme: theme, title: "A <title>", description: "\"One\" & only")
+    SVG.render(buffer, theme: theme, title: "A <title>", description: "\"One\" & only")
   }
 
   private func buffer(_ rows: [String], _ style: Style = .plain) -> CellBuffer {
@@ -116,9 +116,9 @@ import Testing
   }
 
   @Test func `adjacent cells with the same background become one rectangle`() {
-    var picture = buffer(["abcd", "efgh", "ijkl"])
-    picture.restyle(Region(x: 1, y: 0, columns: 2, rows: 2)) { $0.reverse }
-    let text = svg(picture)
+    var screen = buffer(["abcd", "efgh", "ijkl"])
+    screen.restyle(Region(x: 1, y: 0, columns: 2, rows: 2)) { $0.reverse }
+    let text = svg(screen)
     #expect(
       text.contains("<rect x=\"18\" y=\"0\" width=\"36\" height=\"72\" fill=\"#000000\"/>"))
     #expect(text.components(separatedBy: "<rect ").count == 3)
@@ -126,10 +126,10 @@ import Testing
   }
 
   @Test func `a monochrome SVG is black on white and keeps bold and underline`() {
-    var picture = buffer(["plain bold under"])
-    picture.restyle(Region(x: 6, y: 0, columns: 4, rows: 1)) { $0.bold }
-    picture.restyle(Region(x: 11, y: 0, columns: 5, rows: 1)) { $0.underline }
-    let text = svg(picture, theme: Themes.mono)
+    var screen = buffer(["plain bold under"])
+    screen.restyle(Region(x: 6, y: 0, columns: 4, rows: 1)) { $0.bold }
+    screen.restyle(Region(x: 11, y: 0, columns: 5, rows: 1)) { $0.underline }
+    let text = svg(screen, theme: Themes.mono)
     let colours = Set(text.matches(of: #/#[0-9a-f]{6}/#).map { String($0.output) })
     #expect(colours == ["#000000", "#ffffff"])
     #expect(text.contains("<g fill=\"#000000\" font-weight=\"bold\">\n<text x=\"108\""))
@@ -138,12 +138,12 @@ import Testing
 
   @Test func `glyphs that some fonts lack are drawn as shapes, not as text`() {
     let textGlyphs: Set<Unicode.Scalar> = ["≠", "…", "≤", "≥"]
-    let others = Array("□⊘▪┆┊▐▀▄▒◇╸╷⠁⣿".unicodeScalars)
-    let sets: [Any] = [Glyphs.unicode, Glyphs.unicode.light, Glyphs.unicode.heavy]
-    let builtInGlyphs = sets.flatMap { Mirror(reflecting: $0).children }.compactMap {
+    let extraGlyphs = Array("□⊘▪┆┊▐▀▄▒◇╸╷⠁⣿".unicodeScalars)
+    let glyphSets: [Any] = [Glyphs.unicode, Glyphs.unicode.lightLines, Glyphs.unicode.heavyLines]
+    let builtInGlyphs = glyphSets.flatMap { Mirror(reflecting: $0).children }.compactMap {
       $0.value as? Unicode.Scalar
     }
-    for glyph in builtInGlyphs + others where !textGlyphs.contains(glyph) {
+    for glyph in builtInGlyphs + extraGlyphs where !textGlyphs.contains(glyph) {
       #expect(!svg(buffer([String(Character(glyph))])).contains("<text"), "\(glyph)")
     }
   }
@@ -151,20 +151,20 @@ import Testing
   @Test(arguments: Themes.all.map(\.name))
   func `an SVG uses its theme's colours and is reproducible`(name: String) throws {
     let theme = try #require(Themes.named(name))
-    let picture = buffer(["R1 ● 2/2", "░█▌", "►──◄"], Style(.prepare))
-    #expect(svg(picture, theme: theme) == svg(picture, theme: theme))
+    let screen = buffer(["R1 ● 2/2", "░█▌", "►──◄"], Style(.prepare))
+    #expect(svg(screen, theme: theme) == svg(screen, theme: theme))
     let attributes = theme.attributes(for: Style(.prepare), depth: .indexed256)
     guard case .index(let index) = attributes.foreground else {
       #expect(name == "mono")
       return
     }
-    let digits = String(RGB(paletteIndex: index).packed, radix: 16)
-    #expect(svg(picture, theme: theme).contains("fill=\"#\(digits)\""))
+    let hexColour = String(RGB(paletteIndex: index).packed, radix: 16)
+    #expect(svg(screen, theme: theme).contains("fill=\"#\(hexColour)\""))
   }
 
   @Test func `an empty buffer gives a complete SVG, and no control character reaches the output`() {
     #expect(svg(CellBuffer(size: .zero)).hasSuffix("</svg>\n"))
-    let text = SVG.picture(
+    let text = SVG.render(
       buffer(["x"]), theme: Theme(name: "none"), title: "\u{1b}[31m\u{0}", description: "\u{9b}")
     #expect(text.unicodeScalars.allSatisfy { $0.value >= 32 || $0 == "\n" })
     #expect(!text.unicodeScalars.contains("\u{9b}"))

@@ -14,8 +14,8 @@
       case creation = 4
     }
 
-    private static let setSignal: Int32 = 10  // F_SETSIG
-    private static let notify: Int32 = 1_026  // F_NOTIFY
+    private static let setSignalCommand: Int32 = 10  // F_SETSIG
+    private static let notifyCommand: Int32 = 1_026  // F_NOTIFY
 
     @Test(
       arguments: [
@@ -56,12 +56,12 @@
       process.standardError = FileHandle.nullDevice
       try process.run()
 
-      let directory = open(folder.path, O_RDONLY | O_CLOEXEC)
-      defer { close(directory) }
+      let directoryDescriptor = open(folder.path, O_RDONLY | O_CLOEXEC)
+      defer { close(directoryDescriptor) }
       // Without `F_SETOWN`, the signal would go to the test process.
-      try #require(fcntl(directory, F_SETOWN, process.processIdentifier) == 0)
-      try #require(fcntl(directory, Self.setSignal, SIGTERM) == 0)
-      try #require(fcntl(directory, Self.notify, event.rawValue) == 0)
+      try #require(fcntl(directoryDescriptor, F_SETOWN, process.processIdentifier) == 0)
+      try #require(fcntl(directoryDescriptor, Self.setSignalCommand, SIGTERM) == 0)
+      try #require(fcntl(directoryDescriptor, Self.notifyCommand, event.rawValue) == 0)
 
       try pipe.fileHandleForWriting.write(contentsOf: Data("\n\(input)".utf8))
       try pipe.fileHandleForWriting.close()

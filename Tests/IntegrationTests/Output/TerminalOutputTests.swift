@@ -15,9 +15,9 @@ import Testing
     .flatMap { $0 }.filter { $0 != 0x09 }.compactMap(Unicode.Scalar.init)
 
   /// All the unsafe characters as one string.
-  private static let raw = String(String.UnicodeScalarView(unsafeScalars))
+  private static let unsafeText = String(String.UnicodeScalarView(unsafeScalars))
   /// The unsafe characters, written as the `\u{…}` escapes of the scenario language.
-  private static let escaped = escape(unsafeScalars[...])
+  private static let escapedUnsafeText = escape(unsafeScalars[...])
 
   /// Requests that together contain all the unsafe characters, split among clients because a
   /// request must be short.
@@ -37,7 +37,7 @@ import Testing
 
   /// Writes a scenario whose texts contain all the unsafe characters, and returns its path.
   private func writeUnsafeScenario() throws -> String {
-    let text = "\"\(Self.escaped)\""
+    let text = "\"\(Self.escapedUnsafeText)\""
     return try scratch.file(
       """
       title \(text)
@@ -61,17 +61,17 @@ import Testing
   @Test func `control characters in a scenario's texts are escaped by every command`() throws {
     let program = "'\(Program.path)'"
     let scenarioPath = try writeUnsafeScenario()
-    let failing = try scratch.file(
-      "title \"\(Self.escaped)\"\nrequest alice append x \"\\u{1b}\"\n"
+    let failingPath = try scratch.file(
+      "title \"\(Self.escapedUnsafeText)\"\nrequest alice append x \"\\u{1b}\"\n"
         + "expect alice/1 accepted \"\\u{1b}\\u{202e}\"\n", "wrong.pbft")
-    let other = try scratch.file("world seed=1\nrequest alice append x b\nstep\n", "other.pbft")
+    let otherPath = try scratch.file("world seed=1\nrequest alice append x b\nstep\n", "other.pbft")
     try expectSafeOutput("\(program) run \(scenarioPath)")
     try expectSafeOutput("\(program) run \(scenarioPath) --plain")
-    try expectSafeOutput("\(program) run \(failing)")
+    try expectSafeOutput("\(program) run \(failingPath)")
     try expectSafeOutput(
-      "\(program) diff \(scenarioPath) \(other)", shows: "the cluster settings differ")
+      "\(program) diff \(scenarioPath) \(otherPath)", shows: "the cluster settings differ")
     try expectSafeOutput(
-      "\(program) diff \(scenarioPath) \(failing)", shows: "the cluster settings differ")
+      "\(program) diff \(scenarioPath) \(failingPath)", shows: "the cluster settings differ")
     try expectSafeOutput("\(program) run \(scenarioPath) --trace /dev/stdout", shows: "\\u001b")
     try expectSafeOutput("\(program) shot \(scenarioPath) --page message", shows: "Message")
     try expectSafeOutput("\(program) shot \(scenarioPath) --format svg", shows: "<svg")
@@ -86,8 +86,8 @@ import Testing
 
   @Test func `control characters in file names, file contents and arguments are escaped`() throws {
     let program = "'\(Program.path)'"
-    let name = "\(scratch.path)/\(Self.raw)"
-    try "world seed=1\ncrsh\n".write(toFile: name, atomically: false, encoding: .utf8)
+    let unsafePath = "\(scratch.path)/\(Self.unsafeText)"
+    try "world seed=1\ncrsh\n".write(toFile: unsafePath, atomically: false, encoding: .utf8)
     let header = "{\"format\":\"pbftscope-trace\",\"version\":1,\"program\":\"0.1\"}\n"
     let kind = String(
       String.UnicodeScalarView(Self.unsafeScalars.filter { $0 != "\n" && $0 != "\r" }))
@@ -96,26 +96,28 @@ import Testing
         header + "{\"step\":1,\"t\":0,\"kind\":\"\(kind)\(name)\"}\n",
         "\(name).jsonl")
     }
-    let words = try scratch.file(Self.raw.replacing("\n", with: "") + "\n", "words.pbft")
-    try expectSafeOutput("\(program) run '\(name)'")
-    try expectSafeOutput("\(program) run '\(name)nowhere'")
-    try expectSafeOutput("\(program) '\(name)'")
-    try expectSafeOutput("\(program) run \(words)", shows: "line 1")
+    let unsafeContentPath = try scratch.file(
+      Self.unsafeText.replacing("\n", with: "") + "\n", "words.pbft")
+    try expectSafeOutput("\(program) run '\(unsafePath)'")
+    try expectSafeOutput("\(program) run '\(unsafePath)nowhere'")
+    try expectSafeOutput("\(program) '\(unsafePath)'")
+    try expectSafeOutput("\(program) run \(unsafeContentPath)", shows: "line 1")
     try expectSafeOutput("\(program) diff \(traces[0]) \(traces[1])", shows: "\\u001b")
-    try expectSafeOutput("\(program) rules '\(Self.raw)'", shows: "control character")
+    try expectSafeOutput("\(program) rules '\(Self.unsafeText)'", shows: "control character")
     try expectSafeOutput("\(program) rules 'a\u{202e}b'", shows: "a\\u{202E}b")
     try expectSafeOutput("\(program) --world 'n=\u{2028}'", shows: "\\u{2028}")
-    try expectSafeOutput("\(program) run x '--no\(Self.raw)'")
-    try expectSafeOutput("\(program) shot '\(name)' --size '\(Self.raw)'")
+    try expectSafeOutput("\(program) run x '--no\(Self.unsafeText)'")
+    try expectSafeOutput("\(program) shot '\(unsafePath)' --size '\(Self.unsafeText)'")
     // An error message quotes only the beginning of the offending word.
-    try expectSafeOutput("printf '%s\\n' '\(Self.raw)' | \(program) --plain", shows: "\\u{0001}")
+    try expectSafeOutput(
+      "printf '%s\\n' '\(Self.unsafeText)' | \(program) --plain", shows: "\\u{0001}")
   }
 
   @Test func `a line break in narration is escaped, so it cannot fake an output line`() throws {
-    let forged = "   99     9.999     violated   agreement"
-    let scenarioPath = try scratch.file("say \"a\\n\(forged)\"\nrequest alice get x\n")
+    let fakeOutputLine = "   99     9.999     violated   agreement"
+    let scenarioPath = try scratch.file("say \"a\\n\(fakeOutputLine)\"\nrequest alice get x\n")
     let result = try Program.run("run \(scenarioPath) --plain")
-    #expect(result.output.hasPrefix("# a\\n\(forged)\n"), "\(result.output)")
+    #expect(result.output.hasPrefix("# a\\n\(fakeOutputLine)\n"), "\(result.output)")
   }
 
   @Test func `a word of nearly a million letters gives a short error message`() throws {
@@ -154,9 +156,9 @@ import Testing
       "( '\(Program.path)' run demos/2-primary-crash.pbft --plain | head -n 1 )")
     #expect(result.output.split(separator: "\n").count == 1, "\(result.output)")
     // The output is the same when the program ignores SIGPIPE.
-    let ignored = try Program.shell(
+    let resultIgnoringSIGPIPE = try Program.shell(
       "( trap '' PIPE; '\(Program.path)' run demos/2-primary-crash.pbft --plain | head -n 1 )")
-    #expect(ignored.output == result.output)
+    #expect(resultIgnoringSIGPIPE.output == result.output)
   }
 
   @Test func `writing stdout to a full disk is reported and exits 2`() throws {

@@ -12,8 +12,8 @@ import Testing
     trace = try scratch.text(of: "a.jsonl")
   }
 
-  private func diff(_ other: String) throws -> (status: Int32, output: String) {
-    try Data(other.utf8).write(to: URL(fileURLWithPath: "\(scratch.path)/b.jsonl"))
+  private func diff(_ otherTrace: String) throws -> (status: Int32, output: String) {
+    try Data(otherTrace.utf8).write(to: URL(fileURLWithPath: "\(scratch.path)/b.jsonl"))
     return try Program.run("diff \(scratch.path)/a.jsonl \(scratch.path)/b.jsonl")
   }
 
@@ -30,15 +30,15 @@ import Testing
   @Test func `diff ignores key order, spaces, escapes and number notation in a trace`()
     throws
   {
-    let same = try diff(trace)
-    #expect(same.status == 0 && same.output.hasPrefix("same: "))
+    let identicalResult = try diff(trace)
+    #expect(identicalResult.status == 0 && identicalResult.output.hasPrefix("same: "))
     for variant in [
       try traceWithSortedKeys, trace.replacing("\":", with: "\": "),
       trace.replacing("ice", with: #"\u0069ce"#),
       trace.replacing(#/:([1-9]\d*),/#) { ":\($0.output.1)0.0e-1," },
     ] {
       #expect(variant != trace)
-      #expect(try diff(variant) == same)
+      #expect(try diff(variant) == identicalResult)
     }
   }
 
@@ -48,26 +48,32 @@ import Testing
   }
 
   @Test func `diff reports a changed value in a reformatted trace`() throws {
-    let nested = try diff(traceWithSortedKeys.replacing(#""interval":5"#, with: #""interval":7"#))
-    #expect(nested.status == 1)
+    let nestedValueDiff = try diff(
+      traceWithSortedKeys.replacing(#""interval":5"#, with: #""interval":7"#))
+    #expect(nestedValueDiff.status == 1)
     #expect(
-      nested.output.contains(#/different: values .*"interval":5.* in A, .*"interval":7/#),
-      "\(nested.output)")
-    let type = try diff(trace.replacing(#""seed":"1""#, with: #""seed":1"#))
-    #expect(type.status == 1 && type.output.contains(#"seed "1" in A, 1 in B"#), "\(type.output)")
+      nestedValueDiff.output.contains(#/different: values .*"interval":5.* in A, .*"interval":7/#),
+      "\(nestedValueDiff.output)")
+    let changedTypeDiff = try diff(trace.replacing(#""seed":"1""#, with: #""seed":1"#))
+    #expect(
+      changedTypeDiff.status == 1 && changedTypeDiff.output.contains(#"seed "1" in A, 1 in B"#),
+      "\(changedTypeDiff.output)")
   }
 
   @Test func `a trace with invalid or too deeply nested JSON is rejected with file and line`()
     throws
   {
     let header = trace.prefix { $0 != "\n" } + "\n"
-    let deep = String(repeating: "[", count: 10_000)
+    let openingBrackets = String(repeating: "[", count: 10_000)
     for (text, message) in [
       (
-        header + #"{"step":1,"a":\#(deep)}"#,
+        header + #"{"step":1,"a":\#(openingBrackets)}"#,
         "line 2: this is not a trace line: the nesting exceeds"
       ),
-      (#"{"a":\#(deep)}"#, "line 1: this is not a trace; the nesting exceeds the limit of 64"),
+      (
+        #"{"a":\#(openingBrackets)}"#,
+        "line 1: this is not a trace; the nesting exceeds the limit of 64"
+      ),
       (header + #"{"step":1,"a":tru}"#, "line 2: this is not a trace line: expected a value"),
       (header + #"{"step":1.5}"#, "line 2: this is not a trace line; expected an object with"),
     ] {

@@ -11,16 +11,16 @@ import Testing
   typealias Line = [String: Any]
 
   /// Plays a demo and returns the lines of its JSON trace.
-  private func texts(of demo: String) throws -> [String] {
+  private func traceLines(of demo: String) throws -> [String] {
     var player = ScenarioPlayer(try Scenario(parsing: RepositoryFiles.text(of: demo)))
     try player.play()
-    return Self.texts(of: player.history)
+    return Self.traceLines(of: player.history)
   }
 
   /// Returns the lines of a history's JSON trace.
   ///
   /// If the history has several branches, the trace covers only the current one.
-  private static func texts(of history: History) -> [String] {
+  private static func traceLines(of history: History) -> [String] {
     var replay = Replay(history)
     var texts = [Trace.header(history.world.configuration, program: "test")]
     while let traceEvent = replay.next() { texts.append(Trace.line(traceEvent)) }
@@ -29,14 +29,14 @@ import Testing
 
   /// Returns a history's parsed trace, split into its header and its event lines.
   static func trace(of history: History) throws -> (header: Line, lines: [Line]) {
-    try read(texts(of: history))
+    try parse(traceLines(of: history))
   }
 
   private func trace(of demo: String) throws -> (header: Line, lines: [Line]) {
-    try Self.read(texts(of: demo))
+    try Self.parse(traceLines(of: demo))
   }
 
-  private static func read(_ texts: [String]) throws -> (header: Line, lines: [Line]) {
+  private static func parse(_ texts: [String]) throws -> (header: Line, lines: [Line]) {
     var lines = try texts.map { text in
       try #require(try JSONSerialization.jsonObject(with: Data(text.utf8)) as? Line, "\(text)")
     }
@@ -55,15 +55,16 @@ import Testing
   }
 
   @Test(arguments: try demosOfPBFT())
-  func `the trace contains enough votes for every phase that a replica reaches`(demo: String) throws {
+  func `the trace contains enough votes for every phase that a replica reaches`(demo: String) throws
+  {
     let (header, lines) = try trace(of: demo)
     let f = try #require(header["f"] as? Int)
     let n = try #require(header["n"] as? Int)
-    var votes: [String: Set<String>] = [:]
-    var checked = 0
-    var leaders: [Int: String] = [:]
+    var votersByKey: [String: Set<String>] = [:]
+    var checkedPhaseCount = 0
+    var primaryByView: [Int: String] = [:]
     for line in lines where line["type"] as? String == "NEW-VIEW" {
-      if let view = line["view"] as? Int { leaders[view] = line["author"] as? String }
+      if let view = line["view"] as? Int { primaryByView[view] = line["author"] as? String }
     }
     for line in lines {
       // A vote that a faulty replica withholds still counts in its own log.
@@ -76,26 +77,26 @@ import Testing
         line["signedBy"] as? String == author, line["verdict"] as? String != "refused",
         kind != "send" || owner == author
       {
-        votes[Self.key(type, owner, line), default: []].insert(author)
+        votersByKey[Self.voteKey(type, owner, line), default: []].insert(author)
       }
       guard kind == "phase", let replica = line["replica"] as? String,
         let phase = line["phase"] as? String, let view = line["view"] as? Int
       else { continue }
-      let primary = leaders[view] ?? "R\(view % n)"
+      let primary = primaryByView[view] ?? "R\(view % n)"
       if phase == "prepared" {
-        let prepares = votes[Self.key("PREPARE", replica, line)] ?? []
+        let prepares = votersByKey[Self.voteKey("PREPARE", replica, line)] ?? []
         #expect(prepares.subtracting([primary]).count >= 2 * f, "\(demo): \(line)")
-        checked += 1
+        checkedPhaseCount += 1
       } else if phase == "committed" {
-        let commits = votes[Self.key("COMMIT", replica, line)] ?? []
+        let commits = votersByKey[Self.voteKey("COMMIT", replica, line)] ?? []
         #expect(commits.count >= 2 * f + 1, "\(demo): \(line)")
-        checked += 1
+        checkedPhaseCount += 1
       }
     }
-    #expect(checked >= 6)
+    #expect(checkedPhaseCount >= 6)
   }
 
-  private static func key(_ type: String, _ owner: String, _ line: Line) -> String {
+  private static func voteKey(_ type: String, _ owner: String, _ line: Line) -> String {
     "\(type) \(owner) \(line["view"] ?? "") \(line["sequence"] ?? "") \(line["digest"] ?? "")"
   }
 
@@ -139,19 +140,19 @@ import Testing
     let scratch = try ScratchDirectory()
     let file = try scratch.file("", "trace.jsonl")
     #expect(try Program.run("run \(demo) --trace \(file)").status == 0)
-    let written = try scratch.text(of: "trace.jsonl").split(separator: "\n").dropFirst()
-    #expect(try written.map(String.init) == Array(texts(of: demo).dropFirst()))
+    let writtenLines = try scratch.text(of: "trace.jsonl").split(separator: "\n").dropFirst()
+    #expect(try writtenLines.map(String.init) == Array(traceLines(of: demo).dropFirst()))
   }
 
   @Test func `the trace includes the full certificates of a view change`() throws {
     let (_, lines) = try trace(of: "demos/2-primary-crash.pbft")
     let newView = try #require(
       lines.first { $0["kind"] as? String == "send" && $0["type"] as? String == "NEW-VIEW" })
-    let members = try #require(newView["V"] as? [Line])
-    #expect(members.count == 3)
-    for member in members {
-      #expect(member["signedBy"] as? String == member["author"] as? String)
-      for proof in try #require(member["P"] as? [Line]) {
+    let viewChanges = try #require(newView["V"] as? [Line])
+    #expect(viewChanges.count == 3)
+    for viewChange in viewChanges {
+      #expect(viewChange["signedBy"] as? String == viewChange["author"] as? String)
+      for proof in try #require(viewChange["P"] as? [Line]) {
         let prepares = try #require(proof["prepares"] as? [Line])
         #expect(Set(prepares.compactMap { $0["signedBy"] as? String }).count == 2)
       }

@@ -46,15 +46,15 @@ import Testing
     name: String, expectedTexts: [String], unexpectedText: String
   ) throws {
     var world = try play(name).history.world
-    let waiting = try #require(world.progress().first)
-    let text = world.formatter.sentence(waiting)
+    let waitingRequest = try #require(world.waitingRequests().first)
+    let text = world.formatter.sentence(waitingRequest)
     #expect(
       expectedTexts.allSatisfy { text.contains($0) } && !text.contains(unexpectedText), "\(text)")
-    let remedy = try #require(waiting.reason.remedies.first)
-    #expect(remedy.text.hasPrefix("heal"))
-    _ = try world.perform(remedy)
+    let suggestedCommand = try #require(waitingRequest.reason.remedies.first)
+    #expect(suggestedCommand.text.hasPrefix("heal"))
+    _ = try world.perform(suggestedCommand)
     _ = try world.perform(
-      .runUntil(.accepted(RequestName(waiting.request), result: "a"), within: .seconds(60)))
+      .runUntil(.accepted(RequestName(waitingRequest.request), result: "a"), within: .seconds(60)))
   }
 
   @Test(arguments: [
@@ -88,8 +88,12 @@ import Testing
       "\(screen)")
   }
 
-  private func afterFailover(_ name: String, then more: String = "") throws -> ScenarioPlayer {
-    try play(text: "world protocol=\(name)\ncrash R0\nrequest alice append x a\nrun 10s\n" + more)
+  private func afterFailover(_ protocolName: String, then extraLines: String = "") throws
+    -> ScenarioPlayer
+  {
+    try play(
+      text: "world protocol=\(protocolName)\ncrash R0\nrequest alice append x a\nrun 10s\n"
+        + extraLines)
   }
 
   @Test func `a VR lesson can ask for a replica's view`() throws {
@@ -106,9 +110,9 @@ import Testing
     ("paxos", "1.1", "leader", .accepted, "2"),
   ])
   func `lesson answers and watched values are computed correctly in every protocol`(
-    name: String, view: String, role: String, vote: Message.Kind, votes: String
+    protocolName: String, view: String, role: String, voteKind: Message.Kind, voteCountText: String
   ) throws {
-    let history = try afterFailover(name, then: "watch R1 view\n").history
+    let history = try afterFailover(protocolName, then: "watch R1 view\n").history
     let (r1, n1) = (ReplicaID(1), SequenceNumber(1))
     let watchExpressions = [
       WatchExpression.Quantity.view, .status, .executed, .phase(n1), .value(key: "x"),
@@ -116,11 +120,12 @@ import Testing
       AnswerExpression.watchExpression(WatchExpression(r1, $0))
     }
     let answers = try
-      (watchExpressions + [.digest(r1, n1), .votes(r1, vote, n1), .missingVotes(r1, vote, n1)]).map
-    {
-      try $0.value(in: history.world)
-    }
-    #expect(answers.map(\.text) == [view, role, "1", "executed", "a", "A", votes, "0"])
+      (watchExpressions + [
+        .digest(r1, n1), .votes(r1, voteKind, n1), .missingVotes(r1, voteKind, n1),
+      ]).map {
+        try $0.value(in: history.world)
+      }
+    #expect(answers.map(\.text) == [view, role, "1", "executed", "a", "A", voteCountText, "0"])
     #expect(try AnswerValue(parsing: view, as: .number, in: Vocabulary()) == answers[0])
     var watchHistory = WatchHistory(history.watchExpressions)
     watchHistory.follow(history)
@@ -131,11 +136,14 @@ import Testing
   func `two history branches can be compared in every protocol`(name: String) throws {
     let history = try afterFailover(name, then: "goto 0\nrequest bob append x b\nrun 2s\n").history
     let (left, right) = Comparison.moments(history, branches: 0, 1, after: nil)
-    let sides = Comparison(history, left, right).replicas
-    try #require(sides.count == history.world.machines.count)
-    #expect(sides[1].left.isLeader && sides[0].right.isLeader)
-    #expect([sides[1].left, sides[1].right].flatMap(\.values).map(\.value) == ["a", "b"])
-    #expect(sides[1].left.slots.map(\.phase) == [name == "paxos" ? .chosen : .committed])
+    let replicaComparisons = Comparison(history, left, right).replicas
+    try #require(replicaComparisons.count == history.world.machines.count)
+    #expect(replicaComparisons[1].left.isLeader && replicaComparisons[0].right.isLeader)
+    #expect(
+      [replicaComparisons[1].left, replicaComparisons[1].right].flatMap(\.storeEntries).map(\.value)
+        == ["a", "b"])
+    #expect(
+      replicaComparisons[1].left.slots.map(\.phase) == [name == "paxos" ? .chosen : .committed])
   }
 
   @Test(arguments: ["R1 h", "R1 H", "R1 O", "R1 has COMMIT 1", "R2 lacks PREPARE-OK 1"])

@@ -11,9 +11,9 @@ import Testing
   @Test func `the scenarios make every protocol rule's check both pass and fail`() {
     let coverage = ScenarioCorpus.all.coverage
     for rule in Rule.allCases {
-      let (accepted, heldBack) = coverage[rule]
-      if accepted == 0 { Issue.record("\(rule.name) has accepted nothing") }
-      if heldBack == 0 { Issue.record("\(rule.name) has held nothing back") }
+      let (acceptedCount, heldBackCount) = coverage[rule]
+      if acceptedCount == 0 { Issue.record("\(rule.name) has accepted nothing") }
+      if heldBackCount == 0 { Issue.record("\(rule.name) has held nothing back") }
     }
   }
 
@@ -28,8 +28,8 @@ import Testing
       Issue.record("\(rule.name) declares \(rule.quantities), and carries \(values)")
     }
     for rule in Rule.allCases {
-      let unused = Set(rule.quantities).subtracting(reportedQuantities[rule])
-      #expect(unused.isEmpty, "\(rule.name)")
+      let unreportedQuantities = Set(rule.quantities).subtracting(reportedQuantities[rule])
+      #expect(unreportedQuantities.isEmpty, "\(rule.name)")
     }
   }
 

@@ -12,21 +12,23 @@ import Testing
 
   @Test(arguments: try #require(scenarioFiles), [false, true])
   func `a scenario gives the same events and results with or without a history`(
-    file: String, withRules: Bool
+    file: String, enablesAllRules: Bool
   ) throws {
     var scenario = try Scenario(parsing: RepositoryFiles.text(of: file))
     scenario.configuration.scheme = .ideal
     var eventsPerRun: [[TraceEvent]] = []
     var players: [ScenarioPlayer] = []
     for keepsPast in [true, false] {
-      var player = ScenarioPlayer(scenario, isControlRun: withRules, keepingPast: keepsPast)
+      var player = ScenarioPlayer(scenario, isControlRun: enablesAllRules, keepingPast: keepsPast)
       var traceEvents: [TraceEvent] = []
       try player.play { traceEvents += $1 }
       eventsPerRun.append(traceEvents)
       players.append(player)
     }
     #expect(eventsPerRun[0] == eventsPerRun[1])
-    #expect(players[0].outcomes == players[1].outcomes && players[0].skipped == players[1].skipped)
+    #expect(
+      players[0].outcomes == players[1].outcomes
+        && players[0].skippedCommands == players[1].skippedCommands)
     #expect(players[0].history.step == players[1].history.step)
     #expect(players[1].history.keepsPast == scenario.needsHistory)
   }

@@ -9,27 +9,27 @@ import Testing
 /// The displayed text must not contradict itself or the cluster's state, whichever rule is
 /// disabled.
 @Suite struct `Consistency of displayed text with the cluster's state` {
-  static let parts = 4
+  static let shardCount = 4
   /// Only one in `stride` combinations of scenario and rule is tested, because testing all of them
   /// takes too long.
   ///
   /// `PBFT_SEED` selects other combinations; the seeds 0 to 15 together cover them all.
   static let stride = 16
-  static let offset = Int(Seeds.fromEnvironment ?? 0)
+  static let sampleOffset = Int(Seeds.fromEnvironment ?? 0)
 
   /// Runs each scenario several times, each time disabling one more rule than the scenario itself
   /// does.
-  @Test(arguments: 0..<parts)
+  @Test(arguments: 0..<shardCount)
   func `displayed text matches the cluster's state in any scenario with any rule disabled`(
-    part: Int
+    shard: Int
   ) throws {
-    var (formulas, timers) = (0, 0)
+    var (formulaLineCount, timerLineCount) = (0, 0)
     var problems: [String] = []
     for (index, path) in (try RepositoryFiles.demos() + RepositoryFiles.ruleDemos()).enumerated()
-    where index % Self.parts == part {
+    where index % Self.shardCount == shard {
       let scenario = try Scenario(parsing: RepositoryFiles.text(of: path))
       for rule in Rule.allCases
-      where (Int(rule.rawValue) + index + Self.offset) % Self.stride == 0
+      where (Int(rule.rawValue) + index + Self.sampleOffset) % Self.stride == 0
         && rule.reasonCannotBeDisabled == nil
       {
         var configuration = scenario.configuration
@@ -38,15 +38,17 @@ import Testing
         var output = RenderedOutput(History(configuration))
         let commands = scenario.commands
         // Check the output after two of the scenario's commands, chosen differently for each rule.
-        let stops = [0, 1].map {
+        let checkedCommandIndices = [0, 1].map {
           (Int(rule.rawValue) / 2 + $0 * commands.count / 2) % commands.count
         }
-        for (commandIndex, command) in commands.prefix((stops.max() ?? 0) + 1).enumerated() {
+        for (commandIndex, command) in commands.prefix((checkedCommandIndices.max() ?? 0) + 1)
+          .enumerated()
+        {
           _ = try? output.history.perform(command)
-          guard stops.contains(commandIndex) else { continue }
+          guard checkedCommandIndices.contains(commandIndex) else { continue }
           let lines = output.lines
-          formulas += lines.count { $0.contains("f + 1 = ") }
-          timers += lines.count { $0.contains("timer off") }
+          formulaLineCount += lines.count { $0.contains("f + 1 = ") }
+          timerLineCount += lines.count { $0.contains("timer off") }
           let checker = ConsistencyCheck(output.history.world)
           for line in lines {
             for problem in checker.problems(in: line) {
@@ -57,7 +59,7 @@ import Testing
         }
       }
     }
-    #expect(formulas > 100 && timers > 100)
+    #expect(formulaLineCount > 100 && timerLineCount > 100)
     #expect(
       problems.isEmpty, "\(problems.count) wrong:\n\(problems.prefix(12).joined(separator: "\n"))")
   }
@@ -72,14 +74,14 @@ private struct RenderedOutput {
   var lines: [String] {
     var model = Model(history: history)
     var lines: [String] = []
-    for word in ["view-change", "replicas", "where", "why", "page view-change 160x45"] {
-      _ = model.handleLine(word) { lines.append($0) }
+    for command in ["view-change", "replicas", "where", "why", "page view-change 160x45"] {
+      _ = model.handleLine(command) { lines.append($0) }
     }
     let n = history.world.replicas.map(\.lastExecuted.number).max() ?? 0
     _ = model.handleLine("quorums \(n + 1)") { lines.append($0) }
     for traceEvent in history.recentEvents.last ?? [] {
       lines.append(
-        EventFormatter(digests: history.world.requestLabels, cluster: history.world.cluster)
+        EventFormatter(labelledDigests: history.world.requestLabels, cluster: history.world.cluster)
           .sentence(
             traceEvent))
     }
@@ -93,12 +95,13 @@ private struct ConsistencyCheck {
   private let f: Int
 
   // The regexes are built once for all lines, because compiling one takes longer than matching it.
-  private let formula = #/(2f ?\+ ?1|f ?\+ ?1|2f) ?= ?(\d+)/#
-  private let noTimer = #/^[ ›>]*(R\d+)\b.*\b(?:timer off|no view-change timer is running)\b/#
-  private let stoppedTimer = #/(R\d+)'s view-change timer is not running/#
-  private let noRequestWaiting = #/no request is waiting/#
-  private let ruleOff = #/([a-z]+(?:-[a-z]+)*) is disabled\b/#
-  private let viewChangeTally = #/^(R\d+)\b.*\bhas (\d+) of \d+ VIEW-CHANGEs/#
+  private let formulaPattern = #/(2f ?\+ ?1|f ?\+ ?1|2f) ?= ?(\d+)/#
+  private let noTimerPattern =
+    #/^[ ›>]*(R\d+)\b.*\b(?:timer off|no view-change timer is running)\b/#
+  private let stoppedTimerPattern = #/(R\d+)'s view-change timer is not running/#
+  private let noRequestWaitingPattern = #/no request is waiting/#
+  private let disabledRulePattern = #/([a-z]+(?:-[a-z]+)*) is disabled\b/#
+  private let viewChangeTallyPattern = #/^(R\d+)\b.*\bhas (\d+) of \d+ VIEW-CHANGEs/#
 
   init(_ world: World) {
     self.world = world
@@ -115,7 +118,7 @@ private struct ConsistencyCheck {
   /// whichever rules are disabled.
   private func formulaProblems(_ line: String) -> [String] {
     guard line.contains("=") else { return [] }
-    return line.matches(of: formula).compactMap { match in
+    return line.matches(of: formulaPattern).compactMap { match in
       let formula = match.output.1.filter { $0 != " " }
       let expected = ["2f+1": 2 * f + 1, "f+1": f + 1, "2f": 2 * f][formula]
       return Int(match.output.2) == expected ? nil : "\(match.output.0) in a cluster of f = \(f)"
@@ -125,7 +128,7 @@ private struct ConsistencyCheck {
   /// Checks a line's claims that a replica has no view-change timer running or no request waiting.
   private func timerProblems(_ line: String) -> [String] {
     guard line.contains("timer"),
-      let match = line.firstMatch(of: noTimer) ?? line.firstMatch(of: stoppedTimer),
+      let match = line.firstMatch(of: noTimerPattern) ?? line.firstMatch(of: stoppedTimerPattern),
       let replica = world.replicas.first(where: { $0.id.description == match.output.1 })
     else { return [] }
     var problems: [String] = []
@@ -137,9 +140,10 @@ private struct ConsistencyCheck {
       problems.append("\(replica.id)'s view-change timer runs")
     }
     let isAboutOneReplica =
-      line.matches(of: noRequestWaiting).count == 1 && line.matches(of: stoppedTimer).count <= 1
-    if isAboutOneReplica, !replica.waiting.isEmpty, line.contains("no request is waiting") {
-      problems.append("\(replica.id) holds \(replica.waiting.map(\.request))")
+      line.matches(of: noRequestWaitingPattern).count == 1
+      && line.matches(of: stoppedTimerPattern).count <= 1
+    if isAboutOneReplica, !replica.waitingRequests.isEmpty, line.contains("no request is waiting") {
+      problems.append("\(replica.id) holds \(replica.waitingRequests.map(\.request))")
     }
     return problems
   }
@@ -148,7 +152,7 @@ private struct ConsistencyCheck {
   /// of a disabled rule.
   private func disabledRuleProblems(_ line: String) -> [String] {
     var problems: [String] = []
-    for match in line.contains(" is disabled") ? line.matches(of: ruleOff) : [] {
+    for match in line.contains(" is disabled") ? line.matches(of: disabledRulePattern) : [] {
       guard let rule = Rule(name: String(match.output.1)) else { continue }
       if !world.rulesOff.contains(rule) { problems.append("\(rule.name) is on") }
     }
@@ -163,8 +167,8 @@ private struct ConsistencyCheck {
       (.proofsInViewChange, ["its prepared certificates above h"]),
       (.active, ["The backup stops accepting"]),
     ]
-    for (rule, words) in phrasesByRule where world.rulesOff.contains(rule) {
-      for phrase in words where line.contains(phrase) {
+    for (rule, phrases) in phrasesByRule where world.rulesOff.contains(rule) {
+      for phrase in phrases where line.contains(phrase) {
         problems.append("\(rule.name) is off")
       }
     }
@@ -173,7 +177,7 @@ private struct ConsistencyCheck {
 
   /// Checks that a displayed count of VIEW-CHANGEs equals the number that the replica holds.
   private func viewChangeProblems(_ line: String) -> [String] {
-    guard line.hasPrefix("R"), let match = line.firstMatch(of: viewChangeTally),
+    guard line.hasPrefix("R"), let match = line.firstMatch(of: viewChangeTallyPattern),
       line.contains("VIEW-CHANGEs and waits")
         || line.hasPrefix("\(match.output.1) has \(match.output.2) of "),
       let replica = world.replicas.first(where: { $0.id.description == match.output.1 })
@@ -181,10 +185,10 @@ private struct ConsistencyCheck {
     // The new primary counts only VIEW-CHANGEs for its own view; a backup also counts those for
     // higher views (§4.5.2).
     let isLeader = replica.isPrimary
-    let senders = replica.viewChanges.filter {
+    let countedViewChanges = replica.viewChanges.filter {
       isLeader ? $0.view == replica.view : $0.view >= replica.view
     }
-    let senderCount = Set(senders.map(\.replica)).count
+    let senderCount = Set(countedViewChanges.map(\.replica)).count
     return Int(match.output.2) == senderCount ? [] : ["\(replica.id) holds \(senderCount)"]
   }
 }

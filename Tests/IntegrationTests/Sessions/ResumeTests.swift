@@ -30,14 +30,14 @@ import Testing
   @Test func `resume picks the newest complete autosave file and skips truncated ones`()
     throws
   {
-    let older = try writeJournal(1, scenario + heading + "crash R1\n")
+    let olderPath = try writeJournal(1, scenario + heading + "crash R1\n")
     let truncatedJournals = [
       "", "world se", scenario, scenario + heading.dropLast(), scenario + "sess", "\0\0\0\0",
     ]
     for (index, text) in truncatedJournals.enumerated() { _ = try writeJournal(2 + index, text) }
     let result = try resume()
     #expect(result.output.contains("the screen needs a terminal"), "\(result.output)")
-    #expect(result.output.contains("`pbftscope run \(older) --plain`"), "\(result.output)")
+    #expect(result.output.contains("`pbftscope run \(olderPath) --plain`"), "\(result.output)")
     // A file without a session heading must not be appended to, because the additions could never
     // be read back.
     for (index, text) in truncatedJournals.enumerated() where !text.isEmpty {
@@ -47,13 +47,16 @@ import Testing
       #expect(result.output.contains("this file holds no session to resume"), "\(result.output)")
       #expect(try String(contentsOfFile: path, encoding: .utf8) == text)
     }
-    try FileManager.default.removeItem(atPath: older)
-    let none = try resume()
-    #expect(none.status == 2)
-    #expect(none.output.hasPrefix("pbftscope: there is nothing to resume in "), "\(none.output)")
+    try FileManager.default.removeItem(atPath: olderPath)
+    let emptyResult = try resume()
+    #expect(emptyResult.status == 2)
+    #expect(
+      emptyResult.output.hasPrefix("pbftscope: there is nothing to resume in "),
+      "\(emptyResult.output)")
   }
 
-  @Test func `an autosave file with an incomplete session heading is rejected and left unchanged`() throws
+  @Test func `an autosave file with an incomplete session heading is rejected and left unchanged`()
+    throws
   {
     let text = scenario + "session 1\n"
     let path = try writeJournal(1, text)
@@ -72,31 +75,32 @@ import Testing
   func `if the newest autosave file is invalid, resume suggests the last valid one`(
     text: String
   ) throws {
-    let older = try writeJournal(1, Self.validSession)
-    let unparsable = try writeJournal(2, "crsh R1\nsession 1 \"0.1\"\ncrash R1\n")
-    let newest = try writeJournal(3, text)
+    let olderPath = try writeJournal(1, Self.validSession)
+    let unparsablePath = try writeJournal(2, "crsh R1\nsession 1 \"0.1\"\ncrash R1\n")
+    let newestPath = try writeJournal(3, text)
     let result = try resume()
     #expect(result.status == 2)
-    #expect(result.output.hasPrefix("pbftscope: \(newest): line "), "\(result.output)")
+    #expect(result.output.hasPrefix("pbftscope: \(newestPath): line "), "\(result.output)")
     #expect(result.output.split(separator: "\n").count == 1, "\(result.output)")
-    let offer = result.output.firstMatch(
+    let suggestionMatch = result.output.firstMatch(
       of: #/resume the previous session with `pbftscope (resume \S+)`\n$/#)
-    #expect(offer.map { String($0.output.1) } == "resume \(older)", "\(result.output)")
-    let resumed = try resume("\(older) --plain")
     #expect(
-      resumed.status == 0 && resumed.output.contains("resumed the last session"),
-      "\(resumed.output)")
+      suggestionMatch.map { String($0.output.1) } == "resume \(olderPath)", "\(result.output)")
+    let resumeResult = try resume("\(olderPath) --plain")
+    #expect(
+      resumeResult.status == 0 && resumeResult.output.contains("resumed the last session"),
+      "\(resumeResult.output)")
     _ = try writeJournal(1, "")
     #expect(try resume().output.contains("there is no other session to resume in"))
-    #expect(try String(contentsOfFile: unparsable, encoding: .utf8).hasPrefix("crsh"))
+    #expect(try String(contentsOfFile: unparsablePath, encoding: .utf8).hasPrefix("crsh"))
   }
 
   @Test func `resume --list marks unreadable, empty and oversized autosave files`() throws {
     _ = try writeJournal(1, "title \"Mine\"\n" + Self.validSession + "state 1 ~0123456789abcdef\n")
     _ = try writeJournal(2, "crsh R1\nsession 1 \"0.1\"\ncrash R1\n")
     _ = try writeJournal(3, scenario)
-    let long = try writeJournal(4, Self.validSession)
-    try #require(truncate(long, 300_000_000) == 0)
+    let oversizedPath = try writeJournal(4, Self.validSession)
+    try #require(truncate(oversizedPath, 300_000_000) == 0)
     let lines = try resume("--list").output.split(separator: "\n")
     #expect(lines.count == 4)
     #expect(lines[0].contains("  unreadable: longer than 64 MB  "), "\(lines[0])")
@@ -115,8 +119,10 @@ import Testing
     try FileManager.default.createSymbolicLink(atPath: link, withDestinationPath: linkTarget)
     #expect(try resume("--plain").output.contains("there is nothing to resume"))
     #expect(try scratch.text(of: "mine.pbft") == Self.validSession + "crash R")
-    let named = try resume("\(link) --plain")
-    #expect(named.output.contains("ignored the last line, `crash R`"), "\(named.output)")
+    let explicitResult = try resume("\(link) --plain")
+    #expect(
+      explicitResult.output.contains("ignored the last line, `crash R`"), "\(explicitResult.output)"
+    )
     #expect(try scratch.text(of: "mine.pbft") == Self.validSession + "crash R")
   }
 

@@ -13,7 +13,7 @@ import Testing
 
   /// Returns the lines of a session with one request and two branches: R0 crashes on one, and R1 on
   /// the other.
-  private static func session() throws -> [String] {
+  private static func sessionLines() throws -> [String] {
     var history = History(Configuration())
     try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))
     try history.perform(TimeCommand.forward(8))
@@ -29,17 +29,18 @@ import Testing
 
   /// A way to damage a session file.
   enum Damage: CaseIterable {
-    case version, unknownWord, impossibleCommand, wrongHash, malformedHash, invalidScenario
+    case unsupportedVersion, unknownWord, impossibleCommand, wrongHash, malformedHash,
+      invalidScenario
 
     /// Damages the lines, and returns the line number and the words that the error message must
     /// contain.
     func apply(to lines: inout [String]) throws -> (line: Int, words: String) {
-      func lineIndex(_ start: String) throws -> Int {
-        try #require(lines.firstIndex { $0.hasPrefix(start) })
+      func lineIndex(_ prefix: String) throws -> Int {
+        try #require(lines.firstIndex { $0.hasPrefix(prefix) })
       }
       let index: Int
       switch self {
-      case .version:
+      case .unsupportedVersion:
         index = try lineIndex("session 2")
         lines[index].replace("session 2", with: "session 3")
         return (index + 1, "this session has format version 3; this program reads versions 1 to 2")
@@ -72,7 +73,7 @@ import Testing
   func `the error for a damaged session says how to load the part before the damage`(
     damage: Damage
   ) throws {
-    var lines = try Self.session()
+    var lines = try Self.sessionLines()
     let (line, words) = try damage.apply(to: &lines)
     let text = lines.joined(separator: "\n") + "\n"
     let path = try scratch.file(text, "session.pbft")
@@ -90,23 +91,23 @@ import Testing
       }
       #expect(result.output.contains("can be loaded"), "\(context)")
       #expect(result.output.contains(": `pbftscope \(path) --to-line "), "\(context)")
-      if damage != .version { #expect(result.output.contains(", step "), "\(context)") }
+      if damage != .unsupportedVersion { #expect(result.output.contains(", step "), "\(context)") }
     }
     #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == Data(text.utf8))
 
     // Loading up to the suggested line succeeds. The program then fails only because it has no
     // terminal.
     if damage == .invalidScenario { return }
-    let offer = try Program.run(path).output.firstMatch(of: #/--to-line (\d+)`/#)
-    let suggestedLine = try #require(offer?.output.1)
+    let suggestionMatch = try Program.run(path).output.firstMatch(of: #/--to-line (\d+)`/#)
+    let suggestedLine = try #require(suggestionMatch?.output.1)
     let suggestedRun = try Program.run("\(path) --to-line \(suggestedLine)")
     #expect(suggestedRun.output.contains("the screen needs a terminal"), "\(suggestedRun.output)")
     #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == Data(text.utf8))
   }
 
   @Test func `a session file truncated anywhere after its heading can be resumed`() throws {
-    let sessionBytes = Array((try Self.session().joined(separator: "\n") + "\n").utf8)
-    let heading = try #require(
+    let sessionBytes = Array((try Self.sessionLines().joined(separator: "\n") + "\n").utf8)
+    let headingRange = try #require(
       sessionBytes.firstRange(of: Array("engine \(engineRevision)\n".utf8)))
     for count in stride(from: 0, to: sessionBytes.count, by: 11) {
       let path = "\(scratch.path)/torn.pbft"
@@ -117,7 +118,7 @@ import Testing
       #expect(result.status == 2, "\(context)")
       #expect(result.output.split(separator: "\n").count == 1, "\(context)")
       let isResumable = result.output.contains("the screen needs a terminal")
-      #expect(isResumable == (count >= heading.upperBound), "\(context)")
+      #expect(isResumable == (count >= headingRange.upperBound), "\(context)")
       // Without a terminal, the program leaves the file unchanged.
       #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == truncated, "\(context)")
     }
@@ -126,7 +127,7 @@ import Testing
   @Test func `a session with random byte damage is loaded or rejected with a one-line error`()
     throws
   {
-    let sessionBytes = Array((try Self.session().joined(separator: "\n") + "\n").utf8)
+    let sessionBytes = Array((try Self.sessionLines().joined(separator: "\n") + "\n").utf8)
     for seed in UInt64(1)...40 {
       var random = SplitMix64(seed)
       var bytes = sessionBytes
@@ -152,7 +153,8 @@ import Testing
   }
 
   @Test func `the run command replays a session and checks its hashes`() throws {
-    let path = try scratch.file(try Self.session().joined(separator: "\n") + "\n", "session.pbft")
+    let path = try scratch.file(
+      try Self.sessionLines().joined(separator: "\n") + "\n", "session.pbft")
     let result = try Program.run("run \(path)")
     #expect(result.status == 0, "\(result.output)")
     #expect(result.output.hasPrefix("A session: "), "\(result.output)")
@@ -160,7 +162,7 @@ import Testing
   }
 
   @Test func `diff reports branches that only one of two sessions has`() throws {
-    var lines = try Self.session()
+    var lines = try Self.sessionLines()
     let pathA = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
     lines.append("name other")
     let pathB = try scratch.file(lines.joined(separator: "\n") + "\n", "other.pbft")
@@ -175,16 +177,16 @@ import Testing
   @Test func `diff reports a difference in a branch other than the current one`()
     throws
   {
-    let lines = try Self.session()
+    let lines = try Self.sessionLines()
     let pathA = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
     let returnToMain = ["goto 9 of main", "step 6"]
     let extendOtherBranch = ["goto crash-R1", "step 2"] + returnToMain
     let pathB = try scratch.file(
       (lines + extendOtherBranch).joined(separator: "\n") + "\n", "other.pbft")
-    let endingOnMain = try scratch.file(
+    let pathEndingOnMain = try scratch.file(
       (lines + returnToMain).joined(separator: "\n") + "\n", "main.pbft")
-    #expect(try Program.run("diff \(endingOnMain) \(endingOnMain)").status == 0)
-    let result = try Program.run("diff \(endingOnMain) \(pathB)")
+    #expect(try Program.run("diff \(pathEndingOnMain) \(pathEndingOnMain)").status == 0)
+    let result = try Program.run("diff \(pathEndingOnMain) \(pathB)")
     #expect(result.status == 1)
     #expect(
       result.output.contains(
@@ -194,7 +196,7 @@ import Testing
   }
 
   @Test func `diff rejects a session whose hash check fails`() throws {
-    var lines = try Self.session()
+    var lines = try Self.sessionLines()
     let pathA = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
     let (line, _) = try Damage.wrongHash.apply(to: &lines)
     let pathB = try scratch.file(lines.joined(separator: "\n") + "\n", "other.pbft")
@@ -207,7 +209,7 @@ import Testing
   }
 
   @Test func `a last line that may be truncated is ignored with a warning`() throws {
-    let lines = try Self.session()
+    let lines = try Self.sessionLines()
     let index = try #require(lines.firstIndex { $0.wholeMatch(of: #/step \d+/#) != nil })
     let path = try scratch.file(lines[...index].joined(separator: "\n"), "torn.pbft")
     for arguments in ["run \(path)", "diff \(path) \(path)"] {
@@ -242,28 +244,28 @@ import Testing
           == "pbftscope: --history-limit \(limit): expected a number of steps from 1 to 1000000000\n"
       )
     }
-    let nonNumeric = try Program.run("\(arguments) --history-limit many")
-    #expect(nonNumeric.status == 64)
-    #expect(nonNumeric.output.contains("'many'"), "\(nonNumeric.output)")
+    let nonNumericResult = try Program.run("\(arguments) --history-limit many")
+    #expect(nonNumericResult.status == 64)
+    #expect(nonNumericResult.output.contains("'many'"), "\(nonNumericResult.output)")
   }
 
   @Test func `reaching the history limit is reported with the option that raises it`() throws {
     let scenarioPath = try scratch.file("request alice get x\nrun 1s\nrun 1s\nback\n")
-    let enough = try Program.run("run \(scenarioPath) --history-limit 1000")
-    #expect(enough.status == 0, "\(enough.output)")
+    let highLimitResult = try Program.run("run \(scenarioPath) --history-limit 1000")
+    #expect(highLimitResult.status == 0, "\(highLimitResult.output)")
     let result = try Program.run("run \(scenarioPath) --history-limit 7")
     #expect(result.status == 2)
     #expect(
       result.output.contains(
         "line 2, column 1: `run 1s`: the history has reached its limit of 7 steps"))
     #expect(result.output.contains("--history-limit"))
-    let compared = try Program.run("diff \(scenarioPath) \(scenarioPath) --history-limit 7")
-    #expect(compared.output.contains("its limit of 7 steps"), "\(compared.output)")
+    let diffResult = try Program.run("diff \(scenarioPath) \(scenarioPath) --history-limit 7")
+    #expect(diffResult.output.contains("its limit of 7 steps"), "\(diffResult.output)")
     #expect(
       try Program.run("diff \(scenarioPath) \(scenarioPath) --history-limit 1000").status == 0)
     // A scenario that never goes back in time keeps no history, so the limit does not apply.
-    let forwardOnly = try scratch.file("request alice get x\nrun 1s\nrun 1s\n")
-    #expect(try Program.run("run \(forwardOnly) --history-limit 7").status == 0)
+    let forwardOnlyPath = try scratch.file("request alice get x\nrun 1s\nrun 1s\n")
+    #expect(try Program.run("run \(forwardOnlyPath) --history-limit 7").status == 0)
   }
 
   @Test func `resume rejects a path that is not a session and does not modify it`() throws {
@@ -281,7 +283,8 @@ import Testing
   }
 
   @Test func `the --without option is rejected for a saved session`() throws {
-    let path = try scratch.file(try Self.session().joined(separator: "\n") + "\n", "session.pbft")
+    let path = try scratch.file(
+      try Self.sessionLines().joined(separator: "\n") + "\n", "session.pbft")
     let result = try Program.run("\(path) --without join")
     #expect(result.status == 2)
     #expect(result.output.contains("is a saved session"), "\(result.output)")

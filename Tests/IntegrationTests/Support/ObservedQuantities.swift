@@ -16,7 +16,7 @@ struct ObservedQuantities: Sendable {
   }
 
   mutating func record(_ result: RuleResult) {
-    let names = result.values.all.map(\.name)
+    let names = result.values.namedNumbers.map(\.name)
     quantities[result.rule, default: []].formUnion(names)
     if result.rule.quantities.filter(names.contains) != names {
       mismatches[result.rule] = result.values

@@ -30,21 +30,22 @@ enum RepositoryFiles {
 
   /// Returns the dependencies that Package.swift declares for each target.
   static func declaredDependencies() throws -> [String: Set<String>] {
-    let names = ["argumentParser": "ArgumentParser"]
-    var declared: [String: Set<String>] = [:]
+    let moduleByVariableName = ["argumentParser": "ArgumentParser"]
+    var dependenciesByTarget: [String: Set<String>] = [:]
     let text = try text(of: "Package.swift")
     let pattern =
       #/\.(?:target|executableTarget|testTarget)\(\s*name: "(\w+)"(?:,\s*dependencies: \[([^\]]*)\])?/#
     for match in text.matches(of: pattern) {
       let list = match.output.2 ?? ""
-      declared[String(match.output.1)] = Set(
+      dependenciesByTarget[String(match.output.1)] = Set(
         list.split(separator: ",").compactMap { item in
           let word = item.trimmingCharacters(in: .whitespacesAndNewlines)
           if word.isEmpty { return nil }
-          return names[word] ?? word.trimmingCharacters(in: CharacterSet(charactersIn: "\""))
+          return moduleByVariableName[word]
+            ?? word.trimmingCharacters(in: CharacterSet(charactersIn: "\""))
         })
     }
-    return declared
+    return dependenciesByTarget
   }
 
   /// Returns the paths of the README and the manual's pages, relative to the repository root.

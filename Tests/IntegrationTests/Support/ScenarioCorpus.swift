@@ -26,8 +26,12 @@ enum ScenarioCorpus {
     let crashTolerantScenarios = try RepositoryFiles.entryNames(in: "\(folder)/CrashTolerant").map {
       "CrashTolerant/\($0)"
     }
-    let combined = try RepositoryFiles.entryNames(in: "\(folder)/Combined").map { "Combined/\($0)" }
-    return try (pbftScenarios + crashTolerantScenarios + combined).map { "\(folder)/\($0)" }
+    let combinedScenarios = try RepositoryFiles.entryNames(in: "\(folder)/Combined").map {
+      "Combined/\($0)"
+    }
+    return try (pbftScenarios + crashTolerantScenarios + combinedScenarios).map {
+      "\(folder)/\($0)"
+    }
       + RepositoryFiles.demos()
   }
 
@@ -61,7 +65,7 @@ enum ScenarioCorpus {
       var traceEvents: [TraceEvent] = []
       try player.play { traceEvents += $1 }
       record(traceEvents, in: player.history.world, &results)
-      for mirroredSimulation in player.mirrors {
+      for mirroredSimulation in player.comparedSimulations {
         var mirrorEvents: [TraceEvent] = []
         mirroredSimulation.history.visit(1...max(1, mirroredSimulation.history.end)) {
           mirrorEvents += $0
@@ -99,8 +103,8 @@ enum ScenarioCorpus {
           _ = try? world.perform(.run(.milliseconds(100)))
           recordWaitReasons(world, &results)
         }
-        let rest = Duration(microseconds: end.microseconds - world.now.microseconds)
-        _ = try? world.perform(.run(rest))
+        let remainingTime = Duration(microseconds: end.microseconds - world.now.microseconds)
+        _ = try? world.perform(.run(remainingTime))
         recordWaitReasons(world, &results)
       } else {
         _ = try? world.perform(command)
@@ -112,7 +116,9 @@ enum ScenarioCorpus {
   private static func recordWaitReasons(_ world: World, _ results: inout Results) {
     guard let replicationProtocol = world.protocol else { return }
     let formatter = EventFormatter(world)
-    for waiting in world.progress() { results.examples.record(waiting.reason, formatter) }
+    for waitingRequest in world.waitingRequests() {
+      results.examples.record(waitingRequest.reason, formatter)
+    }
     for replica in world.machines {
       for n in 1...3 {
         for milestone in [Milestone.all(in: replicationProtocol)[0], .executed] {

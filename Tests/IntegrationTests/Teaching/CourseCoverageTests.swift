@@ -30,10 +30,12 @@ import TmuxSupport
     #expect(
       lessons.map { Self.lessonNumber($0.name) } == Array(1...lessons.count) && lessons.count >= 21)
     for (name, scenario) in lessons {
-      let about = scenario.metadata
-      #expect(about.audience != nil && about.minutes != nil && !about.sections.isEmpty, "\(name)")
-      #expect(!about.topics.isEmpty && scenario.questions.count >= 2, "\(name)")
-      for prerequisite in about.prerequisites {
+      let metadata = scenario.metadata
+      #expect(
+        metadata.audience != nil && metadata.minutes != nil && !metadata.sections.isEmpty, "\(name)"
+      )
+      #expect(!metadata.topics.isEmpty && scenario.questions.count >= 2, "\(name)")
+      for prerequisite in metadata.prerequisites {
         let index = lessons.firstIndex { $0.name == prerequisite }
         #expect(
           index.map { $0 < Self.lessonNumber(name) - 1 } == true, "\(name) needs \(prerequisite)")
@@ -41,7 +43,9 @@ import TmuxSupport
     }
   }
 
-  @Test func `every course topic has a lesson, exercise or quiz, unless marked as uncovered`() throws {
+  @Test func `every course topic has a lesson, exercise or quiz, unless marked as uncovered`()
+    throws
+  {
     let exercises = try Self.scenarioPaths(in: "demos/exercises").map {
       try Scenario(parsing: RepositoryFiles.text(of: $0))
     }
@@ -55,7 +59,7 @@ import TmuxSupport
   }
 
   @Test func `the manual's course index matches the outline of the lessons`() throws {
-    let plan = try Program.run("outline").output
+    let outline = try Program.run("outline").output
     try expectGolden(
       """
       # Course
@@ -65,7 +69,7 @@ import TmuxSupport
       `pbftscope 6-why-3f-1` opens a lesson, and `pbftscope outline` prints these tables. \
       [Teaching and grading](Teaching-and-grading.md) explains how to present them.
 
-      \(plan)
+      \(outline)
       """, at: "Sources/pbftscope/Manual.docc/Course.md")
   }
 
@@ -86,11 +90,12 @@ import TmuxSupport
         exercise.grade(Submission(path, parsing: text, in: exercise.history.world))
       }
       #expect(exercise.goalsReachedByWaiting.isEmpty, "\(path)")
-      for waiting in ["", "run 2s\nstep 3", "run 30s", "run 700s"] {
-        #expect(grade(waiting).points == 0, "\(path) gives points for `\(waiting)`")
+      for waitingCommands in ["", "run 2s\nstep 3", "run 30s", "run 700s"] {
+        #expect(grade(waitingCommands).points == 0, "\(path) gives points for `\(waitingCommands)`")
       }
-      let solution = grade(exercise.assignment.solution.map(\.text).joined(separator: "\n"))
-      #expect(solution.hasFullMarks && solution.problem == nil, "\(path): \(solution)")
+      let solutionGrade = grade(exercise.assignment.solution.map(\.text).joined(separator: "\n"))
+      #expect(
+        solutionGrade.hasFullMarks && solutionGrade.problem == nil, "\(path): \(solutionGrade)")
       #expect(!exercise.assignment.hints.isEmpty, "\(path)")
     }
   }
@@ -106,7 +111,7 @@ import TmuxSupport
       Scenario(parsing: RepositoryFiles.text(of: "demos/exercises/\(name).pbft")))
     let grade = exercise.grade(
       Submission(name, parsing: "run 700s\n\(command)", in: exercise.history.world))
-    #expect(grade.commands == 1 && grade.points == 0)
+    #expect(grade.commandCount == 1 && grade.points == 0)
   }
 }
 
@@ -147,16 +152,17 @@ import TmuxSupport
       ln -s anna.txt bob.txt && printf 'heal\\n' > "$(printf 'x\\nok 9')" && mkdir carol && echo heal > carol/answer.txt
       """)
     #expect(setUp.status == 0, "\(setUp.output)")
-    let grade = "grade exercises/02-two-two-partition \(folder)"
-    let report = try Program.run(grade).output
+    let gradeCommand = "grade exercises/02-two-two-partition \(folder)"
+    let report = try Program.run(gradeCommand).output
     #expect(report.contains("4 of 4 submissions reached every goal") && !report.contains("\nok 9"))
-    let written = try Program.run("\(grade) --format gradescope -o '\(scratch.path)/out'")
-    #expect(written.status == 0, "\(written.output)")
+    let gradescopeResult = try Program.run(
+      "\(gradeCommand) --format gradescope -o '\(scratch.path)/out'")
+    #expect(gradescopeResult.status == 0, "\(gradescopeResult.output)")
     let reports = try FileManager.default.contentsOfDirectory(atPath: "\(scratch.path)/out")
     #expect(reports.count == 4 && reports.contains("carol-answer.json"), "\(reports)")
     let nonUTF8SetUp = try Program.shell("cd \(folder) && : > \"$(printf 'M\\374.txt')\"")
     #expect(nonUTF8SetUp.status == 0)
-    #expect(try Program.run(grade).output.contains("a name that is not UTF-8"))
+    #expect(try Program.run(gradeCommand).output.contains("a name that is not UTF-8"))
   }
 
   @Test func `grade reports in TAP, JSON and CTRF are accepted by standard parsers`() throws {
@@ -166,20 +172,20 @@ import TmuxSupport
     ] {
       try text.write(toFile: "\(scratch.path)/\(name).txt", atomically: true, encoding: .utf8)
     }
-    let grade = "grade demos/exercises/02-two-two-partition.pbft \(scratch.path)"
-    #expect(try Program.run(grade).status == 1)
-    #expect(try Program.run("\(grade)/right.txt").status == 0)
-    #expect(try Program.run("\(grade)/wrong.txt --format exercism").status == 0)
+    let gradeCommand = "grade demos/exercises/02-two-two-partition.pbft \(scratch.path)"
+    #expect(try Program.run(gradeCommand).status == 1)
+    #expect(try Program.run("\(gradeCommand)/right.txt").status == 0)
+    #expect(try Program.run("\(gradeCommand)/wrong.txt --format exercism").status == 0)
     // `prove` comes with Perl, which is on every system that has Git.
     let program = builtProgram("pbftscope")
     let proveResult = try Program.shell(
-      "'\(program)' \(grade) --format tap > \(scratch.path)/all.tap; prove -e cat \(scratch.path)/all.tap"
+      "'\(program)' \(gradeCommand) --format tap > \(scratch.path)/all.tap; prove -e cat \(scratch.path)/all.tap"
     )
     #expect(
       proveResult.output.contains("Failed") && !proveResult.output.contains("Parse errors"),
       "\(proveResult.output)")
     for format in ["json", "ctrf"] {
-      let text = try Program.run("\(grade) --format \(format)").output
+      let text = try Program.run("\(gradeCommand) --format \(format)").output
       let value = try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any]
       #expect(value?[format == "ctrf" ? "results" : "grades"] != nil)
     }

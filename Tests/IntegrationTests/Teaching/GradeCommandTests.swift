@@ -43,11 +43,11 @@ import Testing
   @Test func `each student gets a separate result file, even with similar or very long names`()
     throws
   {
-    let long = String(repeating: "x", count: 250)
+    let longName = String(repeating: "x", count: 250)
     try createFiles([
       "all/anna.meier.txt": "heal", "all/anna.schmidt.txt": "crash R0", "all/anna-2.txt": "heal",
       "all/eva/maria-answer.txt": "crash R0", "all/eva-maria/answer.txt": "heal",
-      "all/\(long)1.txt": "heal", "all/\(long)2.txt": "crash R0",
+      "all/\(longName)1.txt": "heal", "all/\(longName)2.txt": "crash R0",
       "nested-in.txt": String(repeating: "in pbft ", count: 6_000) + "heal\n",
     ])
     let result = try run("grade \(Self.exercise) nested-in.txt all --format gradescope -o out")
@@ -55,8 +55,8 @@ import Testing
     #expect(
       try scores(in: "out") == [
         "anna.meier.json": 5, "anna.schmidt.json": 0, "anna-2.json": 5, "nested-in.json": 0,
-        "eva.json": 0, "eva-maria.json": 5, "\(long.prefix(240)).json": 5,
-        "\(long.prefix(240))-2.json": 0,
+        "eva.json": 0, "eva-maria.json": 5, "\(longName.prefix(240)).json": 5,
+        "\(longName.prefix(240))-2.json": 0,
       ])
   }
 
@@ -74,8 +74,8 @@ import Testing
         "week_10_2024_bob,5",
       ])
     let notes = try scratch.text(of: "notes")
-    for stray in ["about.pdf", "904_b.txt", ".DS_Store", "__MACOSX", "index.html"] {
-      #expect(notes.contains("\(stray): not graded"), "\(notes)")
+    for ignoredFile in ["about.pdf", "904_b.txt", ".DS_Store", "__MACOSX", "index.html"] {
+      #expect(notes.contains("\(ignoredFile): not graded"), "\(notes)")
     }
   }
 
@@ -122,12 +122,13 @@ import Testing
     try createFiles([
       "all/anna.txt": "heal", "all/anna.meier.txt": "heal", "all/bob/answer.txt": "heal",
     ])
-    let all = try run("grade \(Self.exercise) all --seed-from file").output
+    let classReport = try run("grade \(Self.exercise) all --seed-from file").output
     for (file, name) in [
       ("anna", "anna"), ("anna.meier", "anna.meier"), ("bob/answer", "bob-answer"),
     ] {
       #expect(
-        all.contains(try run("grade \(Self.exercise) all/\(file).txt --seed-from \(name)").output))
+        classReport.contains(
+          try run("grade \(Self.exercise) all/\(file).txt --seed-from \(name)").output))
     }
   }
 
@@ -141,18 +142,18 @@ import Testing
   {
     let session = "Tests/Released/07f9d94/sessions/exercise-two-and-two.pbft"
     #expect(try Program.run("grade \(Self.exercise) \(session)").output.contains("5 of 5"))
-    let opened = try Program.run("--plain \(session) < /dev/null").output
+    let output = try Program.run("--plain \(session) < /dev/null").output
     #expect(
-      opened.contains("1 of \(try RepositoryFiles.exercises().count) exercises solved"), "\(opened)"
+      output.contains("1 of \(try RepositoryFiles.exercises().count) exercises solved"), "\(output)"
     )
   }
 
   @Test func `both a saved session and an autosave file can be graded`() throws {
     try createFiles(["typed": "continue\ncrash R0\nback\nheal\nsave \"anna.pbft\"\n"])
-    let played = try Program.shell(
+    let playResult = try Program.shell(
       "cd '\(scratch.path)' && XDG_STATE_HOME=\"$PWD\" '\(Program.path)' --plain \(Self.exercise) < typed"
     )
-    #expect(played.status == 0)
+    #expect(playResult.status == 0)
     let results = try points("anna.pbft pbftscope/*.pbft")
     #expect(results.count == 2 && results.allSatisfy { $0.hasSuffix(",5") }, "\(results)")
   }

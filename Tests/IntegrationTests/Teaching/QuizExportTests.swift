@@ -3,11 +3,11 @@ import Testing
 
 @Suite struct `Exporting a quiz` {
   private let scratch: ScratchDirectory
-  private let quiz: String
+  private let quizCommand: String
 
   init() throws {
     scratch = try ScratchDirectory()
-    quiz = "quiz \(try scratch.file("request alice get x\n")) --kind tolerance"
+    quizCommand = "quiz \(try scratch.file("request alice get x\n")) --kind tolerance"
   }
 
   @Test func `a quiz export warns on stderr if there are fewer distinct questions than requested`()
@@ -23,26 +23,33 @@ import Testing
     #expect(try scratch.text(of: "bank.gift").matches(of: #/\n::/#).count == 13)
   }
 
-  @Test func `every quiz output mode warns if and only if there are too few distinct questions`() throws {
-    for use in ["< /dev/null", "--export html", "--export qti -o \(scratch.path)/bank.zip"] {
-      #expect(try Program.run("\(quiz) --count 14 \(use)").output.contains("only 13 distinct"))
+  @Test func `every quiz output mode warns if and only if there are too few distinct questions`()
+    throws
+  {
+    for outputOptions in [
+      "< /dev/null", "--export html", "--export qti -o \(scratch.path)/bank.zip",
+    ] {
+      #expect(
+        try Program.run("\(quizCommand) --count 14 \(outputOptions)").output.contains(
+          "only 13 distinct"))
     }
     for seed in 1...4 {
-      let result = try Program.run("\(quiz) --count 13 --seed \(seed) --export gift")
+      let result = try Program.run("\(quizCommand) --count 13 --seed \(seed) --export gift")
       #expect(!result.output.contains("only") && result.output.contains("::13 tolerance::"))
     }
   }
 
   @Test func `a QTI export has the same files in a zip archive as in a folder`() throws {
     for name in ["bank.zip", "AGAIN.ZIP", "folder"] {
-      let result = try Program.run("\(quiz) --count 2 --export qti -o \(scratch.path)/\(name)")
+      let result = try Program.run(
+        "\(quizCommand) --count 2 --export qti -o \(scratch.path)/\(name)")
       #expect(result.status == 0 && result.output.isEmpty, "\(result.output)")
     }
-    let files = FileManager.default
-    let zip = try #require(files.contents(atPath: "\(scratch.path)/bank.zip"))
+    let fileManager = FileManager.default
+    let zip = try #require(fileManager.contents(atPath: "\(scratch.path)/bank.zip"))
     #expect(zip.starts(with: "PK\u{3}\u{4}".utf8))
-    #expect(zip == files.contents(atPath: "\(scratch.path)/AGAIN.ZIP"))
-    let names = try files.contentsOfDirectory(atPath: "\(scratch.path)/folder").sorted()
+    #expect(zip == fileManager.contents(atPath: "\(scratch.path)/AGAIN.ZIP"))
+    let names = try fileManager.contentsOfDirectory(atPath: "\(scratch.path)/folder").sorted()
     #expect(names == ["imsmanifest.xml", "item-1.xml", "item-2.xml", "test.xml"])
     for name in names {
       // In the zip archive, each file's uncompressed contents directly follow its name.

@@ -18,7 +18,7 @@ import Testing
     return try Program.run("grade \(exercise) '\(path)' --format \(format)").output
   }
 
-  private func object(_ json: String) throws -> [String: Any] {
+  private func jsonObject(_ json: String) throws -> [String: Any] {
     try #require(JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
   }
 
@@ -43,7 +43,7 @@ import Testing
   }
 
   @Test func `Gradescope shows a learner's markup as text`() throws {
-    let result = try object(report("gradescope", of: "\"<img src=x>\"\n"))
+    let result = try jsonObject(report("gradescope", of: "\"<img src=x>\"\n"))
     let tests = try #require(result["tests"] as? [[String: Any]])
     #expect((result["output"] as? String)?.contains("<img src=x>") == true)
     #expect(([result] + tests).allSatisfy { $0["output_format"] as? String == "text" })
@@ -56,7 +56,7 @@ import Testing
       let text = try report(format, of: "run 1s\n", exercise: exercise)
       #expect(text.contains("ok 9") && !text.contains("\nok 9"), "\(text)")
     }
-    let result = try object(report("classroom50", of: "run 1s\n", exercise: exercise))
+    let result = try jsonObject(report("classroom50", of: "run 1s\n", exercise: exercise))
     let tests = try #require(result["tests"] as? [[String: Any]])
     #expect(tests.first?["test-name"] as? String == #"\<b\><br>ok 9"#)
   }

@@ -6,7 +6,7 @@ import Testing
 
 private let digestA = Digest(of: [1])
 private let digestB = Digest(of: [2])
-private let formatter = EventFormatter(digests: [digestA, digestB])
+private let formatter = EventFormatter(labelledDigests: [digestA, digestB])
 private let r2 = Principal.replica(ReplicaID(2))
 private let signer = Signer(owner: r2, seed: 1, scheme: .ideal)
 
@@ -76,7 +76,9 @@ private func prepare(_ digest: Digest) -> Message {
       "the timeout doubles with each consecutive view change and is 4s for view 2"
     ),
   ])
-  func `the sentence for a rule check includes the values that were checked`(result: RuleResult, sentence: String) {
+  func `the sentence for a rule check includes the values that were checked`(
+    result: RuleResult, sentence: String
+  ) {
     #expect(formatter.sentence(result) == sentence)
   }
 
@@ -84,8 +86,8 @@ private func prepare(_ digest: Digest) -> Message {
     #expect(formatter.name(of: digestB) == "B")
     #expect(formatter.name(of: Batch.null.digest) == "null")
     #expect(EventFormatter().name(of: Batch.null.digest) == "null")
-    let other = Digest(of: [3])
-    #expect(formatter.name(of: other) == String(other.description.prefix(4)))
+    let unknownDigest = Digest(of: [3])
+    #expect(formatter.name(of: unknownDigest) == String(unknownDigest.description.prefix(4)))
   }
 
   @Test func `a receive event formats as a sentence and as a plain trace line`() {
@@ -98,7 +100,7 @@ private func prepare(_ digest: Digest) -> Message {
       formatter.sentence(traceEvent)
         == "R1 receives PREPARE v0 seq 1 A from R2: 2 of 2 matching PREPAREs (2f needed)")
     #expect(
-      formatter.plain(traceEvent)
+      formatter.traceLine(traceEvent)
         == "   16     0.342     receive    R1 <- R2     #31 PREPARE v0 n1 A  accepted  prepare-counts 2 of 2"
     )
   }
@@ -110,7 +112,8 @@ private func prepare(_ digest: Digest) -> Message {
       .timerSet(r2, .viewChange, for: Instant(microseconds: 2_500_001)),
     ]
     let lines = kinds.map {
-      formatter.plain(TraceEvent(step: 1_000, time: Instant(microseconds: 12_000_345), kind: $0))
+      formatter.traceLine(
+        TraceEvent(step: 1_000, time: Instant(microseconds: 12_000_345), kind: $0))
     }
     #expect(
       lines == [
@@ -150,11 +153,11 @@ private func prepare(_ digest: Digest) -> Message {
     var lines: [String] = []
     for command in scenario.commands {
       let traceEvents = try world.perform(command)
-      let formatter = EventFormatter(digests: world.requestLabels, cluster: world.cluster)
+      let formatter = EventFormatter(labelledDigests: world.requestLabels, cluster: world.cluster)
       for traceEvent in traceEvents {
         let sentence = formatter.sentence(traceEvent)
         #expect(!sentence.isEmpty && !sentence.contains("Optional"))
-        #expect(!formatter.plain(traceEvent).contains { $0.isNewline })
+        #expect(!formatter.traceLine(traceEvent).contains { $0.isNewline })
         lines.append(sentence)
       }
     }
@@ -210,19 +213,19 @@ private func prepare(_ digest: Digest) -> Message {
     let traceEvent = TraceEvent(
       step: 1, time: Instant(microseconds: 0), kind: .fault(command))
     #expect(formatter.sentence(traceEvent) == sentence)
-    #expect(formatter.plain(traceEvent).hasSuffix(line))
+    #expect(formatter.traceLine(traceEvent).hasSuffix(line))
   }
 
   @Test func `disk writes, state lost in a restart and timer commands have sentences`() throws {
-    let prepare = PrePrepare(
+    let prePrepare = PrePrepare(
       view: View(0), sequence: SequenceNumber(1), digest: digestA, replica: ReplicaID(0),
       by: signer)
-    let writes = [ReplicaID(0), ReplicaID(1)].map {
+    let writeSentences = [ReplicaID(0), ReplicaID(1)].map {
       formatter.sentence(
-        TraceEvent(step: 1, time: .start, kind: .write($0, .prePrepared(prepare, nil))))
+        TraceEvent(step: 1, time: .start, kind: .write($0, .prePrepared(prePrepare, nil))))
     }
     #expect(
-      writes == [
+      writeSentences == [
         "R0 writes its PRE-PREPARE for A at seq 1 in view 0 to disk",
         "R1 writes its PREPARE for A at seq 1 in view 0 to disk",
       ])
@@ -257,17 +260,21 @@ private func prepare(_ digest: Digest) -> Message {
   @Test func `a replica restarted with an empty disk is called faulty in PBFT, but not in VR`()
     throws
   {
-    func sentences(_ name: String) throws -> [String] {
+    func sentences(_ protocolName: String) throws -> [String] {
       let scenario = try Scenario(
-        parsing: "world protocol=\(name) scheme=ideal\ncrash R1\nrestart R1 amnesia")
+        parsing: "world protocol=\(protocolName) scheme=ideal\ncrash R1\nrestart R1 amnesia")
       var world = World(scenario.configuration)
       let traceEvents = try scenario.commands.flatMap { try world.perform($0) }
       return traceEvents.map { world.formatter.sentence($0) }
     }
-    let (pbft, vr) = (try sentences("pbft"), try sentences("vr"))
-    #expect(pbft.contains { $0.hasPrefix("R1 restarts with an empty disk and counts as faulty") })
-    #expect(vr.contains("R1 restarts with an empty disk and must recover from the other replicas"))
-    #expect(!vr.contains { $0.contains("faulty") }, "\(vr)")
+    let (pbftSentences, vrSentences) = (try sentences("pbft"), try sentences("vr"))
+    #expect(
+      pbftSentences.contains { $0.hasPrefix("R1 restarts with an empty disk and counts as faulty") }
+    )
+    #expect(
+      vrSentences.contains(
+        "R1 restarts with an empty disk and must recover from the other replicas"))
+    #expect(!vrSentences.contains { $0.contains("faulty") }, "\(vrSentences)")
   }
 
   @Test func `a message's fields are listed, and a forged sender is pointed out`() {
@@ -275,11 +282,12 @@ private func prepare(_ digest: Digest) -> Message {
     #expect(
       fields.map(\.name) == ["type", "v view", "n sequence", "d digest", "sender", "signed by"])
     #expect(fields.last?.value == "R2")
-    let forged = Message.prepare(
+    let forgedPrepare = Message.prepare(
       Prepare(
         view: View(0), sequence: SequenceNumber(1), digest: digestA, replica: ReplicaID(1),
         by: signer))
-    #expect(formatter.fields(forged).last?.value == "R2, but the message names R1 as its sender")
+    #expect(
+      formatter.fields(forgedPrepare).last?.value == "R2, but the message names R1 as its sender")
   }
 
   @Test func `times are formatted in seconds`() {

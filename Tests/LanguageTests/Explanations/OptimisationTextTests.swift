@@ -9,7 +9,7 @@ import Testing
   /// Commands that cause a tentative execution, a rollback, a view change and a delayed read.
   ///
   /// R0 then restarts and catches up through DECIDED messages, which forward a committed request.
-  private static let run = """
+  private static let scenarioCommands = """
     cut COMMIT *>* v0
     request alice put x 1
     run until alice/1 accepted
@@ -26,7 +26,7 @@ import Testing
   ) throws {
     let allOptimisations = "auth=macs tentative=on reads=fast digest-replies=on scheme=ideal"
     var player = ScenarioPlayer(
-      try Scenario(parsing: "world \(allOptimisations) \(settings)\n\(Self.run)"))
+      try Scenario(parsing: "world \(allOptimisations) \(settings)\n\(Self.scenarioCommands)"))
     try player.play()
     let (history, formatter) = (player.history, player.history.world.formatter)
     var lines: Set<String> = []
@@ -34,8 +34,8 @@ import Testing
       let events = history.traceEvents(of: step)
       for event in events {
         lines.formUnion(
-          formatter.rules(behind: event, among: events) + [
-            formatter.sentence(event), formatter.plain(event),
+          formatter.ruleLines(behind: event, among: events) + [
+            formatter.sentence(event), formatter.traceLine(event),
           ])
         guard case .send(_, let message, _, _, _) = event.kind, message.macCount > 0 else {
           continue
@@ -47,7 +47,7 @@ import Testing
       }
     }
     let text = lines.sorted().joined(separator: "\n")
-    for part in [
+    for expectedText in [
       "R1 tentatively executes A at seq 1: put x 1 returns \"nil\"",
       "R1 rolls back its tentative execution of A at seq 1", "so the READ waits until it commits",
       "answers bob/1 from its state after seq 1: get x returns \"1\"", "(read, version 1)",
@@ -56,8 +56,8 @@ import Testing
       "R2 sends VIEW-CHANGE-ACK v1 for R3 to R1", "rule no-conflict (2002 paper, section 4.5)",
       "R0 sends NEW-KEY 1 to R1", "R1 sends DECIDED seq 1 A to R0", "authenticated by: R2",
     ] {
-      let isFound = text.contains(part)
-      #expect(isFound, "\(part)")
+      let isFound = text.contains(expectedText)
+      #expect(isFound, "\(expectedText)")
     }
     #expect(["the rule ", "signed by", "of 4 - 1"].filter(text.contains) == [])
   }
@@ -79,9 +79,9 @@ import Testing
     (.notYet(.digestReply, Values(.replica, 1)), "from R1 has not arrived (section 5.1)"),
   ])
   func `the different outcomes of one rule get different sentences`(
-    result: RuleResult, part: String
+    result: RuleResult, expectedText: String
   ) {
-    #expect(EventFormatter().sentence(result).contains(part))
+    #expect(EventFormatter().sentence(result).contains(expectedText))
   }
 
   @Test func `a rule's catalogue entry names its source and the setting that enables it`() {

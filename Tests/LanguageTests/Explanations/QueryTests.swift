@@ -18,46 +18,46 @@ import Testing
   }
 
   private func answer(_ question: String, in world: World) throws -> [String] {
-    let formatter = EventFormatter(digests: world.requestLabels, cluster: world.cluster)
+    let formatter = EventFormatter(labelledDigests: world.requestLabels, cluster: world.cluster)
     let query = try Query(parsing: question, in: Vocabulary(Self.configuration))
     #expect(try Query(parsing: query.text, in: Vocabulary(Self.configuration)) == query)
     return formatter.answer(query, in: world)
   }
 
   @Test func `the why command explains what blocks a phase, or which votes completed it`() throws {
-    let stuck = try world(["crash R3", "cut R2>R1", "request alice put x 1", "run 170ms"])
+    let stuckWorld = try world(["crash R3", "cut R2>R1", "request alice put x 1", "run 170ms"])
     #expect(
-      try answer("why R1 prepared 1", in: stuck).dropFirst() == [
+      try answer("why R1 prepared 1", in: stuckWorld).dropFirst() == [
         "  R1 has 1 of 2 required PREPAREs for seq 1; any one of R2 and R3 would be enough",
         "    the link faults prevent any new request from committing (try `heal`)",
         "    R2's PREPARE is lost, because link R2>R1 is cut (try `heal R2>R1`)",
         "    R3 has crashed (try `restart R3`)",
       ])
     #expect(
-      try answer("why R3 executed 1", in: stuck) == [
+      try answer("why R3 executed 1", in: stuckWorld) == [
         "R3 has not executed seq 1 (try `restart R3`):", "  R3 has crashed (try `restart R3`)",
       ])
     #expect(
-      try answer("why R1 pre-prepared 2", in: stuck) == [
+      try answer("why R1 pre-prepared 2", in: stuckWorld) == [
         "R1 has not pre-prepared seq 2 (try `request bob append x 1`):",
         "  R0, the primary of view 0, has not proposed seq 2",
         "    no client has sent another request (try `request bob append x 1`)",
       ])
     #expect(
-      try answer("why R1 pre-prepared 99", in: stuck).first?
+      try answer("why R1 pre-prepared 99", in: stuckWorld).first?
         .hasPrefix("R1 has not pre-prepared seq 99") == true)
 
-    let healthy = try world(["request alice put x 1", "run 1s"])
+    let healthyWorld = try world(["request alice put x 1", "run 1s"])
     #expect(
-      try answer("why R1 pre-prepared 1", in: healthy) == [
+      try answer("why R1 pre-prepared 1", in: healthyWorld) == [
         "R1 has pre-prepared seq 1: R0 proposed A in view 0"
       ])
     #expect(
-      try answer("why R1 prepared 1", in: healthy) == [
+      try answer("why R1 prepared 1", in: healthyWorld) == [
         "R1 has prepared seq 1 (A in view 0): it has PREPAREs from R1, R2 and R3 (2f = 2 needed)"
       ])
     #expect(
-      try answer("why R1 executed 1", in: healthy) == [
+      try answer("why R1 executed 1", in: healthyWorld) == [
         "R1 has executed seq 1 (A in view 0): it has COMMITs from R0, R1, R2 and R3 (2f + 1 = 3 needed)"
       ])
   }
@@ -70,23 +70,23 @@ import Testing
       (["crash R1", "crash R3", "run 130ms"], "restart R1"),
       (["partition R0 R1 alice bob | R2 R3", "run 5s"], "heal"),
     ]
-    for (lines, remedy) in cases {
+    for (lines, suggestedCommand) in cases {
       let world = try world(["request alice put x 1"] + lines)
       #expect(
         try answer("why R2 committed 1", in: world).first
-          == "R2 has not committed seq 1 (try `\(remedy)`):")
+          == "R2 has not committed seq 1 (try `\(suggestedCommand)`):")
     }
   }
 
   @Test func `the why command explains why a client is waiting, or says that none is`() throws {
-    let stuck = try world(["crash R0", "request alice put x 1", "run 2s"])
-    let lines = try answer("why", in: stuck)
+    let stuckWorld = try world(["crash R0", "request alice put x 1", "run 2s"])
+    let lines = try answer("why", in: stuckWorld)
     #expect(
       lines.prefix(2) == [
         "alice/1 is waiting:", "  R0, the primary of view 0, has crashed (try `restart R0`)",
       ])
-    #expect(try answer("why alice", in: stuck) == lines)
-    #expect(try answer("why bob", in: stuck) == ["bob has no outstanding request"])
+    #expect(try answer("why alice", in: stuckWorld) == lines)
+    #expect(try answer("why bob", in: stuckWorld) == ["bob has no outstanding request"])
     #expect(try answer("why", in: world([])) == ["no client is waiting for a result"])
   }
 
@@ -108,19 +108,19 @@ import Testing
 
   @Test func `every event is explained together with the rules behind it`() throws {
     var world = World(Self.configuration)
-    var steps: [[TraceEvent]] = []
+    var eventsByStep: [[TraceEvent]] = []
     for line in ["request alice put x 1", "crash R0", "run 4s", "forge R1>R2 COMMIT v7 n99 bogus"] {
       let traceEvents = try world.perform(
         Command(parsing: line, in: Vocabulary(Self.configuration)))
-      steps += Dictionary(grouping: traceEvents, by: \.step).sorted { $0.key < $1.key }
+      eventsByStep += Dictionary(grouping: traceEvents, by: \.step).sorted { $0.key < $1.key }
         .map(\.value)
     }
-    let formatter = EventFormatter(digests: world.requestLabels, cluster: world.cluster)
+    let formatter = EventFormatter(labelledDigests: world.requestLabels, cluster: world.cluster)
     var explanations: [[String]] = []
-    for step in steps {
+    for step in eventsByStep {
       for traceEvent in step {
         let lines =
-          [formatter.sentence(traceEvent)] + formatter.rules(behind: traceEvent, among: step)
+          [formatter.sentence(traceEvent)] + formatter.ruleLines(behind: traceEvent, among: step)
         #expect(lines.allSatisfy { !$0.isEmpty && !$0.contains("Optional") })
         // Each line about a rule check must name the replica or client that made the check.
         #expect(!lines.contains { $0.hasPrefix("in this case: ") }, "\(lines)")
@@ -142,7 +142,7 @@ import Testing
       step: 1, time: .start,
       kind: .violation(Violation(.exactlyOnce, SequenceNumber(1), View(0), [])))
     #expect(
-      formatter.rules(behind: violation).last
+      formatter.ruleLines(behind: violation).last
         == "invariant exactly-once (section 4.1): No correct replica executes a request twice.")
   }
 }

@@ -6,7 +6,7 @@ import Testing
 
 private let digestA = Digest(of: [1])
 private let digestB = Digest(of: [2])
-private let formatter = EventFormatter(digests: [digestA, digestB])
+private let formatter = EventFormatter(labelledDigests: [digestA, digestB])
 
 @Suite struct `Sentences about violations and the fault guarantee` {
   @Test func `an agreement violation names the replicas that disagree`() {

@@ -10,14 +10,16 @@ import Testing
   struct Situation: Sendable, CustomTestStringConvertible {
     let name: String
     let settings: String
-    let lines: [String]
-    let sentence: String
+    let commands: [String]
+    let expectedSentence: String
 
-    init(_ name: String, world settings: String = "", _ lines: [String], _ sentence: String) {
+    init(
+      _ name: String, world settings: String = "", _ commands: [String], _ expectedSentence: String
+    ) {
       self.name = name
       self.settings = settings
-      self.lines = lines
-      self.sentence = sentence
+      self.commands = commands
+      self.expectedSentence = expectedSentence
     }
 
     var testDescription: String { name }
@@ -133,12 +135,14 @@ import Testing
     let configuration = try Configuration(
       parsing: situation.settings.isEmpty ? "n=4" : situation.settings, base: base)
     var world = World(configuration)
-    for line in situation.lines {
+    for line in situation.commands {
       _ = try world.perform(Command(parsing: line, in: Vocabulary(configuration)))
     }
-    let formatter = EventFormatter(digests: world.requestLabels, cluster: world.cluster)
-    let sentences = world.progress().map { formatter.sentence($0) }
-    #expect(sentences.first == situation.sentence)
-    for waiting in world.progress() { #expect(!waiting.reason.remedies.isEmpty) }
+    let formatter = EventFormatter(labelledDigests: world.requestLabels, cluster: world.cluster)
+    let sentences = world.waitingRequests().map { formatter.sentence($0) }
+    #expect(sentences.first == situation.expectedSentence)
+    for waitingRequest in world.waitingRequests() {
+      #expect(!waitingRequest.reason.remedies.isEmpty)
+    }
   }
 }

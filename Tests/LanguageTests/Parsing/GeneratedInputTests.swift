@@ -37,31 +37,34 @@ import Testing
     return (model, generator)
   }
 
-  private func expectSentence(_ text: String, _ input: String) {
+  private func expectReadableMessage(_ text: String, _ input: String) {
     #expect(text.split(separator: " ").count >= 3, "\(input): \(text)")
   }
 
   @Test(arguments: clusters)
-  func commands(cluster: String) throws {
-    var (start, generator) = try model(cluster)
+  func generatedCommandsGiveReadableOutput(cluster: String) throws {
+    var (initialModel, generator) = try model(cluster)
     var lines =
       ["in vr,paxos crash R0", "why", "why bob"]
-      + TabQuery.all.flatMap { $0.pattern == $0.name ? [$0.name] : [$0.name, "\($0.name) 1"] }
+      + TabQuery.all.flatMap { $0.usagePattern == $0.name ? [$0.name] : [$0.name, "\($0.name) 1"] }
     lines += Milestone.allCases.map { "why R1 \($0.name) 2" }
     for _ in 0..<4 {
-      lines += (0..<SyntaxGenerator.commandForms).map { generator.command(form: $0).text }
-      lines += (0..<SyntaxGenerator.timeForms).map { generator.timeCommand(form: $0).text }
+      lines += (0..<SyntaxGenerator.commandFormCount).map { generator.command(form: $0).text }
+      lines += (0..<SyntaxGenerator.timeCommandFormCount).map {
+        generator.timeCommand(form: $0).text
+      }
     }
     #expect(
-      Set(commandWords + timeWords).subtracting(lines.map { String($0.prefix { $0 != " " }) }) == []
+      Set(commandWords + timelineKeywords).subtracting(
+        lines.map { String($0.prefix { $0 != " " }) }) == []
     )
-    _ = start.update(.resize(size))
+    _ = initialModel.update(.resize(size))
     for line in lines {
-      var (model, output) = (start, "")
+      var (model, output) = (initialModel, "")
       _ = model.handleLine(line) { output += $0 + " " }
       // Only `note`, and a `run` during which nothing happens, may succeed without output.
       let maySucceedSilently = line.hasPrefix("note") || line.hasPrefix("run ")
-      if !output.isEmpty || !maySucceedSilently { expectSentence(output, line) }
+      if !output.isEmpty || !maySucceedSilently { expectReadableMessage(output, line) }
       model.cursor.tab = generator.pick(Tab.allCases)
       _ = model.update(.key(.right))
       _ = draw(model, size)
@@ -72,22 +75,22 @@ import Testing
   func `random conditions and command sequences work or give a readable error`(
     cluster: String
   ) throws {
-    let (start, initialGenerator) = try model(cluster)
+    let (initialModel, initialGenerator) = try model(cluster)
     var (generator, performedCount) = (initialGenerator, 0)
     for _ in 0..<12 {
-      var world = start.world
-      for form in (0..<SyntaxGenerator.commandForms).shuffled(using: &generator.random) {
+      var world = initialModel.world
+      for form in (0..<SyntaxGenerator.commandFormCount).shuffled(using: &generator.random) {
         let (command, condition) = (generator.command(form: form), generator.condition(depth: 1))
         do throws(CommandError) {
           _ = try world.perform(command)
           performedCount += 1
-        } catch { expectSentence(error.description, command.text) }
+        } catch { expectReadableMessage(error.description, command.text) }
         do throws(CommandError) {
           try world.validate(condition)
           #expect(world.holds(.not(condition)) != world.holds(condition))
           _ = world.formatter.whyUnreachable(condition, in: world)
           if form % 8 == 0 { _ = world.formatter.whyNot(condition, in: world) }
-        } catch { expectSentence(error.description, condition.text) }
+        } catch { expectReadableMessage(error.description, condition.text) }
       }
     }
     #expect(performedCount > 100)
@@ -99,7 +102,7 @@ import Testing
     // Forms 0, 3 and 7 (`show`, `point` and `answer`) are generated more often, because each has
     // many variants.
     let forms = (0..<5).flatMap { _ in
-      Array(0..<SyntaxGenerator.lessonForms) + [0, 0, 3, 3, 3, 7, 7, 7, 7, 7, 7]
+      Array(0..<SyntaxGenerator.lessonFormCount) + [0, 0, 3, 3, 3, 7, 7, 7, 7, 7, 7]
     }
     for (form, line) in forms.map({ ($0, generator.lessonLine(form: $0).text) }) + [
       (0, "show quorums 0"), (15, "goal 1 executed 2"), (15, "keep 1 not violated"),
@@ -114,9 +117,11 @@ import Testing
         }
         var player = ScenarioPlayer(scenario)
         try player.play()
-        for failure in player.outcomes.compactMap(\.failure) { expectSentence(failure, line) }
+        for failure in player.outcomes.compactMap(\.failure) {
+          expectReadableMessage(failure, line)
+        }
         playedKeywords.insert(String(line.prefix { $0 != " " }))
-      } catch { expectSentence("\(error)", line) }
+      } catch { expectReadableMessage("\(error)", line) }
     }
     if Seeds.fromEnvironment == nil { #expect(Set(lessonWords).subtracting(playedKeywords) == []) }
   }
@@ -142,19 +147,21 @@ import Testing
   func `every key on every tab has an effect or a notice, in each kind of cluster`(cluster: String)
     throws
   {
-    let start = try model(cluster).0
+    let initialModel = try model(cluster).0
     let keys = Set(KeyTable.table.flatMap(\.keys)).subtracting([.escape])
     for tab in Tab.allCases {
-      var modelOnTab = start
-      if modelOnTab.tab != tab { _ = modelOnTab.update(.key(.character(tab.letter))) }
+      var modelOnTab = initialModel
+      if modelOnTab.tab != tab { _ = modelOnTab.update(.key(.character(tab.shortcutKey))) }
       #expect(modelOnTab.tab == tab || modelOnTab.notice?.isError == true)
-      let before = draw(modelOnTab, size)
+      let screenBefore = draw(modelOnTab, size)
       for key in keys {
         var model = modelOnTab
         let response = model.update(.key(key))
-        let hasChanged = draw(model, size) != before
+        let hasChanged = draw(model, size) != screenBefore
         #expect(hasChanged || response != .none || model.notice != nil, "\(key) on \(tab)")
-        if let notice = model.notice, notice.isError { expectSentence(notice.text, "\(key)") }
+        if let notice = model.notice, notice.isError {
+          expectReadableMessage(notice.text, "\(key)")
+        }
         guard model.overlay != nil else { continue }
         for key in [Key.down, .enter] { _ = model.update(.key(key)) }
         _ = draw(model, size)

@@ -174,10 +174,10 @@ import Testing
   }
 
   @Test func `an extremely deep or long condition is rejected`() {
-    let deep = String(repeating: "(", count: 100_000)
-    #expect(throws: LanguageError.self) { try Condition(parsing: deep, in: Vocabulary()) }
-    let many = String(repeating: "idle and ", count: 5_000) + "idle"
-    #expect(throws: LanguageError.self) { try Condition(parsing: many, in: Vocabulary()) }
+    let deepCondition = String(repeating: "(", count: 100_000)
+    #expect(throws: LanguageError.self) { try Condition(parsing: deepCondition, in: Vocabulary()) }
+    let longCondition = String(repeating: "idle and ", count: 5_000) + "idle"
+    #expect(throws: LanguageError.self) { try Condition(parsing: longCondition, in: Vocabulary()) }
   }
 
   @Test func `random text never crashes a parser`() {

@@ -7,7 +7,7 @@ import Testing
 private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
 @Suite struct `Printing and reparsing commands and conditions` {
-  @Test(arguments: 0..<SyntaxGenerator.commandForms)
+  @Test(arguments: 0..<SyntaxGenerator.commandFormCount)
   func `every command is unchanged by printing and reparsing`(form: Int) throws {
     var generator = SyntaxGenerator(seed: UInt64(form) + 1)
     for _ in 0..<200 {
@@ -107,7 +107,9 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     ("run until alice/1 accepted at", "run until alice/1 accepted at"),
     ("heal", "heal"), ("load off", "load off"), ("fire R1 view-change", "fire R1 view-change"),
   ])
-  func `different spellings of a command are printed in one canonical form`(typed: String, canonical: String) throws {
+  func `different spellings of a command are printed in one canonical form`(
+    typed: String, canonical: String
+  ) throws {
     #expect(try Command(parsing: typed, in: Vocabulary()).text == canonical)
   }
 

@@ -38,13 +38,14 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
       try parse(line)
       return false
     } catch {
-      guard let nearest = error.nearest else { return false }
-      let (corrected, old) = substitute(nearest, in: line, at: error.column)
-      #expect(nearest.lowercased() != old.lowercased(), "\(line): \(error)")
+      guard let suggestedWord = error.closestValidWord else { return false }
+      let (correctedLine, originalWord) = substitute(suggestedWord, in: line, at: error.column)
+      #expect(suggestedWord.lowercased() != originalWord.lowercased(), "\(line): \(error)")
       do throws(LanguageError) {
-        try parse(corrected)
-      } catch let next {
-        #expect(next.column > error.column, "\(line): \(error)\n\(corrected): \(next)")
+        try parse(correctedLine)
+      } catch let nextError {
+        #expect(
+          nextError.column > error.column, "\(line): \(error)\n\(correctedLine): \(nextError)")
       }
       return true
     }
@@ -53,19 +54,19 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
   /// Returns the line with one word mistyped, swapped, omitted or repeated.
   private func damaged(_ line: String, _ generator: inout SyntaxGenerator) -> String {
     var words = line.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
-    let index = generator.below(words.count)
-    switch generator.below(5) {
+    let index = generator.integer(below: words.count)
+    switch generator.integer(below: 5) {
     case 0: words.remove(at: index)
-    case 1: words.insert(words[generator.below(words.count)], at: index)
-    case 2: words.swapAt(index, generator.below(words.count))
+    case 1: words.insert(words[generator.integer(below: words.count)], at: index)
+    case 2: words.swapAt(index, generator.integer(below: words.count))
     default:
       var letters = Array(words[index])
       guard !letters.isEmpty else { return line }
-      let letter = generator.below(letters.count)
+      let letterIndex = generator.integer(below: letters.count)
       if generator.coinFlip() {
-        letters.remove(at: letter)
+        letters.remove(at: letterIndex)
       } else {
-        letters.insert("e", at: letter)
+        letters.insert("e", at: letterIndex)
       }
       words[index] = String(letters)
     }
@@ -74,15 +75,15 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
   @Test func `a "did you mean" suggestion fixes the error in a mistyped command or condition`() {
     var generator = SyntaxGenerator(seed: 12)
-    var suggested = 0
+    var suggestionCount = 0
     for round in 0..<3_000 {
-      let command = generator.command(form: round % SyntaxGenerator.commandForms)
+      let command = generator.command(form: round % SyntaxGenerator.commandFormCount)
       let line = damaged(command.text, &generator)
       if checkSuggestion(
         line,
         { (text) throws(LanguageError) in _ = try Command(parsing: text, in: largeVocabulary) })
       {
-        suggested += 1
+        suggestionCount += 1
       }
       let condition = damaged(generator.condition(depth: 2).text, &generator)
       if checkSuggestion(
@@ -91,27 +92,27 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
           _ = try Condition(parsing: text, in: largeVocabulary)
         })
       {
-        suggested += 1
+        suggestionCount += 1
       }
     }
-    #expect(suggested > 1_000)
+    #expect(suggestionCount > 1_000)
   }
 
   @Test func `a "did you mean" suggestion fixes the error in a mistyped history command`() {
     var generator = SyntaxGenerator(seed: 13)
-    var suggested = 0
+    var suggestionCount = 0
     for round in 0..<2_000 {
-      let time = generator.timeCommand(form: round % SyntaxGenerator.timeForms)
-      let line = damaged(time.text, &generator)
+      let timeCommand = generator.timeCommand(form: round % SyntaxGenerator.timeCommandFormCount)
+      let line = damaged(timeCommand.text, &generator)
       let suggestedAsStatement = checkSuggestion(line) { (text) throws(LanguageError) in
         _ = try Scenario.Statement(parsing: text, in: largeVocabulary)
       }
       let suggestedAsTimeCommand = checkSuggestion(line) { (text) throws(LanguageError) in
         _ = try TimeCommand(parsing: text, in: largeVocabulary)
       }
-      suggested += (suggestedAsStatement ? 1 : 0) + (suggestedAsTimeCommand ? 1 : 0)
+      suggestionCount += (suggestedAsStatement ? 1 : 0) + (suggestedAsTimeCommand ? 1 : 0)
     }
-    #expect(suggested > 500)
+    #expect(suggestionCount > 500)
   }
 
   @Test(arguments: [

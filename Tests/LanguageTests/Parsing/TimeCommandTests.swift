@@ -7,7 +7,7 @@ import Testing
 private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
 @Suite struct `Parsing history and file commands` {
-  @Test(arguments: 0..<SyntaxGenerator.timeForms)
+  @Test(arguments: 0..<SyntaxGenerator.timeCommandFormCount)
   func `every history command is unchanged by printing and reparsing`(form: Int) throws {
     var generator = SyntaxGenerator(seed: UInt64(form) + 500)
     for _ in 0..<200 {
@@ -30,7 +30,9 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     ("break off", "break off"), ("break off idle", "break off idle"),
     ("name delay-R1_2", "name delay-R1_2"),
   ])
-  func `different spellings of a history command are printed in one canonical form`(typed: String, canonical: String) throws {
+  func `different spellings of a history command are printed in one canonical form`(
+    typed: String, canonical: String
+  ) throws {
     #expect(try TimeCommand(parsing: typed, in: Vocabulary()).text == canonical)
   }
 
@@ -91,7 +93,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
   @Test func `every automatically chosen branch name is valid`() throws {
     var generator = SyntaxGenerator(seed: 77)
     var branchCount = 0
-    for form in 0..<SyntaxGenerator.commandForms {
+    for form in 0..<SyntaxGenerator.commandFormCount {
       for _ in 0..<40 {
         let command = generator.command(form: form)
         var history = History(Configuration(scheme: .ideal))
@@ -205,18 +207,18 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
         """)
     var player = ScenarioPlayer(scenario)
-    var reportedSteps = 0
-    var last = 0
+    var reportedStepCount = 0
+    var lastReportedStep = 0
     try player.play { _, traceEvents in
-      for traceEvent in traceEvents where traceEvent.step != last {
-        reportedSteps += 1
-        last = traceEvent.step
+      for traceEvent in traceEvents where traceEvent.step != lastReportedStep {
+        reportedStepCount += 1
+        lastReportedStep = traceEvent.step
       }
     }
     #expect(player.passed && player.outcomes.count == 4)
     #expect(player.history.branches.map(\.name) == ["main", "crashed"])
     #expect(player.history.step == 11 && player.history.branch == 1)
     // The main branch has 13 steps, and the branch `crashed` adds 3.
-    #expect(player.history.stepCount == 16 && reportedSteps == 16)
+    #expect(player.history.stepCount == 16 && reportedStepCount == 16)
   }
 }

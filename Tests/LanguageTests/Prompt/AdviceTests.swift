@@ -65,15 +65,18 @@ import Testing
   @Test func `a very long line is rejected without being interpreted`() throws {
     let world = try cluster().world
     #expect(
-      try canonical("kill " + String(repeating: "the ", count: 70) + "R0", in: world) == "crash R0")
-    let long = try rejection(of: "kill " + String(repeating: "the ", count: 200) + "R0", in: world)
-    #expect(long.suggestions.isEmpty)
+      try canonicalCommands("kill " + String(repeating: "the ", count: 70) + "R0", in: world)
+        == "crash R0")
+    let longLineError = try rejection(
+      of: "kill " + String(repeating: "the ", count: 200) + "R0", in: world)
+    #expect(longLineError.suggestions.isEmpty)
     #expect(
       try rejection(of: "export \"a.svg", in: world).suggestions.first == "export \"run.html\"")
     // Each comma can be parsed in two ways, so parsing this line would take exponential time
     // without caching.
-    let list = try rejection(of: "kill " + String(repeating: "0 , ", count: 38) + "x", in: world)
-    #expect(list.suggestions == ["crash R1"])
+    let commaListError = try rejection(
+      of: "kill " + String(repeating: "0 , ", count: 38) + "x", in: world)
+    #expect(commaListError.suggestions == ["crash R1"])
   }
 
   @Test(arguments: ["n=4", "n=7 spare=1", "protocol=vr"])
@@ -82,34 +85,36 @@ import Testing
     let lines = `Other wordings of a command`.wordings.flatMap(\.1).map { $0.split(separator: " ") }
     let words = lines.flatMap { $0 }
     var generator = SyntaxGenerator(seed: 35)
-    var rejected = 0
+    var rejectedCount = 0
     for _ in 0..<100 {
-      var line = lines[generator.below(lines.count)]
-      line[generator.below(line.count)] = words[generator.below(words.count)]
+      var line = lines[generator.integer(below: lines.count)]
+      line[generator.integer(below: line.count)] = words[generator.integer(below: words.count)]
       let text = line.joined(separator: " ")
       do throws(LanguageError) {
-        _ = try canonical(text, in: world)
+        _ = try canonicalCommands(text, in: world)
       } catch {
-        rejected += 1
+        rejectedCount += 1
         #expect(!error.suggestions.isEmpty, "\(text): \(error)")
         for suggestion in error.suggestions {
-          #expect(throws: Never.self, "\(text): \(error)") { try canonical(suggestion, in: world) }
+          #expect(throws: Never.self, "\(text): \(error)") {
+            try canonicalCommands(suggestion, in: world)
+          }
         }
       }
     }
-    #expect(rejected > 30)
+    #expect(rejectedCount > 30)
   }
 }
 
 @Suite struct `The prompt's tables of alternative wordings and command help` {
   @Test func `wording patterns refer only to placeholders and help topics that exist`() throws {
     let context = PromptContext(try cluster().world)
-    #expect(Phrasing.all.map(\.topic).filter { CommandGuide(meaning: $0)?.name != $0 } == [])
-    for form in Phrasing.all.flatMap(\.forms) + Phrase.all.values.joined() {
-      let slots = form.elements.flatMap(\.choices).filter(Form.isSlot)
+    #expect(Phrasing.all.map(\.helpTopic).filter { CommandGuide(meaning: $0)?.name != $0 } == [])
+    for form in Phrasing.all.flatMap(\.patterns) + Phrase.all.values.joined() {
+      let slots = form.elements.flatMap(\.choices).filter(CommandPattern.isSlot)
       #expect(slots.filter { PatternSlot(rawValue: $0) == nil && Phrase.all[$0] == nil } == [])
       switch form.meaning {
-      case .lines(let template), .settings(let template), .unclear(_, let template):
+      case .commands(let template), .settings(let template), .unclear(_, let template):
         // `expand` traps if the template names a variable or a numbered placeholder that does not
         // exist.
         let lines = context.expand(template, form.elements.filter(\.isCaptured).map { _ in ["x"] })
@@ -121,20 +126,21 @@ import Testing
   @Test func `every command has a help entry with a summary`() {
     let words =
       completions(for: "", in: CompletionContext()).map(\.text)
-      + ScreenCommand.Word.allCases.map(\.rawValue) + ScreenCommand.Switch.allCases.map(\.rawValue)
+      + ScreenCommand.SimpleCommand.allCases.map(\.rawValue)
+      + ScreenCommand.DisplayOption.allCases.map(\.rawValue)
     #expect(words.filter { CommandGuide(meaning: $0)?.name != $0 } == [])
     #expect(CommandGuide.all.filter(\.summary.isEmpty).map(\.name) == [])
   }
 
   @Test(arguments: ["n=4", "n=7"])
   func `the first example in each command's help entry runs`(settings: String) throws {
-    let setUps = [
+    let setUpCommandsByName = [
       "restart": ["crash R2"], "honest": ["silence R2"], "release": ["hold #1"],
       "corrupt": ["run 1s"],
       "timers": ["crash R0", "run 1.5s"],
     ]
     for guide in CommandGuide.all {
-      var history = try cluster(settings, after: setUps[guide.name] ?? [])
+      var history = try cluster(settings, after: setUpCommandsByName[guide.name] ?? [])
       let example = try #require(
         guide.examples(in: PromptContext(history.world)).first, "\(guide.name)")
       #expect(example.hasPrefix(guide.name))

@@ -110,13 +110,14 @@ private let completionsOfParenthesis = completionTexts("expect ").map { "(" + $0
           parsedCount += 1
           break
         }
-        guard let next = completions(for: line, in: context).randomElement(using: &random) else {
+        guard let completion = completions(for: line, in: context).randomElement(using: &random)
+        else {
           break
         }
-        var typed = line.split(separator: " ").map(String.init)
-        if !line.hasSuffix(" "), !typed.isEmpty { typed.removeLast() }
-        let continuesWord = [">", "=", ","].contains { next.text.hasSuffix($0) }
-        line = (typed + [next.text]).joined(separator: " ") + (continuesWord ? "" : " ")
+        var typedWords = line.split(separator: " ").map(String.init)
+        if !line.hasSuffix(" "), !typedWords.isEmpty { typedWords.removeLast() }
+        let continuesWord = [">", "=", ","].contains { completion.text.hasSuffix($0) }
+        line = (typedWords + [completion.text]).joined(separator: " ") + (continuesWord ? "" : " ")
       }
     }
     #expect(parsedCount > 1_000)
@@ -128,7 +129,7 @@ private let completionsOfParenthesis = completionTexts("expect ").map { "(" + $0
       "within", "at", "é\u{301}", "\u{0}", "equivocate", "|",
     ]
     var random = SplitMix64(6)
-    var offered = 0
+    var completionCount = 0
     for _ in 0..<2_000 {
       var line = ""
       for _ in 0..<Int.random(in: 0...10, using: &random) {
@@ -136,11 +137,11 @@ private let completionsOfParenthesis = completionTexts("expect ").map { "(" + $0
         if Bool.random(using: &random) { line += " " }
       }
       for completion in completions(for: line, in: context) {
-        offered += 1
+        completionCount += 1
         #expect(
           !completion.text.isEmpty && !completion.text.contains(where: \.isNewline), "\(line)")
       }
     }
-    #expect(offered > 1_000)
+    #expect(completionCount > 1_000)
   }
 }

@@ -15,7 +15,7 @@ import Testing
     for row in rows {
       let spans = row.matches(of: #/`([^`]+)`/#).map { String($0.1).replacing("\\|", with: "|") }
       for line in spans.dropLast() {
-        #expect(try canonical(line, in: world) == spans.last, "\(line)")
+        #expect(try canonicalCommands(line, in: world) == spans.last, "\(line)")
       }
     }
   }

@@ -17,7 +17,7 @@ func cluster(_ settings: String = "seed=1", after commands: [String] = []) throw
 
 /// Translates a line as the prompt does, and returns the resulting commands in standard syntax,
 /// separated by semicolons.
-func canonical(_ line: String, in world: World) throws(LanguageError) -> String {
+func canonicalCommands(_ line: String, in world: World) throws(LanguageError) -> String {
   do throws(LanguageError) {
     return try PromptCommand(parsing: line, in: Vocabulary(world.configuration)).text
   } catch {
@@ -28,5 +28,5 @@ func canonical(_ line: String, in world: World) throws(LanguageError) -> String 
 
 /// Returns the error that the prompt gives for a line, and fails the test if the line is accepted.
 func rejection(of line: String, in world: World) throws -> LanguageError {
-  try #require(throws: LanguageError.self, "\(line)") { try canonical(line, in: world) }
+  try #require(throws: LanguageError.self, "\(line)") { try canonicalCommands(line, in: world) }
 }

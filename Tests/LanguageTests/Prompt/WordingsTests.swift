@@ -143,13 +143,15 @@ import Testing
     expected: String, lines: [String]
   ) throws {
     let world = try cluster().world
-    for line in lines { #expect(try canonical(line, in: world) == expected, "\(line)") }
+    for line in lines { #expect(try canonicalCommands(line, in: world) == expected, "\(line)") }
   }
 
   @Test(arguments: [
     "Kill", "primary", "the", "a", "to", "0", "R0", "$primary", "a;b", "now", "500-ms", "你好，世界",
   ])
-  func `translating an informal "put" command leaves its key and value unchanged`(word: String) throws {
+  func `translating an informal "put" command leaves its key and value unchanged`(word: String)
+    throws
+  {
     let world = try cluster().world
     let expected = Scenario.Statement.command(.request(ClientID(0), .put(key: word, value: word)))
     #expect(try Scenario.Statement(typed: "put \(word) \(word)", in: world) == expected)
@@ -162,23 +164,27 @@ import Testing
       ("crash primary", "crash R1"), ("heal R0", "restart R0"), ("fix R2", "honest R2"),
       ("heal R3", "heal R3<>*"), ("restart all", "restart R0"), ("make all honest", "honest R2"),
     ] {
-      #expect(try canonical(line, in: afterViewChange) == expected)
+      #expect(try canonicalCommands(line, in: afterViewChange) == expected)
     }
     #expect(
-      try canonical("recover primary", in: cluster(after: ["crash R0"]).world) == "restart R0")
+      try canonicalCommands("recover primary", in: cluster(after: ["crash R0"]).world)
+        == "restart R0")
     #expect(
-      try canonical("add replica", in: cluster("spare=2").world) == "request admin members 0: +R4")
+      try canonicalCommands("add replica", in: cluster("spare=2").world)
+        == "request admin members 0: +R4")
     #expect(
-      try canonical("seed 3", in: cluster("n=7 K=2").world) == "world n=7 K=2 seed=3 scheme=ideal")
+      try canonicalCommands("seed 3", in: cluster("n=7 K=2").world)
+        == "world n=7 K=2 seed=3 scheme=ideal")
   }
 
   @Test(arguments: ["n=4", "n=7", "protocol=vr", "protocol=paxos"])
   func `"force view change" replaces the primary in every protocol`(settings: String) throws {
-    let before = try cluster(settings, after: ["run 1s"]).world
-    let lines = try canonical("force view change", in: before).split(separator: "; ")
-    let after = try cluster(settings, after: ["run 1s"] + lines.map(String.init) + ["run 1s"]).world
-    #expect(try canonical("crash primary", in: before) == "crash R0")
-    #expect(try canonical("crash leader", in: after) == "crash R1")
+    let worldBefore = try cluster(settings, after: ["run 1s"]).world
+    let lines = try canonicalCommands("force view change", in: worldBefore).split(separator: "; ")
+    let worldAfter = try cluster(settings, after: ["run 1s"] + lines.map(String.init) + ["run 1s"])
+      .world
+    #expect(try canonicalCommands("crash primary", in: worldBefore) == "crash R0")
+    #expect(try canonicalCommands("crash leader", in: worldAfter) == "crash R1")
   }
 
   @Test func `each line of a student's submission must translate to exactly one statement`() throws

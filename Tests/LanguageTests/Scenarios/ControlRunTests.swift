@@ -26,11 +26,11 @@ import Testing
     var player = ScenarioPlayer(scenario)
     try player.play()
     #expect(player.passed && player.outcomes.count == 1)
-    #expect(player.skipped.isEmpty)
-    var control = ScenarioPlayer(scenario, isControlRun: true)
-    try control.play()
-    #expect(control.passed && control.outcomes.count == 1)
-    #expect(control.history.world.rulesOff.isEmpty)
+    #expect(player.skippedCommands.isEmpty)
+    var controlPlayer = ScenarioPlayer(scenario, isControlRun: true)
+    try controlPlayer.play()
+    #expect(controlPlayer.passed && controlPlayer.outcomes.count == 1)
+    #expect(controlPlayer.history.world.rulesOff.isEmpty)
   }
 
   @Test func `n=3 is accepted only if the same line disables the cluster-size rule`()
@@ -57,13 +57,13 @@ import Testing
   }
 
   @Test func `disabling an unknown or mandatory rule is an error`() {
-    let unknown = #expect(throws: LanguageError.self) {
+    let unknownRuleError = #expect(throws: LanguageError.self) {
       try Command(parsing: "rule jion off", in: Vocabulary())
     }
-    #expect(unknown?.description.contains("did you mean \"join\"") == true)
-    let mandatory = #expect(throws: LanguageError.self) {
+    #expect(unknownRuleError?.description.contains("did you mean \"join\"") == true)
+    let mandatoryRuleError = #expect(throws: LanguageError.self) {
       try Command(parsing: "rule known-sender off", in: Vocabulary())
     }
-    #expect(mandatory?.description.contains("cannot be disabled") == true)
+    #expect(mandatoryRuleError?.description.contains("cannot be disabled") == true)
   }
 }

@@ -7,7 +7,7 @@ import Testing
 @Suite struct `Parsing lesson statements` {
   private static let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
-  @Test(arguments: 0..<SyntaxGenerator.lessonForms)
+  @Test(arguments: 0..<SyntaxGenerator.lessonFormCount)
   func `every lesson statement is unchanged by printing and reparsing`(form: Int) throws {
     var generator = SyntaxGenerator(seed: UInt64(form) + 400)
     for _ in 0..<200 {
@@ -19,16 +19,16 @@ import Testing
   }
 
   @Test func `a lesson's header lines are unchanged by printing and reparsing`() throws {
-    let head = """
+    let header = """
       title "x"
       audience "all"
       needs 1-normal-case 2-primary-crash
       section 4.2 4.4
-      topic tallies new-view
+      topic vote-counts new-view
       minutes 12
       """
-    let scenario = try Scenario(parsing: head + "\nworld n=4\nstop\n")
-    #expect(scenario.text.hasPrefix(head))
+    let scenario = try Scenario(parsing: header + "\nworld n=4\nstop\n")
+    #expect(scenario.text.hasPrefix(header))
     #expect(try Scenario(parsing: scenario.text).metadata == scenario.metadata)
   }
 
@@ -55,29 +55,29 @@ import Testing
     (.rule, "committed", "committed"), (.word, "view change", "view change"),
   ])
   func `a typed answer is normalised in case, order and separators`(
-    kind: AnswerValue.Kind, typed: String, text: String
+    kind: AnswerValue.Kind, typedText: String, expectedText: String
   )
     throws
   {
-    #expect(try AnswerValue(parsing: typed, as: kind, in: Vocabulary()).text == text)
+    #expect(try AnswerValue(parsing: typedText, as: kind, in: Vocabulary()).text == expectedText)
   }
 
   @Test(arguments: AnswerValue.Kind.allCases.filter { $0 != .word })
   func `an invalid answer gives an error that names the expected kind`(kind: AnswerValue.Kind) {
     for typed in ["=", "perhaps", ""] {
       #expect { try AnswerValue(parsing: typed, as: kind, in: Vocabulary()) } throws: {
-        "\($0)".contains(kind.expected) || kind == .rule
+        "\($0)".contains(kind.expectedInputText) || kind == .rule
       }
     }
   }
 }
 
 @Suite struct `Checking a lesson against the simulation` {
-  private static let start =
+  private static let setupLines =
     "world n=4 seed=1\nrequest alice \"append x a\"\nrun until R1 pre-prepared 1\n"
 
   private func failures(_ text: String) throws -> [String] {
-    var player = ScenarioPlayer(try Scenario(parsing: Self.start + text))
+    var player = ScenarioPlayer(try Scenario(parsing: Self.setupLines + text))
     try player.play()
     return player.outcomes.filter { !$0.passed }.map { "\($0.line): \($0.failure ?? "")" }
   }
@@ -120,7 +120,7 @@ import Testing
   }
 
   @Test func `a failed expectation says why`() throws {
-    var player = ScenarioPlayer(try Scenario(parsing: Self.start + "expect R1 committed 1"))
+    var player = ScenarioPlayer(try Scenario(parsing: Self.setupLines + "expect R1 committed 1"))
     try player.play()
     #expect(player.outcomes.last?.reasons.contains { $0.contains("R1 has not committed") } == true)
   }
@@ -141,14 +141,16 @@ import Testing
 }
 
 @Suite struct `An attempt at an exercise` {
-  private func begin(_ lines: String) throws -> (Attempt, History) {
+  private func beginAttempt(_ lines: String) throws -> (Attempt, History) {
     let scenario = try Scenario(parsing: "world n=4 seed=1\ntask \"x\"\n" + lines)
     let history = History(scenario.configuration)
     return (Attempt(try #require(scenario.exercise).assignment, from: history), history)
   }
 
-  @Test func `rewinding an exercise takes back the later commands and the points they earned`() throws {
-    var (attempt, history) = try begin("goal R1 crashed\ngoal R2 crashed\nlimit 2 commands")
+  @Test func `rewinding an exercise takes back the later commands and the points they earned`()
+    throws
+  {
+    var (attempt, history) = try beginAttempt("goal R1 crashed\ngoal R2 crashed\nlimit 2 commands")
     for command in [Command.crash(ReplicaID(1)), .crash(ReplicaID(2))] {
       try history.perform(command)
       attempt.follow(history)
@@ -159,13 +161,15 @@ import Testing
     #expect(attempt.points == 1 && attempt.commands.count == 1)
     try history.perform(.crash(ReplicaID(0)))
     attempt.follow(history)
-    #expect(attempt.points == 1 && attempt.breach == nil)
+    #expect(attempt.points == 1 && attempt.taskViolation == nil)
     try history.perform(.crash(ReplicaID(2)))
     attempt.follow(history)
-    #expect(attempt.breach != nil && attempt.points == 1)
+    #expect(attempt.taskViolation != nil && attempt.points == 1)
   }
 
-  @Test func `an exercise's set-up commands never count as the student's, even after rewinding`() throws {
+  @Test func `an exercise's set-up commands never count as the student's, even after rewinding`()
+    throws
+  {
     let scenario = try Scenario(
       parsing:
         "world n=4 seed=1\ncrash R3\ntask \"x\"\ngoal R1 crashed\nallow crash\nlimit 1 command")
@@ -178,13 +182,13 @@ import Testing
       #expect(attempt.isSolved && attempt.commands.count == 1)
       history.back()
       attempt.follow(history)
-      #expect(!attempt.isSolved && attempt.commands.isEmpty && attempt.breach == nil)
+      #expect(!attempt.isSolved && attempt.commands.isEmpty && attempt.taskViolation == nil)
     }
   }
 
   @Test func `a student earns no points in an exercise by only waiting`() throws {
-    var (attempt, history) = try begin("keep not violated\ngoal R1 crashed")
-    attempt.wait(in: &history)
+    var (attempt, history) = try beginAttempt("keep not violated\ngoal R1 crashed")
+    attempt.runUntilSettled(in: &history)
     #expect(attempt.points == 0 && !attempt.isSolved)
   }
 }

@@ -106,10 +106,12 @@ private let sampleScenario = """
 
   @Test func `parsing settings changes only the named ones in the base configuration`() throws {
     let base = Configuration(seed: 9, clientCount: 3)
-    let changed = try Configuration(parsing: "n=10 client-timeout=500ms", base: base)
-    #expect(changed.seed == 9)
-    #expect(changed.clientCount == 3)
-    #expect(changed.settings.cluster.replicaCount == 10)
-    #expect(try Configuration(parsing: changed.text, base: Configuration()) == changed)
+    let changedConfiguration = try Configuration(parsing: "n=10 client-timeout=500ms", base: base)
+    #expect(changedConfiguration.seed == 9)
+    #expect(changedConfiguration.clientCount == 3)
+    #expect(changedConfiguration.settings.cluster.replicaCount == 10)
+    #expect(
+      try Configuration(parsing: changedConfiguration.text, base: Configuration())
+        == changedConfiguration)
   }
 }

@@ -20,7 +20,7 @@ import Testing
   /// Returns the text of a session file for `history`, with valid checksums.
   ///
   /// Its header names the given settings and an outdated simulator version (engine revision 0).
-  private func file(_ history: History, settings: String) throws -> String {
+  private func sessionText(_ history: History, settings: String) throws -> String {
     let scenario = try Scenario(parsing: "world \(settings)\nstop\n")
     var checksum = TextChecksum()
     return SessionWriter.file(scenario, history, program: "0.1")
@@ -35,20 +35,20 @@ import Testing
   {
     let history = try play(
       "request alice get x\nrun 1s\ncut R1<>R2\nheal\ndrop STATUS R1>R2\nnote \"lost\"\nstep\n")
-    let loaded = try SessionReader.read(file(history, settings: "without=reconnect"))
+    let session = try SessionReader.read(sessionText(history, settings: "without=reconnect"))
     #expect(
-      loaded.report.lines.prefix(2) == [
+      session.report.lines.prefix(2) == [
         "branch main differs from the saved run, starting at step \(history.step - 2)",
         "the engine has changed from revision 0 to \(engineRevision), and the file is intact",
       ])
-    #expect(loaded.report.skipped.map(\.line.entry.text) == ["drop STATUS R1>R2", "step"])
+    #expect(session.report.skippedCommands.map(\.line.entry.text) == ["drop STATUS R1>R2", "step"])
     #expect(
-      loaded.report.lines.contains {
+      session.report.lines.contains {
         $0.hasPrefix("line 10: `drop STATUS R1>R2` no longer applies: ")
       })
-    #expect(loaded.history.note(at: history.step - 1) == "lost")
+    #expect(session.history.note(at: history.step - 1) == "lost")
     #expect(
-      SessionWriter.file(loaded.scenario, loaded.history, program: "0.1").contains(
+      SessionWriter.file(session.scenario, session.history, program: "0.1").contains(
         "\nskipped drop STATUS R1>R2\n"))
   }
 
@@ -56,24 +56,29 @@ import Testing
     let history = try play(
       "world without=reconnect\ncut R1<>R2\nheal\nrun 1s\ncrash R1\nnote \"down\"\nrestart R1\ngoto 4\ncrash R2\n"
     )
-    let loaded = try SessionReader.read(file(history, settings: ""))
+    let session = try SessionReader.read(sessionText(history, settings: ""))
     // In the replay, two extra STATUS messages arrive during `run 1s`, so the later steps shift by
     // two.
-    #expect(loaded.history.branches.map(\.fork) == [0, 6] && loaded.history.note(at: 6) == "down")
-    #expect(loaded.report.differences.map(\.steps) == [2...2] && loaded.report.skipped.isEmpty)
+    #expect(
+      session.history.branches.map(\.forkStep) == [0, 6] && session.history.note(at: 6) == "down")
+    #expect(
+      session.report.differences.map(\.steps) == [2...2] && session.report.skippedCommands.isEmpty)
   }
 
   @Test func `a replay reports no difference as long as the events are the same`() throws {
     let history = try play("request alice get x\nrun 1s\n")
-    let loaded = try SessionReader.read(file(history, settings: "L=20"))
-    #expect(loaded.history.world.stateHash != history.world.stateHash && loaded.report.lines == [])
+    let session = try SessionReader.read(sessionText(history, settings: "L=20"))
+    #expect(
+      session.history.world.stateHash != history.world.stateHash && session.report.lines == [])
   }
 
   @Test(arguments: 0..<4)
-  func `a replay that differs from the saved run keeps every command, branch and note`(part: Int) throws {
+  func `a replay that differs from the saved run keeps every command, branch and note`(shard: Int)
+    throws
+  {
     func commands(_ history: History) -> [[Command]] {
       history.branches.enumerated().map { index, branch in
-        history.recordedActions(of: index, after: branch.fork, upTo: branch.end).compactMap {
+        history.recordedActions(of: index, after: branch.forkStep, upTo: branch.end).compactMap {
           switch $0 {
           case .steps, .wait, .skipped(.step), .skipped(.run): nil
           case .command(let command), .skipped(let command): command
@@ -81,34 +86,37 @@ import Testing
         }
       }
     }
-    var differing = 0
-    for seed in Seeds.part(part, of: 4, outOf: 60) {
+    var divergedCount = 0
+    for seed in Seeds.part(shard, of: 4, outOf: 60) {
       var user = try RandomUser(seed: seed)
       for _ in 0..<80 { user.act() }
-      let saved = user.history
-      let text = try file(saved, settings: "clients=12 scheme=ideal latency=1ms..90ms T=700ms")
-      let loaded = try SessionReader.read(text)
-      let branches = loaded.history.branches
-      #expect(branches.map(\.name) == saved.branches.map(\.name), "PBFT_SEED=\(seed)")
-      #expect(branches.map(\.parent) == saved.branches.map(\.parent), "PBFT_SEED=\(seed)")
+      let savedHistory = user.history
+      let text = try sessionText(
+        savedHistory, settings: "clients=12 scheme=ideal latency=1ms..90ms T=700ms")
+      let session = try SessionReader.read(text)
+      let branches = session.history.branches
+      #expect(branches.map(\.name) == savedHistory.branches.map(\.name), "PBFT_SEED=\(seed)")
+      #expect(branches.map(\.parent) == savedHistory.branches.map(\.parent), "PBFT_SEED=\(seed)")
       #expect(
-        branches.map { $0.notes.map(\.text) } == saved.branches.map { $0.notes.map(\.text) },
+        branches.map { $0.notes.map(\.text) } == savedHistory.branches.map { $0.notes.map(\.text) },
         "PBFT_SEED=\(seed)")
-      #expect(commands(loaded.history) == commands(saved), "PBFT_SEED=\(seed)")
-      let reloaded = try SessionReader.read(
-        SessionWriter.file(loaded.scenario, loaded.history, program: "0.1"))
+      #expect(commands(session.history) == commands(savedHistory), "PBFT_SEED=\(seed)")
+      let reloadedSession = try SessionReader.read(
+        SessionWriter.file(session.scenario, session.history, program: "0.1"))
       #expect(
-        reloaded.report.lines == [] && reloaded.history.world == loaded.history.world,
+        reloadedSession.report.lines == []
+          && reloadedSession.history.world == session.history.world,
         "PBFT_SEED=\(seed)"
       )
       var player = ScenarioPlayer(try Scenario(parsing: text))
       try player.play()
       #expect(
-        player.report.lines == loaded.report.lines && player.passed == loaded.report.matches,
+        player.report.lines == session.report.lines
+          && player.passed == session.report.matchesSavedRun,
         "PBFT_SEED=\(seed)")
-      if !loaded.report.matches { differing += 1 }
+      if !session.report.matchesSavedRun { divergedCount += 1 }
     }
-    #expect(differing > 5 || Seeds.fromEnvironment != nil)
+    #expect(divergedCount > 5 || Seeds.fromEnvironment != nil)
   }
 
   @Test func `the replay report distinguishes an edited file from a changed simulator`() throws {
@@ -120,18 +128,19 @@ import Testing
       try report(text.replacing("calm", with: "palm")) == [
         "the file was edited or damaged in lines 4 to 8"
       ])
-    let short = text.split(separator: "\n").dropLast(2).joined(separator: "\n") + "\n"
-    #expect(try report(short) == ["the file was edited or truncated: no checksum follows line 4"])
+    let truncatedText = text.split(separator: "\n").dropLast(2).joined(separator: "\n") + "\n"
+    #expect(
+      try report(truncatedText) == ["the file was edited or truncated: no checksum follows line 4"])
     let problem = #expect(throws: SessionProblem.self) {
       try report(text.replacing("get x", with: "get y"))
     }
     #expect(
       problem?.description.contains("at step 1; the file was edited or damaged in lines 4 to 8")
         == true)
-    let editedAndChanged = try report(
-      file(history, settings: "seed=2").replacing("calm", with: "palm"))
+    let combinedReport = try report(
+      sessionText(history, settings: "seed=2").replacing("calm", with: "palm"))
     #expect(
-      editedAndChanged.contains {
+      combinedReport.contains {
         $0.contains("engine has changed") && $0.contains("edited or damaged")
       })
   }

@@ -8,88 +8,95 @@ import Testing
 /// running it all at once.
 @Suite struct `Running long operations a few steps at a time` {
   @Test(arguments: 0..<4)
-  func `an operation gives the same history and output run in slices or all at once`(part: Int) throws {
+  func `an operation gives the same history and output run in slices or all at once`(shard: Int)
+    throws
+  {
     var sliceCount = 0
-    for seed in Seeds.part(part, of: 4, outOf: 16) {
-      var (unsliced, sliced) = (
+    for seed in Seeds.part(shard, of: 4, outOf: 16) {
+      var (unslicedUser, slicedUser) = (
         try RandomUser(seed: seed + 3_000), try RandomUser(seed: seed + 3_000)
       )
-      sliced.slicer = RandomSlicer(seed: seed)
+      slicedUser.slicer = RandomSlicer(seed: seed)
       for _ in 0..<80 {
-        unsliced.act()
-        sliced.act()
-        if unsliced.transcript != sliced.transcript {
-          fail("told \(sliced.transcript.suffix(2)), not \(unsliced.transcript.suffix(2))", seed)
+        unslicedUser.act()
+        slicedUser.act()
+        if unslicedUser.transcript != slicedUser.transcript {
+          fail(
+            "told \(slicedUser.transcript.suffix(2)), not \(unslicedUser.transcript.suffix(2))",
+            seed)
           break
         }
       }
-      if let difference = unsliced.difference(from: sliced.history, sliced.reachedStops) {
+      if let difference = unslicedUser.difference(from: slicedUser.history, slicedUser.reachedStops)
+      {
         fail(difference, seed)
       }
-      #expect(unsliced.history.stoppedAt == sliced.history.stoppedAt, "PBFT_SEED=\(seed)")
-      sliceCount += sliced.slicer?.count ?? 0
+      #expect(unslicedUser.history.stoppedAt == slicedUser.history.stoppedAt, "PBFT_SEED=\(seed)")
+      sliceCount += slicedUser.slicer?.sliceCount ?? 0
     }
     #expect(sliceCount > 50 || Seeds.fromEnvironment != nil)
   }
 
   @Test(arguments: 0..<4)
-  func `a history can be saved and loaded after operations are interrupted anywhere`(part: Int)
+  func `a history can be saved and loaded after operations are interrupted anywhere`(shard: Int)
     throws
   {
-    var stops = 0
-    for seed in Seeds.part(part, of: 4, outOf: 16) {
+    var interruptionCount = 0
+    for seed in Seeds.part(shard, of: 4, outOf: 16) {
       var user = try RandomUser(seed: seed + 4_000)
       user.slicer = RandomSlicer(seed: seed, stopsOneIn: 3)
       for _ in 0..<80 { user.act() }
       let text = SessionWriter.file(
         user.scenario, user.history, reached: user.reachedStops, program: "0.1")
       do {
-        let loaded = try SessionReader.read(text)
-        if let difference = user.difference(from: loaded.history, loaded.reachedStops) {
+        let session = try SessionReader.read(text)
+        if let difference = user.difference(from: session.history, session.reachedStops) {
           fail("\(difference)\n\(text)", seed)
         }
       } catch {
         fail("\(error)\n\(text)", seed)
       }
-      stops += user.slicer?.stops ?? 0
+      interruptionCount += user.slicer?.interruptionCount ?? 0
     }
-    #expect(stops > 3 || Seeds.fromEnvironment != nil)
+    #expect(interruptionCount > 3 || Seeds.fromEnvironment != nil)
   }
 
   @Test func `an interrupted run ends in the same state as a shorter run`() throws {
-    var stopped = History(Configuration(seed: 5, scheme: .ideal))
-    try stopped.perform(.load(every: .milliseconds(80)))
-    var shorter = stopped
+    var interruptedHistory = History(Configuration(seed: 5, scheme: .ideal))
+    try interruptedHistory.perform(.load(every: .milliseconds(80)))
+    var shorterHistory = interruptedHistory
     var run = ResumableOperation(.run(.seconds(9_999)))
-    var steps = 700
-    #expect(try run.proceed(in: &stopped, for: &steps) == false)
-    #expect(steps == 0 && run.goal == .time(Instant(microseconds: 9_999_000_000)))
-    try shorter.perform(.forward(700))
-    #expect(stopped.world == shorter.world && stopped.step == 701)
-    #expect(stopped.branches.map(\.end) == shorter.branches.map(\.end))
+    var stepBudget = 700
+    #expect(try run.proceed(in: &interruptedHistory, for: &stepBudget) == false)
+    #expect(stepBudget == 0 && run.goal == .time(Instant(microseconds: 9_999_000_000)))
+    try shorterHistory.perform(.forward(700))
+    #expect(interruptedHistory.world == shorterHistory.world && interruptedHistory.step == 701)
+    #expect(interruptedHistory.branches.map(\.end) == shorterHistory.branches.map(\.end))
   }
 
   @Test func `an unfinished search leaves the history at its starting step`() throws {
     var history = History(Configuration(seed: 5, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(80)))
     try history.perform(.forward(1_500))
-    let end = history.world
-    var steps = 600
-    var back = ResumableOperation(.backUntil(.violated(nil)))
-    #expect(try back.proceed(in: &history, for: &steps) == false)
-    #expect(back.goal == .past(1_024) && history.world == end)
-    steps = 100
-    var next = ResumableOperation(.next(.violation))
-    #expect(try next.proceed(in: &history, for: &steps) == false)
-    #expect(next.goal == .future(end.step + 100))
-    #expect(history.world == end && history.end == end.step)
+    let worldBeforeSearch = history.world
+    var stepBudget = 600
+    var backwardSearch = ResumableOperation(.backUntil(.violated(nil)))
+    #expect(try backwardSearch.proceed(in: &history, for: &stepBudget) == false)
+    #expect(backwardSearch.goal == .past(1_024) && history.world == worldBeforeSearch)
+    stepBudget = 100
+    var forwardSearch = ResumableOperation(.next(.violation))
+    #expect(try forwardSearch.proceed(in: &history, for: &stepBudget) == false)
+    #expect(forwardSearch.goal == .future(worldBeforeSearch.step + 100))
+    #expect(history.world == worldBeforeSearch && history.end == worldBeforeSearch.step)
   }
 
   @Test(arguments: 0..<4)
-  func `reading a session in slices gives the same result or error as reading it at once`(part: Int)
+  func `reading a session in slices gives the same result or error as reading it at once`(
+    shard: Int
+  )
     throws
   {
-    for seed in Seeds.part(part, of: 4, outOf: 16) {
+    for seed in Seeds.part(shard, of: 4, outOf: 16) {
       var user = try RandomUser(seed: seed + 5_000)
       for _ in 0..<60 { user.act() }
       var text = SessionWriter.file(
@@ -97,26 +104,28 @@ import Testing
       var generator = SyntaxGenerator(seed: seed)
       if generator.coinFlip() {
         var lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-        lines.remove(at: 10 + generator.below(lines.count - 11))
+        lines.remove(at: 10 + generator.integer(below: lines.count - 11))
         text = lines.joined(separator: "\n")
       }
-      let unsliced = Result { try SessionReader.read(text, limit: 3_000) }
-      let sliced = Result {
+      let unslicedResult = Result { try SessionReader.read(text, limit: 3_000) }
+      let slicedResult = Result {
         var reader = SessionReader(text, limit: 3_000)
-        while !(try reader.proceed(for: 1 + generator.below(200))) {
-          #expect(reader.position <= reader.lineCount)
+        while !(try reader.proceed(for: 1 + generator.integer(below: 200))) {
+          #expect(reader.currentLineNumber <= reader.lineCount)
         }
-        return reader.loaded
+        return reader.loadedSession
       }
-      switch (unsliced, sliced) {
+      switch (unslicedResult, slicedResult) {
       case (.success(let expected), .success(let actual)):
         #expect(
           expected.scenario == actual.scenario && expected.reachedStops == actual.reachedStops)
         #expect(expected.history.world == actual.history.world, "PBFT_SEED=\(seed)")
       case (.failure(let expected as SessionProblem), .failure(let actual as SessionProblem)):
         #expect(expected.description == actual.description, "PBFT_SEED=\(seed)")
-        #expect(expected.loaded?.history.world == actual.loaded?.history.world, "PBFT_SEED=\(seed)")
-      default: fail("\(unsliced) at once, \(sliced) piece by piece", seed)
+        #expect(
+          expected.loadedPart?.history.world == actual.loadedPart?.history.world,
+          "PBFT_SEED=\(seed)")
+      default: fail("\(unslicedResult) at once, \(slicedResult) piece by piece", seed)
       }
     }
   }
@@ -126,13 +135,13 @@ import Testing
 struct RandomSlicer {
   private var generator: SyntaxGenerator
   /// An operation is interrupted after about one in this many slices, or never if `nil`.
-  private let stopOdds: Int?
-  private(set) var count = 0
-  private(set) var stops = 0
+  private let interruptionOdds: Int?
+  private(set) var sliceCount = 0
+  private(set) var interruptionCount = 0
 
-  init(seed: UInt64, stopsOneIn stopOdds: Int? = nil) {
+  init(seed: UInt64, stopsOneIn interruptionOdds: Int? = nil) {
     generator = SyntaxGenerator(seed: seed)
-    self.stopOdds = stopOdds
+    self.interruptionOdds = interruptionOdds
   }
 
   mutating func perform(
@@ -141,11 +150,11 @@ struct RandomSlicer {
   ) throws(CommandError) {
     var resumableOperation = resumableOperation
     while true {
-      var steps = 1 + generator.below(12)
-      if try resumableOperation.proceed(in: &history, for: &steps, report) { return }
-      count += 1
-      if let stopOdds, generator.below(stopOdds) == 0 {
-        stops += 1
+      var stepBudget = 1 + generator.integer(below: 12)
+      if try resumableOperation.proceed(in: &history, for: &stepBudget, report) { return }
+      sliceCount += 1
+      if let interruptionOdds, generator.integer(below: interruptionOdds) == 0 {
+        interruptionCount += 1
         return
       }
     }

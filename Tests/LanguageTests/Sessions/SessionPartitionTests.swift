@@ -7,16 +7,17 @@ import Testing
 @Suite struct `Partitions in sessions` {
   private let header = "world seed=3 clients=3 scheme=ideal\n"
 
-  @Test func `in session format 1, clients that a partition does not list join its first group`() throws
+  @Test func `in session format 1, clients that a partition does not list join its first group`()
+    throws
   {
-    let old = header + "session 1 \"0.1\"\npartition R2 R3 | R0 R1 bob\n"
-    let loaded = try SessionReader.read(old)
+    let version1Text = header + "session 1 \"0.1\"\npartition R2 R3 | R0 R1 bob\n"
+    let loaded = try SessionReader.read(version1Text)
     var world = World(loaded.history.world.configuration)
     _ = try world.perform(
       Command(parsing: "partition R2 R3 alice carol | R0 R1 bob", in: Vocabulary(clientCount: 3)))
     #expect(loaded.history.world.stateHash == world.stateHash)
     // A headless replay reaches the same state.
-    var player = ScenarioPlayer(try Scenario(parsing: old))
+    var player = ScenarioPlayer(try Scenario(parsing: version1Text))
     try player.play()
     #expect(player.history.world.stateHash == world.stateHash)
   }
@@ -35,10 +36,10 @@ import Testing
       #expect(loaded.history.world == history.world)
       #expect(loaded.scenario.session?.lines.count == 4)
       // Repeating the same command at the same step must not create a branch.
-      var replayed = loaded.history
-      replayed.seek(0)
-      try replayed.perform(try #require(scenario.commands.first))
-      #expect(replayed.branches.count == 1)
+      var replayedHistory = loaded.history
+      replayedHistory.seek(0)
+      try replayedHistory.perform(try #require(scenario.commands.first))
+      #expect(replayedHistory.branches.count == 1)
       file = loaded.scenario.text
     }
   }

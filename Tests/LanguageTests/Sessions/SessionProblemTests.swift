@@ -25,13 +25,13 @@ import Testing
   private static func text(_ lines: [String]) -> String { lines.map { $0 + "\n" }.joined() }
 
   /// Returns the error from loading the sample session with one line replaced by `text`.
-  private func problem(
-    _ line: Int, _ text: String, limit: Int = 1_000
+  private func loadingError(
+    replacingLine line: Int, with text: String, limit: Int = 1_000
   ) throws -> SessionProblem? {
     var lines = try Self.lines()
     lines[line - 1] = text
-    let edited = Self.text(lines)
-    return #expect(throws: SessionProblem.self) { try SessionReader.read(edited, limit: limit) }
+    let editedText = Self.text(lines)
+    return #expect(throws: SessionProblem.self) { try SessionReader.read(editedText, limit: limit) }
   }
 
   @Test func `the sample session has the lines that the other tests assume`() throws {
@@ -108,32 +108,32 @@ import Testing
   func `a session error gives its location and says how much can be loaded`(
     line: Int, text: String, message: String
   ) throws {
-    let problem = try problem(line, text)
+    let problem = try loadingError(replacingLine: line, with: text)
     #expect(problem?.description == message)
   }
 
   @Test func `a session with a wrong hash loads up to the last check that matched`() throws {
-    let problem = try problem(13, "check 9 ~0000000000000000 a")
-    #expect(problem?.firstUnloadableLine == 9 && problem?.loaded?.history.step == 13)
-    #expect(problem?.loaded?.history.branches.count == 1)
+    let problem = try loadingError(replacingLine: 13, with: "check 9 ~0000000000000000 a")
+    #expect(problem?.firstUnloadableLine == 9 && problem?.loadedPart?.history.step == 13)
+    #expect(problem?.loadedPart?.history.branches.count == 1)
   }
 
   @Test func `a session that exceeds the history limit reports the limit`() throws {
-    let problem = try problem(7, "step 12", limit: 5)
+    let problem = try loadingError(replacingLine: 7, with: "step 12", limit: 5)
     #expect(
       problem?.description
         == "line 7, step 5: `step 12`: the history has reached its limit of 5 steps; delete a branch with `forget`, or save the session and reopen it with a larger --history-limit. Everything before this line can be loaded (6 lines, up to step 1)"
     )
-    #expect(problem?.loaded?.history.step == 1)
+    #expect(problem?.loadedPart?.history.step == 1)
   }
 
   @Test func `a session can be loaded up to a given line`() throws {
     let text = try Self.text(Self.lines())
-    for (line, step, played) in [
+    for (line, step, playedLineCount) in [
       (1, 0, 0), (4, 0, 0), (5, 0, 0), (7, 1, 2), (10, 5, 5), (11, 6, 6), (99, 9, 11),
     ] {
       let loaded = try SessionReader.read(text, upTo: line)
-      #expect(loaded.history.step == step && loaded.linesPlayed == played, "line \(line)")
+      #expect(loaded.history.step == step && loaded.linesPlayed == playedLineCount, "line \(line)")
       #expect(loaded.scenario.lines.count == 2)
     }
   }
@@ -151,14 +151,14 @@ import Testing
       }
       let loaded = try SessionReader.read(text)
       let lineCount = text.split(separator: "\n").count
-      guard let ignored = loaded.scenario.session?.ignoredLine else {
+      guard let ignoredLine = loaded.scenario.session?.ignoredLine else {
         // If no line was ignored, the last line must be complete.
         #expect(fullText.hasPrefix(text + "\n"), "\(text)")
         #expect(loaded.linesPlayed == lineCount - 4)
         continue
       }
-      #expect(ignored.number == lineCount && loaded.linesPlayed == lineCount - 5)
-      #expect(loaded.report.lines == [ignored.warning])
+      #expect(ignoredLine.number == lineCount && loaded.linesPlayed == lineCount - 5)
+      #expect(loaded.report.lines == [ignoredLine.warning])
       ignoredLineCount += 1
     }
     #expect(ignoredLineCount > 100)
@@ -177,12 +177,12 @@ import Testing
       var generator = SyntaxGenerator(seed: seed)
       for _ in 0..<4 {
         var lines = originalLines
-        let index = 10 + generator.below(lines.count - 10)
-        switch generator.below(4) {
+        let index = 10 + generator.integer(below: lines.count - 10)
+        switch generator.integer(below: 4) {
         case 0: lines.remove(at: index)
         case 1: lines.insert(generator.pick(originalLines), at: index)
         case 2: lines[index] = String(lines[index].dropLast(2))
-        default: lines.swapAt(index, 10 + generator.below(lines.count - 10))
+        default: lines.swapAt(index, 10 + generator.integer(below: lines.count - 10))
         }
         do {
           let loaded = try SessionReader.read(Self.text(lines), limit: 3_000)
@@ -190,7 +190,7 @@ import Testing
         } catch {
           let sentence = error.description
           #expect(!sentence.contains("\n") && sentence.hasPrefix("line \(error.line)"))
-          guard let loaded = error.loaded else {
+          guard let loaded = error.loadedPart else {
             fail("nothing is loaded: \(sentence)", seed)
             continue
           }

@@ -8,7 +8,7 @@ import Testing
 @Suite struct `Saving and loading sessions` {
   @Test(arguments: 0..<4)
   func `saving and loading a session restores the same history`(part: Int) throws {
-    var branches = 0
+    var branchCount = 0
     let seeds = Seeds.part(part, of: 4, outOf: 16)
     for seed in seeds {
       var user = try RandomUser(seed: seed)
@@ -37,9 +37,9 @@ import Testing
       } catch {
         fail("\(error)\n\(text)", seed)
       }
-      branches += user.history.branches.count
+      branchCount += user.history.branches.count
     }
-    #expect(branches > seeds.count || seeds.count < 2)
+    #expect(branchCount > seeds.count || seeds.count < 2)
   }
 
   @Test(arguments: 0..<4)
@@ -47,19 +47,19 @@ import Testing
     for seed in Seeds.part(part, of: 4, outOf: 16) {
       var user = try RandomUser(seed: seed + 1_000)
       var writer = SessionWriter()
-      var text = writer.beginning(user.scenario, program: "0.1")
-      var lengths: Set<Int> = []
+      var text = writer.fileHeader(user.scenario, program: "0.1")
+      var lineCountsPerWrite: Set<Int> = []
       for round in 0..<100 {
         user.act()
         // Usually write after every action, as the autosave journal does, but sometimes only after
         // several actions.
         if round % 7 == 3 { continue }
         let lines = writer.lines(user.history, reached: user.reachedStops)
-        lengths.insert(lines.count)
+        lineCountsPerWrite.insert(lines.count)
         text += lines.map { $0 + "\n" }.joined()
       }
       text += writer.lines(user.history, reached: user.reachedStops).map { $0 + "\n" }.joined()
-      #expect(lengths.count > 3, "PBFT_SEED=\(seed)")
+      #expect(lineCountsPerWrite.count > 3, "PBFT_SEED=\(seed)")
       do {
         let loaded = try SessionReader.read(text)
         #expect(loaded.report.lines == [])
@@ -88,12 +88,13 @@ import Testing
     try history.perform(.forward(12))
     #expect(newLines() == ["step 12", checkLine()])
     #expect(newLines() == [])
-    let time = history.world.now
-    let before = history.step
+    let startTime = history.world.now
+    let startStep = history.step
     try history.perform(.run(Duration(microseconds: 90_001)))
-    let events = history.step - before - 1
-    let waited = Duration(microseconds: 90_001 - (previousStepTime(history) - time.microseconds))
-    #expect(newLines() == ["step \(events)", "run \(waited.text)", checkLine()])
+    let eventCount = history.step - startStep - 1
+    let timeAfterLastEvent = Duration(
+      microseconds: 90_001 - (previousStepTime(history) - startTime.microseconds))
+    #expect(newLines() == ["step \(eventCount)", "run \(timeAfterLastEvent.text)", checkLine()])
     try history.perform(.back(9))
     try history.perform(.note("here"))
     #expect(newLines() == ["goto \(history.step)", "note \"here\""])
@@ -102,17 +103,19 @@ import Testing
     try history.perform(.name("without-R2"))
     try history.perform(.breakAt(.idle))
     #expect(newLines() == ["name without-R2", "break idle"])
-    let fork = history.step - 1
-    try history.perform(.goTo(step: fork, branch: "main"))
+    let forkStep = history.step - 1
+    try history.perform(.goTo(step: forkStep, branch: "main"))
     try history.perform(.note(""))
     try history.perform(.breakOff(nil))
     try history.perform(.forget("without-R2"))
     #expect(
       newLines()
-        == ["goto 0 of main", "forget without-R2", "goto \(fork)", "note \"\"", "break off idle"])
+        == [
+          "goto 0 of main", "forget without-R2", "goto \(forkStep)", "note \"\"", "break off idle",
+        ])
     let stops = [ReachedStop(1, Moment(branch: 0, step: 3))]
     #expect(
-      newLines(stops) == ["goto 3", "reached 1", "goto \(fork)"])
+      newLines(stops) == ["goto 3", "reached 1", "goto \(forkStep)"])
     #expect(newLines() == ["reached 0"])
   }
 
@@ -146,7 +149,8 @@ import Testing
     #expect(loaded.history.branch == 2 && loaded.history.world == history.world)
   }
 
-  @Test func `a branch that begins with a wait instead of an event can be saved and loaded`() throws {
+  @Test func `a branch that begins with a wait instead of an event can be saved and loaded`() throws
+  {
     let scenario = Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
     let text =
       scenario.text + "session 1 \"0.1\"\n"
@@ -167,8 +171,8 @@ import Testing
     try history.perform(.forward(2_100))
     let scenario = Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
     let text = SessionWriter.file(scenario, history, program: "0.1")
-    let saved = try Scenario(parsing: text)
-    let checkedSteps = (saved.session?.lines ?? []).compactMap(\.entry.checkedStep)
+    let savedScenario = try Scenario(parsing: text)
+    let checkedSteps = (savedScenario.session?.lines ?? []).compactMap(\.entry.checkedStep)
     #expect(checkedSteps == [1_024, 2_048, 2_101])
     #expect(try SessionReader.read(text).history.world == history.world)
   }

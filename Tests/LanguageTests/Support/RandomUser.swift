@@ -51,15 +51,16 @@ struct RandomUser {
   /// Performs one random command, moves in time, or marks the scenario's next `stop` line as
   /// reached.
   mutating func act() {
-    switch generator.below(20) {
-    case 0...8: perform(ResumableOperation(command()))
+    switch generator.integer(below: 20) {
+    case 0...8: perform(ResumableOperation(randomCommand()))
     case 9, 10:
-      perform(ResumableOperation(.run(.milliseconds(generator.below(300)))))
-    case 11...17: perform(ResumableOperation(timeCommand()))
+      perform(ResumableOperation(.run(.milliseconds(generator.integer(below: 300)))))
+    case 11...17: perform(ResumableOperation(randomTimeCommand()))
     case 18:
       // Jump to a random step and act there at once, so that a branch can start with any command.
-      history.go(to: generator.below(history.branches.count), step: generator.below(60))
-      perform(ResumableOperation(generator.coinFlip() ? .run(.milliseconds(1)) : command()))
+      history.go(
+        to: generator.integer(below: history.branches.count), step: generator.integer(below: 60))
+      perform(ResumableOperation(generator.coinFlip() ? .run(.milliseconds(1)) : randomCommand()))
     default:
       if stops.count < scenario.stopCount {
         stops.append((stops.count + 1, history.branches[history.branch].id, history.step))
@@ -82,43 +83,44 @@ struct RandomUser {
     }
   }
 
-  private mutating func command() -> Command {
-    let replica = ReplicaID(generator.below(4))
-    let client = ClientID(generator.below(3))
+  private mutating func randomCommand() -> Command {
+    let replica = ReplicaID(generator.integer(below: 4))
+    let client = ClientID(generator.integer(below: 3))
     let link = LinkPattern(
-      from: .replica(replica), to: generator.maybe { .replica(ReplicaID($0.below(4))) },
+      from: .replica(replica), to: generator.maybe { .replica(ReplicaID($0.integer(below: 4))) },
       bothWays: generator.coinFlip())
-    return switch generator.below(18) {
+    return switch generator.integer(below: 18) {
     case 0, 1: .request(client, .append(key: "x", value: generator.text()))
     case 2, 3, 4: .step
-    case 5: .run(Duration(microseconds: generator.below(900_000)))
+    case 5: .run(Duration(microseconds: generator.integer(below: 900_000)))
     case 6:
       .runUntil(
-        .executed(SequenceNumber(1 + generator.below(4)), nil, .anyCorrect), within: .seconds(2))
+        .executed(SequenceNumber(1 + generator.integer(below: 4)), nil, .anyCorrect),
+        within: .seconds(2))
     case 7: .crash(replica)
     case 8: .restart(replica)
-    case 9: .delay(link, by: .milliseconds(generator.below(500)))
+    case 9: .delay(link, by: .milliseconds(generator.integer(below: 500)))
     case 10: .cut(link)
     case 11: .heal(nil)
-    case 12: .deliver(.number(generator.below(60)))
-    case 13: .drop(.number(generator.below(60)))
+    case 12: .deliver(.number(generator.integer(below: 60)))
+    case 13: .drop(.number(generator.integer(below: 60)))
     case 14: .fire(.replica(replica), .viewChange)
     case 15: .silence(replica)
     case 16: .misbehave(replica, FaultSpecification(.wrongDigest))
-    default: .load(every: generator.maybe { .milliseconds(100 + $0.below(300)) })
+    default: .load(every: generator.maybe { .milliseconds(100 + $0.integer(below: 300)) })
     }
   }
 
-  private mutating func timeCommand() -> TimeCommand {
+  private mutating func randomTimeCommand() -> TimeCommand {
     let branch = generator.pick(history.branches)
-    return switch generator.below(13) {
-    case 0, 1: .forward(1 + generator.below(40))
-    case 2: .back(1 + generator.below(20))
-    case 3: .backFor(.milliseconds(generator.below(200)))
+    return switch generator.integer(below: 13) {
+    case 0, 1: .forward(1 + generator.integer(below: 40))
+    case 2: .back(1 + generator.integer(below: 20))
+    case 3: .backFor(.milliseconds(generator.integer(below: 200)))
     case 4: .backUntil(.executed(SequenceNumber(1), nil, .anyCorrect))
     case 5: .next(generator.pick([.phase, .event]))
     case 6: .previous(generator.pick([.phase, .fault]))
-    case 7: .goTo(step: generator.below(branch.end + 1), branch: branch.name)
+    case 7: .goTo(step: generator.integer(below: branch.end + 1), branch: branch.name)
     case 8: .name(generator.pick(["calm", "Main", "main", "a", "b", "c", generator.branchName()]))
     case 9: .note(generator.text())
     case 10:
@@ -139,7 +141,8 @@ struct RandomUser {
     if expected.map(\.name) != actual.map(\.name) {
       return "names \(actual.map(\.name)), not \(expected.map(\.name))"
     }
-    if expected.map(\.parent) != actual.map(\.parent) || expected.map(\.fork) != actual.map(\.fork)
+    if expected.map(\.parent) != actual.map(\.parent)
+      || expected.map(\.forkStep) != actual.map(\.forkStep)
     {
       return "another tree"
     }

@@ -3,7 +3,7 @@ import Simulation
 
 extension SyntaxGenerator {
   /// The number of forms that `command(form:)` can generate.
-  static let commandForms = 37
+  static let commandFormCount = 37
 
   mutating func command(form: Int) -> Command {
     switch form {
@@ -18,14 +18,14 @@ extension SyntaxGenerator {
     case 6: .hold(message())
     case 7: .release(message())
     case 8: .request(client(), operation())
-    case 9: .load(every: maybe { Duration.milliseconds(1 + $0.below(999)) })
+    case 9: .load(every: maybe { Duration.milliseconds(1 + $0.integer(below: 999)) })
     case 10: .crash(replica())
     case 11: .restart(replica())
     case 12: .fire(principal(), pick(TimerName.allCases))
     case 13: .delay(link(), by: duration())
     case 14: .holdLink(link())
     case 15: .cut(link())
-    case 16: .lose(link(), percent: below(101))
+    case 16: .lose(link(), percent: integer(below: 101))
     case 17: .heal(maybe { $0.link() })
     case 18:
       .partition([
@@ -51,7 +51,7 @@ extension SyntaxGenerator {
         [[.replica(replicaOtherThanR0())], [.client(client()), .replica(ReplicaID(9))]])
     case 31: .spreadTimers(by: coinFlip() ? .seconds(0) : duration())
     case 32: .jitter(link(), upTo: duration())
-    case 33: .duplicateLink(link(), percent: below(101))
+    case 33: .duplicateLink(link(), percent: integer(below: 101))
     case 34: .timeout(replica(), duration())
     case 35: .ifAny(messageCommand())
     default: .forge(forgery())
@@ -74,7 +74,7 @@ extension SyntaxGenerator {
   }
 
   private mutating func alteration() -> Alteration {
-    switch below(10) {
+    switch integer(below: 10) {
     case 0...4: commonAlteration()
     case 5: .result(text())
     case 9:
@@ -94,12 +94,12 @@ extension SyntaxGenerator {
   }
 
   private mutating func replicaOtherThanR0() -> ReplicaID {
-    ReplicaID(1 + below(replicaCount == nil ? 7 : 2))
+    ReplicaID(1 + integer(below: replicaCount == nil ? 7 : 2))
   }
 
   private mutating func equivocation() -> Equivocation {
     let shares = list(upTo: 3) { generator in
-      Equivocation.Share(
+      Equivocation.GroupProposal(
         generator.request(), [generator.replica()] + generator.list(upTo: 2) { $0.replica() })
     }
     return shares.isEmpty && coinFlip()
@@ -114,13 +114,13 @@ extension SyntaxGenerator {
       case .message: .message(pick(Message.Kind.allCases))
       case .client: .client(client())
       case .time: .time(duration())
-      case .count: .count(2 + below(19))
+      case .count: .count(2 + integer(below: 19))
       case .view: .view(view())
       case .replica: .replica(replica())
       case .words(let words): maybe { .word($0.pick(words)) }
       }
-    let n = below(9)
-    let v = below(5)
+    let n = integer(below: 9)
+    let v = integer(below: 5)
     let recipients: [Principal]? = maybe { generator in
       let first = generator.principal()
       let second = generator.principal()
@@ -130,8 +130,8 @@ extension SyntaxGenerator {
       kind, parameter,
       target: FaultTarget(
         to: recipients,
-        numbers: maybe { SequenceNumber(n)...SequenceNumber(n + $0.below(3)) },
-        views: maybe { View(v)...View(v + $0.below(3)) }))
+        numbers: maybe { SequenceNumber(n)...SequenceNumber(n + $0.integer(below: 3)) },
+        views: maybe { View(v)...View(v + $0.integer(below: 3)) }))
   }
 
   private mutating func forgery() -> Forgery {
@@ -163,7 +163,7 @@ extension SyntaxGenerator {
     case .data: coinFlip() ? .data(sequence(), digest()) : .dataState(sequence())
     case .epoch:
       .epoch(
-        below(9), members: [replica()] + list(upTo: 3) { $0.replica() },
+        integer(below: 9), members: [replica()] + list(upTo: 3) { $0.replica() },
         from: list(upTo: 3) { $0.replica() })
     case let kind:
       .told(
@@ -174,7 +174,7 @@ extension SyntaxGenerator {
   }
 
   mutating func scope() -> Scope {
-    switch below(3) {
+    switch integer(below: 3) {
     case 0: .replica(replica())
     case 1: .allCorrect
     default: .anyCorrect
@@ -183,14 +183,14 @@ extension SyntaxGenerator {
 
   mutating func condition(depth: Int) -> Condition {
     if depth > 0, coinFlip() {
-      return switch below(4) {
+      return switch integer(below: 4) {
       case 3: .among([.pbft], condition(depth: depth - 1))
       case 0: .not(condition(depth: depth - 1))
       case 1: .and(condition(depth: depth - 1), condition(depth: depth - 1))
       default: .or(condition(depth: depth - 1), condition(depth: depth - 1))
       }
     }
-    return switch below(19) {
+    return switch integer(below: 19) {
     case 0:
       .phase(
         pick(Phase.allCases), sequence(), maybe { $0.digest() },
@@ -211,9 +211,11 @@ extension SyntaxGenerator {
     case 10: .violated(maybe { $0.pick(Invariant.allCases) })
     case 11: .idle
     case 12:
-      .measure(pick(Measure.allCases), coinFlip() ? .equal : .atMost, below(1_000), scope())
+      .measure(
+        pick(Measure.allCases), coinFlip() ? .equal : .atMost, integer(below: 1_000), scope())
     case 13: .acceptedRule(pick(Rule.allCases), scope())
-    case 14: .sent(link(of: pick(Message.Kind.allCases)), pick(Relation.allCases), below(3))
+    case 14:
+      .sent(link(of: pick(Message.Kind.allCases)), pick(Relation.allCases), integer(below: 3))
     case 15:
       coinFlip()
         ? .contains(

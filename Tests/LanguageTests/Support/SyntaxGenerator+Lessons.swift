@@ -5,13 +5,13 @@ import Simulation
 
 extension SyntaxGenerator {
   /// The number of forms that `lessonLine(form:)` can generate.
-  static let lessonForms = 20
+  static let lessonFormCount = 20
 
   mutating func lessonLine(form: Int) -> LessonLine {
     switch form {
     case 0: .show(tabSelection())
     case 1: .focus(replica())
-    case 2: .big(coinFlip())
+    case 2: .largeLayout(coinFlip())
     case 3: .point(maybe { $0.highlightTarget() })
     case 4: .presenterNote(text())
     case 5: .ask(text())
@@ -20,18 +20,21 @@ extension SyntaxGenerator {
     case 8: .because(.text(text()))
     case 9: .because(.query(.client(client())))
     case 10: .reveal(maybe { $0.text() })
-    case 11: .free(text())
+    case 11: .freePlay(text())
     case 12: .task(text())
     case 13: .when(condition(depth: 2), text())
     case 14: .until(condition(depth: 2), text: coinFlip() ? "alice has her result" : nil)
     case 15:
       .goal(
         LessonLine.Goal(
-          condition(depth: 2), points: 1 + below(9), text: maybe { $0.text() }, isKept: coinFlip()))
+          condition(depth: 2), points: 1 + integer(below: 9), text: maybe { $0.text() },
+          mustHoldThroughout: coinFlip()))
     case 16: .allow(["crash", "heal", "request"])
-    case 17: .limit(pick([.commands(1 + below(9)), .faults(below(3)), .time(duration())]))
+    case 17:
+      .limit(
+        pick([.commands(1 + integer(below: 9)), .faults(integer(below: 3)), .time(duration())]))
     case 18: .hint(text())
-    default: .solution(command(form: below(Self.commandForms)))
+    default: .solution(command(form: integer(below: Self.commandFormCount)))
     }
   }
 
@@ -48,7 +51,7 @@ extension SyntaxGenerator {
       .replica(replica()),
       .milestone(
         replica(), pick(replicaCount == nil ? Milestone.all(in: .pbft) : Milestone.allCases),
-        SequenceNumber(1 + below(2))),
+        SequenceNumber(1 + integer(below: 2))),
       .timer(.replica(replica()), .viewChange), .timer(.client(client()), .retry),
       .message(message()), .rule(pick(Rule.allCases)),
     ])
@@ -56,23 +59,27 @@ extension SyntaxGenerator {
 
   private mutating func choice() -> LessonLine.Choice {
     LessonLine.Choice(
-      text(), pick([nil, .right, .given(condition(depth: 2))]), because: maybe { $0.text() })
+      text(), pick([nil, .alwaysCorrect, .correctIf(condition(depth: 2))]),
+      because: maybe { $0.text() })
   }
 
   private mutating func expression() -> AnswerExpression {
-    let n = SequenceNumber(1 + below(replicaCount == nil ? 20 : 2))
-    let votes = VoteKind.allCases.map(\.message) + [.prepareOk, .accepted]
+    let n = SequenceNumber(1 + integer(below: replicaCount == nil ? 20 : 2))
+    let voteMessageKinds = VoteKind.allCases.map(\.messageKind) + [.prepareOk, .accepted]
     return pick([
       .whether(condition(depth: 2)),
       .who(.phase(.prepared, n, maybe { $0.digest() }, .replica(ReplicaID(0)))),
       .who(.crashed(ReplicaID(0))),
       .watchExpression(watchExpression()),
-      .primary(view()), .copies(link(of: .prepare)), .votes(replica(), pick(votes), n),
-      .missingVotes(replica(), pick(votes), n), .digest(replica(), n), .proposals(replica()),
+      .primary(view()), .sentMessageCount(link(of: .prepare)),
+      .votes(replica(), pick(voteMessageKinds), n),
+      .missingVotes(replica(), pick(voteMessageKinds), n), .digest(replica(), n),
+      .proposals(replica()),
       .size(pick(AnswerExpression.ClusterSize.allCases)),
       .literal(
         pick([
-          .truth(coinFlip()), .number(below(99)), .replica(replica()), .rule(pick(Rule.allCases)),
+          .truth(coinFlip()), .number(integer(below: 99)), .replica(replica()),
+          .rule(pick(Rule.allCases)),
           .word(text()),
         ]),
         given: maybe { $0.condition(depth: 1) }),

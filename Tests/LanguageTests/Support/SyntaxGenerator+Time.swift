@@ -3,17 +3,17 @@ import Simulation
 
 extension SyntaxGenerator {
   /// The number of forms that `timeCommand(form:)` can generate.
-  static let timeForms = 16
+  static let timeCommandFormCount = 16
 
   mutating func timeCommand(form: Int) -> TimeCommand {
     switch form {
-    case 0: .forward(1 + below(2_000))
-    case 1: .back(1 + below(3))
+    case 0: .forward(1 + integer(below: 2_000))
+    case 1: .back(1 + integer(below: 3))
     case 2: .backFor(duration())
     case 3: .backUntil(condition(depth: 3))
     case 4: .next(navigationTarget())
     case 5: .previous(navigationTarget())
-    case 6: .goTo(step: maybe { $0.below(100_000) }, branch: maybe { $0.branchName() })
+    case 6: .goTo(step: maybe { $0.integer(below: 100_000) }, branch: maybe { $0.branchName() })
     case 7: .name(branchName())
     case 8: .note(text())
     case 9: .breakAt(condition(depth: 3))
@@ -27,7 +27,7 @@ extension SyntaxGenerator {
   }
 
   mutating func navigationTarget() -> NavigationTarget {
-    switch below(4) {
+    switch integer(below: 4) {
     case 0: .at(replica())
     case 1: .change(watchExpression())
     default: pick(NavigationTarget.withoutArguments)
@@ -38,7 +38,7 @@ extension SyntaxGenerator {
     WatchExpression(
       replica(),
       pick([
-        .view, .low, .high, .executed, .status, .phase(SequenceNumber(1 + below(30))),
+        .view, .low, .high, .executed, .status, .phase(SequenceNumber(1 + integer(below: 30))),
         .value(key: text()),
       ]))
   }
@@ -46,7 +46,8 @@ extension SyntaxGenerator {
   mutating func branchName() -> String {
     while true {
       let alphabet = Array("aZ09-_endstrofCR2")
-      let name = String((0..<(1 + below(Branch.maxNameLength))).map { _ in pick(alphabet) })
+      let name = String(
+        (0..<(1 + integer(below: Branch.maxNameLength))).map { _ in pick(alphabet) })
       if Branch.isValidName(name) { return name }
     }
   }

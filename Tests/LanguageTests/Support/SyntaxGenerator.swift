@@ -12,13 +12,13 @@ struct SyntaxGenerator {
 
   init(seed: UInt64) { random = SplitMix64(seed) }
 
-  mutating func below(_ bound: Int) -> Int { Int.random(in: 0..<bound, using: &random) }
-  mutating func coinFlip() -> Bool { below(2) == 0 }
+  mutating func integer(below bound: Int) -> Int { Int.random(in: 0..<bound, using: &random) }
+  mutating func coinFlip() -> Bool { integer(below: 2) == 0 }
 
-  mutating func pick<Value>(_ values: [Value]) -> Value { values[below(values.count)] }
+  mutating func pick<Value>(_ values: [Value]) -> Value { values[integer(below: values.count)] }
 
   mutating func list<Value>(upTo maxCount: Int, _ make: (inout Self) -> Value) -> [Value] {
-    (0..<below(maxCount + 1)).map { _ in make(&self) }
+    (0..<integer(below: maxCount + 1)).map { _ in make(&self) }
   }
 
   /// Returns a generated value half of the time, and nil otherwise.
@@ -26,25 +26,26 @@ struct SyntaxGenerator {
     coinFlip() ? make(&self) : nil
   }
 
-  mutating func replica() -> ReplicaID { ReplicaID(below(replicaCount ?? 13)) }
-  mutating func client() -> ClientID { ClientID(below(replicaCount == nil ? 12 : 2)) }
+  mutating func replica() -> ReplicaID { ReplicaID(integer(below: replicaCount ?? 13)) }
+  mutating func client() -> ClientID { ClientID(integer(below: replicaCount == nil ? 12 : 2)) }
   mutating func principal() -> Principal { coinFlip() ? .replica(replica()) : .client(client()) }
-  mutating func view() -> View { View(below(5)) }
+  mutating func view() -> View { View(integer(below: 5)) }
   mutating func sequence() -> SequenceNumber {
-    if replicaCount != nil, below(8) > 0 { return SequenceNumber(below(4)) }
-    return SequenceNumber(coinFlip() ? below(20) : 1_000_000_000 - below(5))
+    if replicaCount != nil, integer(below: 8) > 0 { return SequenceNumber(integer(below: 4)) }
+    return SequenceNumber(coinFlip() ? integer(below: 20) : 1_000_000_000 - integer(below: 5))
   }
   mutating func duration() -> Duration {
-    if replicaCount != nil { return .milliseconds(below(300)) }
+    if replicaCount != nil { return .milliseconds(integer(below: 300)) }
     return Duration(
-      microseconds: pick([1, 999, 1_000, 1_001, 250_000, 1_500_000, 60_000_000]) * below(99))
+      microseconds: pick([1, 999, 1_000, 1_001, 250_000, 1_500_000, 60_000_000])
+        * integer(below: 99))
   }
   mutating func request() -> RequestName {
-    RequestName(client(), Timestamp(below(replicaCount == nil ? 100 : 3)))
+    RequestName(client(), Timestamp(integer(below: replicaCount == nil ? 100 : 3)))
   }
 
   mutating func text() -> String {
-    if below(4) == 0 {
+    if integer(below: 4) == 0 {
       return pick([
         "", "and", "or", "within", "at", "a b", "\"", "\\", "\u{301}x", "é\n", "#", "\u{7}",
       ])
@@ -53,15 +54,15 @@ struct SyntaxGenerator {
       "a", "B", "7", "_", ".", "-", " ", "\"", "\\", "\t", "é", "\u{301}", "∅",
     ]
     var text = String.UnicodeScalarView()
-    for _ in 0..<below(7) { text.append(pick(alphabet)) }
+    for _ in 0..<integer(below: 7) { text.append(pick(alphabet)) }
     return String(text)
   }
 
   mutating func digest() -> DigestName {
-    switch below(4) {
+    switch integer(below: 4) {
     case 0: .null
     case 1: .bogus
-    case 2: .letter(below(coinFlip() ? 30 : 20_000))
+    case 2: .letter(integer(below: coinFlip() ? 30 : 20_000))
     default: .requests([request()] + list(upTo: 2) { $0.request() })
     }
   }
@@ -75,30 +76,31 @@ struct SyntaxGenerator {
   mutating func link(of kind: Message.Kind?) -> LinkPattern {
     let (from, to) = (maybe { $0.principal() }, maybe { $0.principal() })
     return LinkPattern(
-      from: from, to: to, bothWays: coinFlip(), only: filter(of: kind), fromTwin: isTwin(from),
-      toTwin: isTwin(to))
+      from: from, to: to, bothWays: coinFlip(), only: filter(of: kind),
+      fromTwin: randomlyChoosesTwin(from),
+      toTwin: randomlyChoosesTwin(to))
   }
 
-  private mutating func isTwin(_ end: Principal?) -> Bool {
-    guard case .replica? = end else { return false }
-    return below(4) == 0
+  private mutating func randomlyChoosesTwin(_ endpoint: Principal?) -> Bool {
+    guard case .replica? = endpoint else { return false }
+    return integer(below: 4) == 0
   }
 
   mutating func filter(of kind: Message.Kind?) -> MessageFilter {
     let (view, n) = (view(), sequence())
     return MessageFilter(
-      kind, views: maybe { view...View(view.number + $0.below(3)) },
-      numbers: maybe { n...min(n + $0.below(3), SequenceNumber(1_000_000_000)) })
+      kind, views: maybe { view...View(view.number + $0.integer(below: 3)) },
+      numbers: maybe { n...min(n + $0.integer(below: 3), SequenceNumber(1_000_000_000)) })
   }
 
   mutating func message() -> MessageReference {
     coinFlip()
-      ? .number(below(replicaCount == nil ? 1_000 : 40))
+      ? .number(integer(below: replicaCount == nil ? 1_000 : 40))
       : .described(link(of: pick(Message.Kind.allCases)))
   }
 
   mutating func operation() -> Operation {
-    switch below(6) {
+    switch integer(below: 6) {
     case 0: .put(key: text(), value: text())
     case 1: .add(key: text(), amount: pick([0, -3, 7, .max, .min]))
     case 2: .append(key: text(), value: text())
@@ -107,7 +109,8 @@ struct SyntaxGenerator {
     default:
       .members(
         MembershipChange(
-          for: below(9), joining: [ReplicaID(below(2))], leaving: [ReplicaID(2 + below(2))]))
+          for: integer(below: 9), joining: [ReplicaID(integer(below: 2))],
+          leaving: [ReplicaID(2 + integer(below: 2))]))
     }
   }
 }

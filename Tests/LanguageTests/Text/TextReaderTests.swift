@@ -14,21 +14,21 @@ import Testing
   }
 
   private static func windows1252(_ text: String) -> [UInt8] {
-    let extras: [Unicode.Scalar: UInt8] = ["€": 0x80, "“": 0x93, "”": 0x94, "–": 0x96]
-    return text.unicodeScalars.map { extras[$0] ?? UInt8($0.value) }
+    let nonLatin1Bytes: [Unicode.Scalar: UInt8] = ["€": 0x80, "“": 0x93, "”": 0x94, "–": 0x96]
+    return text.unicodeScalars.map { nonLatin1Bytes[$0] ?? UInt8($0.value) }
   }
 
   private func read(_ bytes: [UInt8], chunkSize: Int) throws -> [String] {
     var reader = TextReader()
     var lines: [String] = []
-    var rest = bytes[...]
+    var unreadBytes = bytes[...]
     while !reader.isFinished {
-      if rest.isEmpty {
+      if unreadBytes.isEmpty {
         try reader.finish()
       } else {
-        try reader.append(Array(rest.prefix(chunkSize)))
+        try reader.append(Array(unreadBytes.prefix(chunkSize)))
       }
-      rest = rest.dropFirst(chunkSize)
+      unreadBytes = unreadBytes.dropFirst(chunkSize)
       while let line = try reader.nextLine() { lines.append(String(decoding: line, as: UTF8.self)) }
     }
     return lines
@@ -53,7 +53,8 @@ import Testing
     #expect(Array(TextLines(text)) == Self.lines)
   }
 
-  @Test func `an emoji and a Unicode line separator inside quotation marks are read unchanged`() throws
+  @Test func `an emoji and a Unicode line separator inside quotation marks are read unchanged`()
+    throws
   {
     let line = "note \"🙂 \\\" \u{2028}\""
     #expect(try read(Self.utf16(line, bigEndian: false), chunkSize: 3) == [line])
@@ -95,7 +96,7 @@ import Testing
   }
 
   @Test func `the reader rejects an overlong line before its end has arrived`() throws {
-    var reader = TextReader(longestLine: 8)
+    var reader = TextReader(maxLineLength: 8)
     try reader.append(Array("12345678\n123456789".utf8))
     #expect(try reader.nextLine()?.count == 8)
     #expect(throws: TextProblem.lineTooLong(line: 2, limit: 8)) { try reader.nextLine() }

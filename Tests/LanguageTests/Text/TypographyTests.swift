@@ -33,20 +33,22 @@ import Testing
     ("```heal```", "heal"), (": heal", "heal"), ("  :heal", "heal"), ("：heal", "heal"),
   ])
   func `typographic punctuation and chat markup parse like the plain ASCII form`(
-    text: String, plain: String
+    text: String, asciiText: String
   ) throws {
-    #expect(try statements(text) == statements(plain))
+    #expect(try statements(text) == statements(asciiText))
   }
 
   @Test(arguments: [
     ("你好，世界", "你好，世界"), ("a→b", "a→b"), ("１", "１"), ("it’s", "it’s"), ("a–b", "a–b"),
     ("\"“a”\u{a0}\"", "“a”\u{a0}"), ("\"a->b\"", "a->b"),
   ])
-  func `typographic characters inside a request value are preserved`(written: String, value: String)
+  func `typographic characters inside a request value are preserved`(
+    sourceText: String, value: String
+  )
     throws
   {
     let request = Command.request(ClientID(0), .put(key: "x", value: value))
-    #expect(try statements("request alice put x \(written)") == [.command(request)])
+    #expect(try statements("request alice put x \(sourceText)") == [.command(request)])
     #expect(try statements(request.text) == [.command(request)])
   }
 

@@ -96,19 +96,19 @@ private let equivalentPairs = [
     "session %", "timers %", "load %", "partition %", "expect %", "heal %", "crash R0 %",
   ]
 
-  static let words = [
+  static let repeatedFragments = [
     ("letters", "x"), ("digits", "1"), ("zeros", "0"), ("Chinese", "主"), ("replicas", "R0"),
     ("marks", "\u{301}"), ("slashes", "alice/"), ("parentheses", "("), ("negations", "not "),
     ("commas", ","), ("dots", "."), ("unequal accents", "\u{301}\u{323}"), ("blanks", "x "),
   ]
 
-  @Test(arguments: words)
+  @Test(arguments: repeatedFragments)
   func `a very long word gives a short error message at any position in a command`(
     name: String, word: String
   ) {
-    let long = String(repeating: word, count: Self.repeatCount)
+    let longWord = String(repeating: word, count: Self.repeatCount)
     for template in Self.templates {
-      let line = template.replacing("%", with: long, maxReplacements: 1)
+      let line = template.replacing("%", with: longWord, maxReplacements: 1)
       do throws(LanguageError) {
         _ = try Scenario(parsing: line + "\n")
       } catch {

@@ -21,15 +21,19 @@ import Testing
         """)
     #expect(preferences.parseErrors.isEmpty)
     #expect(
-      preferences.theme == Themes.light && preferences.ascii == true && preferences.motion == false)
-    #expect(preferences.mouse == false && preferences.pace == .slow)
+      preferences.theme == Themes.light && preferences.isASCIIOnly == true
+        && preferences.isAnimated == false)
+    #expect(preferences.capturesMouse == false && preferences.playbackSpeed == .slow)
     #expect(preferences.keys.action(for: .function(6)) == .forward)
   }
 
   @Test func `an empty settings file leaves every preference unset`() {
     let preferences = DisplayPreferences(parsing: "")
-    #expect(preferences.theme == nil && preferences.ascii == nil && preferences.motion == nil)
-    #expect(preferences.mouse == nil && preferences.pace == nil && preferences.keys.isStandard)
+    #expect(
+      preferences.theme == nil && preferences.isASCIIOnly == nil && preferences.isAnimated == nil)
+    #expect(
+      preferences.capturesMouse == nil && preferences.playbackSpeed == nil
+        && preferences.keys.isStandard)
   }
 
   @Test(arguments: [
@@ -62,7 +66,7 @@ import Testing
     #expect(parseError.line == 1 + text.split(separator: "\n").count && parseError.column == column)
     let message = parseError.message.replacing("line 2", with: "line 1")
     #expect(message.contains(expectedMessage), "\(message)")
-    #expect(preferences.motion == false && preferences.pace == .faster)
+    #expect(preferences.isAnimated == false && preferences.playbackSpeed == .faster)
   }
 
   @Test func `every bindable action has a unique name that the settings file accepts`() {
@@ -90,10 +94,10 @@ import Testing
 }
 
 @Suite struct `Custom key bindings` {
-  private func driver(_ lines: String) throws -> ScreenDriver {
+  private func driver(_ settingsText: String) throws -> ScreenDriver {
     var driver = try ScreenDriver()
     _ = driver.model.update(.resize(driver.size))
-    driver.model.applyPreferences(DisplayPreferences(parsing: lines))
+    driver.model.applyPreferences(DisplayPreferences(parsing: settingsText))
     return driver
   }
 
@@ -116,9 +120,9 @@ import Testing
     driver.press(.character("x"), .down)
     #expect(
       driver.model.history.step == step + 1 && driver.render(160, 40).text.contains("X drop"))
-    let inFlight = driver.model.world.inFlight.count
+    let inFlightCount = driver.model.world.inFlight.count
     driver.press(.character("X"))
-    #expect(driver.model.world.inFlight.count == inFlight - 1)
+    #expect(driver.model.world.inFlight.count == inFlightCount - 1)
   }
 
   @Test func `a letter bound to the up arrow moves the selection in lists and windows`() throws {
@@ -162,25 +166,26 @@ import Testing
     driver.press(.character(" "))
     #expect(
       driver.text.containsWords("Press c to crash") && driver.text.containsWords("then N to send"))
-    let map = driver.model.keys
+    let keyMap = driver.model.keys
     #expect(
-      map.translated("at n = 1, n = 2; n sends a new request")
+      keyMap.replacingKeyNames("at n = 1, n = 2; n sends a new request")
         == "at n = 1, n = 2; N sends a new request"
     )
-    #expect(map.translated(driver.model.hint(.request)) == "press N to send a new request")
-    #expect(KeyMap.standard.translated("n sends") == "n sends")
+    #expect(
+      keyMap.replacingKeyNames(driver.model.hint(.request)) == "press N to send a new request")
+    #expect(KeyMap.standard.replacingKeyNames("n sends") == "n sends")
   }
 
   @Test func `custom keys work in the fault menu and appear in its hints`() throws {
     var driver = try driver("key : step\nkey F9 cmd\nkey n down\nkey N request")
-    #expect(driver.model.keys.translated(driver.model.hint(.hints)) == "F9 hint for help")
+    #expect(driver.model.keys.replacingKeyNames(driver.model.hint(.hints)) == "F9 hint for help")
     driver.press(.character("b"))
     driver.selectFault("equivocate R0 alice/1>R1,R2 bob/1>R3")
     #expect(
       driver.shows("Tab: edit") && driver.text.containsWords("press N to send"), "\(driver.text)")
-    var tabbed: ScreenDriver = driver
-    tabbed.press(.tab)
-    #expect(tabbed.model.isPromptOpen)
+    var driverAfterTab: ScreenDriver = driver
+    driverAfterTab.press(.tab)
+    #expect(driverAfterTab.model.isPromptOpen)
     driver.press(.function(9))
     #expect(driver.model.isPromptOpen)
   }

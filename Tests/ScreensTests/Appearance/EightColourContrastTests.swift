@@ -12,7 +12,7 @@ import Testing
       let luminances: [Double] = [index, background].map { RGB(paletteIndex: $0).luminance + 0.05 }
       return max(luminances[0] / luminances[1], luminances[1] / luminances[0])
     }
-    for (roleName, role) in Role.named {
+    for (roleName, role) in Role.allWithNames {
       let attributes: TextAttributes = theme.attributes(for: Style(role), depth: .sixteen)
       guard case .index(let index) = attributes.foreground else { continue }
       // xterm draws bold text in the bright variant of its colour. Any text may be bold, so check

@@ -28,8 +28,8 @@ import Testing
     var driver = try ScreenDriver()
     for line in Self.scenarios[index] {
       // Replace the placeholder `#?` with the ID of the newest message in flight.
-      let newest = driver.model.world.inFlight.map(\.id).max() ?? 0
-      driver.command(line.replacing("#?", with: "#\(newest)"))
+      let newestID = driver.model.world.inFlight.map(\.id).max() ?? 0
+      driver.command(line.replacing("#?", with: "#\(newestID)"))
       #expect(driver.model.overlay == nil, "\(line): \(driver.text)")
     }
     let explainedSymbols = Self.legendSymbols(driver.model)
@@ -40,7 +40,7 @@ import Testing
           [], [.character("z")], [.character("+")], [.character("/")], [.up, .up],
         ] {
           var tabDriver = driver
-          tabDriver.press(.character(tab.letter))
+          tabDriver.press(.character(tab.shortcutKey))
           for key in keys { tabDriver.press(key) }
           for scalar in draw(tabDriver.model, size).text.unicodeScalars
           where Self.needsLegendEntry(scalar) {

@@ -15,23 +15,25 @@ import Testing
     let kinds: [Message.Kind] = Message.Kind.all(in: replicationProtocol)
     #expect(entries.map { String($0[0]) } == kinds.map(\.rawValue))
     #expect(entries.allSatisfy { $0.count == 2 && $0[1].count > 15 })
-    let filtered: [Message.Kind] = Message.Kind.allCases.filter {
+    let filterableKinds: [Message.Kind] = Message.Kind.allCases.filter {
       driver.model.ladderFilterLines.contains(.kind(.message($0)))
     }
-    #expect(Set(filtered) == Set(kinds))
+    #expect(Set(filterableKinds) == Set(kinds))
   }
 
   @Test(arguments: [
     ("vr", "PREPARE: the primary assigns a sequence number"),
     ("paxos", "PREPARE: a candidate requests promises"),
   ])
-  func `the VR and Multi-Paxos legends contain no PBFT terms`(_ name: String, _ prepare: String)
+  func `the VR and Multi-Paxos legends contain no PBFT terms`(
+    _ name: String, _ prepareExplanation: String
+  )
     throws
   {
     let text: String = try LegendDrawing(scene: ScreenDriver("protocol=\(name)").scene).legend
       .flatMap(\.lines)
       .map(\.meaning).joined(separator: "\n")
-    #expect(text.contains(prepare))
+    #expect(text.contains(prepareExplanation))
     for word in ["PRE-PREPARE", "watermark", "3f + 1", "epoch", "(section"] {
       #expect(!text.contains(word), "\(word)")
     }

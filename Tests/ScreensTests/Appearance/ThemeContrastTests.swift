@@ -7,7 +7,7 @@ import Testing
   @Test(arguments: ["dark", "light", "high-contrast"])
   func `every text style has enough contrast in 256-colour mode`(_ name: String) throws {
     let theme = try #require(Themes.named(name))
-    for (roleName, role) in Role.named where role != .frame {
+    for (roleName, role) in Role.allWithNames where role != .frame {
       let attributes = theme.attributes(for: Style(role), depth: .indexed256)
       guard case .index(let foreground) = attributes.foreground,
         case .index(let background) = attributes.background
@@ -23,13 +23,14 @@ import Testing
 
   @Test func `the no-colour mode and the mono theme use the terminal's default colours`() throws {
     for theme in Themes.all {
-      for (_, role) in Role.named {
+      for (_, role) in Role.allWithNames {
         let attributes = theme.attributes(for: Style(role), depth: .none)
-        #expect(attributes.foreground == .standard && attributes.background == .standard)
+        #expect(
+          attributes.foreground == .terminalDefault && attributes.background == .terminalDefault)
       }
     }
     let attributes = Themes.mono.attributes(for: Style(.fault), depth: .indexed256)
-    #expect(attributes.foreground == .standard && attributes.emphasis == .bold)
+    #expect(attributes.foreground == .terminalDefault && attributes.emphasis == .bold)
   }
 
   @Test func `the t key cycles through all themes`() throws {
@@ -47,7 +48,7 @@ import Testing
   func `phase colours and digest colours stay distinct under colour blindness`(_ name: String)
     throws
   {
-    for (roles, minimumDistance) in [(Self.phases, 15.0), (Self.digests, 20)] {
+    for (roles, minimumDistance) in [(Self.phaseRoles, 15.0), (Self.digestRoles, 20)] {
       for vision in ColourVision.allCases {
         let perceivedColours = try roles.map {
           ($0.name, Lab(try fixedColour($0.role, name), as: vision))
@@ -88,7 +89,7 @@ import Testing
       #expect(abs(first.distance(to: second) - distance) < 0.0001)
       #expect(abs(second.distance(to: first) - distance) < 0.0001)
     }
-    #expect(Self.digests.count == 4)
+    #expect(Self.digestRoles.count == 4)
     let (red, green) = (RGB(paletteIndex: 167), RGB(paletteIndex: 136))
     func redGreenDistance(_ vision: ColourVision) -> Double {
       Lab(red, as: vision).distance(to: Lab(green, as: vision))
@@ -101,17 +102,19 @@ import Testing
   @Test
   func `16-colour mode uses only the eight basic colours and keeps phases distinct`() {
     for theme in Themes.all {
-      for (roleName, role) in Role.named {
+      for (roleName, role) in Role.allWithNames {
         let attributes = theme.attributes(for: Style(role), depth: .sixteen)
         // A theme must keep the terminal's background, and must avoid colours above 7, which some
         // terminals lack.
-        #expect(attributes.background == .standard, "\(theme.name): \(roleName)")
+        #expect(attributes.background == .terminalDefault, "\(theme.name): \(roleName)")
         if case .index(let index) = attributes.foreground {
           #expect(index < 8, "\(theme.name): \(roleName)")
         }
       }
-      let phases = Self.phases.map { theme.attributes(for: Style($0.role), depth: .sixteen) }
-      if theme.name != "mono" { #expect(Set(phases).count == phases.count) }
+      let phaseAttributes = Self.phaseRoles.map {
+        theme.attributes(for: Style($0.role), depth: .sixteen)
+      }
+      if theme.name != "mono" { #expect(Set(phaseAttributes).count == phaseAttributes.count) }
     }
   }
 
@@ -129,12 +132,12 @@ import Testing
     #expect(Themes.named("Dark") == nil && Themes.named("") == nil)
   }
 
-  private static let phases: [(name: String, role: Role)] = [
+  private static let phaseRoles: [(name: String, role: Role)] = [
     ("pre-prepare", .prePrepare), ("prepare", .prepare), ("commit", .commit),
     ("view-change", .viewChange), ("fault", .fault),
   ]
 
-  private static let digests = Role.named.filter { $0.name.hasPrefix("digest-") }
+  private static let digestRoles = Role.allWithNames.filter { $0.name.hasPrefix("digest-") }
 
   private struct MissingColourError: Error { let message: String }
 

@@ -34,10 +34,10 @@ import Testing
     var driver = try ScreenDriver()
     driver.type(":")
     let otherTabGroups = Tab.allCases.filter { $0 != .cluster }.map(KeyBinding.Group.tab)
-    let offered = KeyTable.table.filter {
+    let expectedEntries = KeyTable.table.filter {
       $0.action != .palette && $0.action != .close && !otherTabGroups.contains($0.group)
     }
-    for entry in offered {
+    for entry in expectedEntries {
       driver.press(.down)
       for (columns, rows) in PictureTests.sizes {
         #expect(

@@ -26,7 +26,8 @@ import Testing
     #expect(driver.text.containsWords("ran 4 pasted lines"))
   }
 
-  @Test func `an overlong paste is rejected, but one wrapped in a Markdown code fence runs`() throws {
+  @Test func `an overlong paste is rejected, but one wrapped in a Markdown code fence runs`() throws
+  {
     var (driver, typingDriver) = (try driver(inSlices: false), try driver(inSlices: false))
     driver.type(":")
     _ = driver.model.update(.paste(String(repeating: "step\n", count: Input.maxPasteBytes / 5)))
@@ -46,11 +47,12 @@ import Testing
   func `a paste stops at a failing line, keeps it for editing and skips the rest`(
     sliceMilliseconds: Int?
   ) throws {
-    let tooLong = "break " + Array(repeating: "R1 crashed", count: 1_000).joined(separator: " or ")
+    let overlongLine =
+      "break " + Array(repeating: "R1 crashed", count: 1_000).joined(separator: " or ")
     for (line, expectedMessage) in [
       ("crsh R1", "column 1"), ("restart R1", "R1 is running"), ("expect R0 prepared 9", "false"),
       ("run until violated agreement within 2s", "did not become true"),
-      (tooLong, "bytes, but the limit is"),
+      (overlongLine, "bytes, but the limit is"),
     ] {
       var driver = try driver(inSlices: sliceMilliseconds != nil)
       driver.type(":cra")

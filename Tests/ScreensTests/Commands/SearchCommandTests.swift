@@ -18,7 +18,7 @@ import Testing
     var driver = try ScreenDriver("", "rule committed off", "break R1 view 1")
     driver.press(.character("F"))
     #expect(
-      branchNames(driver) == ["main", "attack"] && driver.model.history.branches[1].fork == 2)
+      branchNames(driver) == ["main", "attack"] && driver.model.history.branches[1].forkStep == 2)
     #expect(driver.model.world.holds(.violated(.agreement)) && driver.model.tab == .diagram)
     #expect(
       driver.text.containsWords("found `violated agreement` in") && driver.text.containsWords("1. ")
@@ -38,16 +38,16 @@ import Testing
     #expect(notes.count > 2 && notes.joined(separator: " ") == sentences.joined(separator: " "))
   }
 
-  @Test func `an attack search from an earlier step adds one branch, even when repeated`() throws
-  {
+  @Test func `an attack search from an earlier step adds one branch, even when repeated`() throws {
     var driver = try ScreenDriver("without=committed", "run 100ms", "crash R3", "run 2s")
-    let end = driver.model.history.end
+    let originalEndStep = driver.model.history.end
     for _ in 0..<2 {
       driver.command("goto 1 of main")
       driver.command("search")
       driver.press(.escape)
       #expect(
-        branchNames(driver) == ["main", "attack"] && driver.model.history.branches[0].end == end)
+        branchNames(driver) == ["main", "attack"]
+          && driver.model.history.branches[0].end == originalEndStep)
       #expect(driver.model.world.holds(.violated(.agreement)))
     }
     driver.command("undo")
@@ -63,9 +63,13 @@ import Testing
     var reader = SessionReader(
       SessionWriter.file(scenario, history, reached: [], program: "test"), limit: 10_000, upTo: nil)
     while !(try reader.proceed(for: 1_000)) {}
-    let loaded = reader.loaded.history
-    #expect(reader.loaded.report.matches && loaded.branches.map(\.name) == ["main", "attack"])
-    #expect(loaded.world.holds(.violated(.agreement)) && loaded.note(at: loaded.step) != nil)
+    let loadedHistory = reader.loadedSession.history
+    #expect(
+      reader.loadedSession.report.matchesSavedRun
+        && loadedHistory.branches.map(\.name) == ["main", "attack"])
+    #expect(
+      loadedHistory.world.holds(.violated(.agreement))
+        && loadedHistory.note(at: loadedHistory.step) != nil)
   }
 
   @Test func `a search that finds no attack reports how many attack plans it tried`() throws {
@@ -91,20 +95,21 @@ import Testing
   func `cancelling a search with Esc at any point leaves the history unchanged`(line: String) throws
   {
     var driver = try ScreenDriver("without=committed", "delay R0>R1 1ms", "run 1s", "crash R3")
-    let before = driver.model.history
+    let originalHistory = driver.model.history
     driver.model.pending.runsWorkInSlices = true
     driver.command(line)
-    var slices = 0
+    var sliceCount = 0
     while driver.model.isWorking {
-      var stopped = driver
-      stopped.press(.escape)
-      #expect(!stopped.model.isWorking && stopped.shows("nothing has changed"))
+      var cancelledDriver = driver
+      cancelledDriver.press(.escape)
+      #expect(!cancelledDriver.model.isWorking && cancelledDriver.shows("nothing has changed"))
       #expect(
-        stopped.model.history.stepCount == before.stepCount && stopped.model.world == before.world)
+        cancelledDriver.model.history.stepCount == originalHistory.stepCount
+          && cancelledDriver.model.world == originalHistory.world)
       driver.runPendingWork(milliseconds: line == "search" ? 30 : 1)
-      slices += 1
+      sliceCount += 1
     }
-    #expect(slices > 3 && branchNames(driver).count == 2)
+    #expect(sliceCount > 3 && branchNames(driver).count == 2)
   }
 
   @Test(arguments: [
@@ -118,11 +123,11 @@ import Testing
     ("needed view 1", "does not become true on this branch"),
   ])
   func `an invalid 'search' or 'needed' command shows an error and starts no work`(
-    line: String, sentence: String
+    line: String, expectedError: String
   ) throws {
     var driver = try ScreenDriver("")
     driver.command(line)
-    #expect(driver.render(200, 30).text.containsWords(sentence), "\(driver.text)")
+    #expect(driver.render(200, 30).text.containsWords(expectedError), "\(driver.text)")
     #expect(!driver.model.isWorking && driver.model.history.stepCount == 1)
   }
 
@@ -137,12 +142,12 @@ import Testing
     ("needed", "needed violated agreement"),
   ])
   func `search commands parse to a canonical form with options after the condition`(
-    line: String, canonical: String
+    line: String, canonicalText: String
   ) throws {
     let command = try PromptCommand(parsing: line, in: Vocabulary())
     #expect(
-      try command.text == canonical
-        && PromptCommand(parsing: canonical, in: Vocabulary()) == command)
+      try command.text == canonicalText
+        && PromptCommand(parsing: canonicalText, in: Vocabulary()) == command)
   }
 
   @Test func `the 'needed' command creates a branch without the unnecessary faults`() throws {
@@ -153,7 +158,7 @@ import Testing
       driver.text.containsWords("needs 1 of the 2 faults")
         && driver.text.contains(#/Needed:.*\n.*step 4: crash R0.*\n.*Not needed:/#))
     let history = driver.model.history
-    let fork = try #require(history.branches.last?.fork)
+    let fork = try #require(history.branches.last?.forkStep)
     #expect(branchNames(driver) == ["main", "needed"] && history.world.networkFaults.isEmpty)
     #expect(
       history.recordedActions(of: 0, after: fork, upTo: fork + 1) == [
@@ -164,7 +169,9 @@ import Testing
     #expect(driver.text.containsWords("needs the only fault") && branchNames(driver).count == 2)
   }
 
-  @Test func `the 'needed' command adds no branch if the unnecessary faults come after the goal`() throws {
+  @Test func `the 'needed' command adds no branch if the unnecessary faults come after the goal`()
+    throws
+  {
     var driver = try ScreenDriver("", "crash R3", "run 1s", "crash R2")
     driver.command("needed R3 crashed")
     #expect(
@@ -195,7 +202,8 @@ import Testing
     }
   }
 
-  @Test func `the lesson on finding an attack shows the same attack that the search finds`() throws {
+  @Test func `the lesson on finding an attack shows the same attack that the search finds`() throws
+  {
     let scenario = try Scenario(parsing: Checkout.text(of: "demos/38-find-the-attack.pbft"))
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     for _ in 0..<10 where driver.model.lesson?.attempt == nil { driver.press(.character(" ")) }

@@ -13,13 +13,15 @@ import Testing
     ("send 3 requests", "request alice append x a (3 times)"), ("tab ladder", "show ladder"),
   ])
   func `an alternative wording is echoed and run as its canonical command`(
-    line: String, echo: String
+    line: String, expectedEcho: String
   ) throws {
     var (driver, canonicalDriver) = (try ScreenDriver(), try ScreenDriver())
     driver.command(line)
-    #expect(driver.model.overlay == nil && driver.model.notice?.text == echo && driver.shows(echo))
-    let canonical = echo.replacing(" (3 times)", with: "")
-    for _ in 0..<(canonical == echo ? 1 : 3) {
+    #expect(
+      driver.model.overlay == nil && driver.model.notice?.text == expectedEcho
+        && driver.shows(expectedEcho))
+    let canonical = expectedEcho.replacing(" (3 times)", with: "")
+    for _ in 0..<(canonical == expectedEcho ? 1 : 3) {
       for command in canonical.split(separator: "; ") { canonicalDriver.command(String(command)) }
     }
     #expect(driver.model.history.step == canonicalDriver.model.history.step)
@@ -101,7 +103,8 @@ import Testing
       model.preferences.theme.name == "light" && model.preferences.speed == .fast
         && model.preferences.glyphs.isASCII)
     #expect(
-      !model.preferences.hasMouse && !model.preferences.hasMotion && model.display.isLarge
+      !model.preferences.capturesMouse && !model.preferences.showsAnimations
+        && model.display.wantsLargeDisplay
         && model.isRunning)
     #expect(model.replica == ReplicaID(2))
     driver.command("stop")
@@ -135,7 +138,8 @@ import Testing
     #expect(driver.press(.enter) == effect)
   }
 
-  @Test(arguments: [true, false]) func `the Vim-style ':wq' command quits only if the session is autosaved`(
+  @Test(arguments: [true, false])
+  func `the Vim-style ':wq' command quits only if the session is autosaved`(
     isAutosaved: Bool
   ) throws {
     var driver = try ScreenDriver()

@@ -17,13 +17,13 @@ import Testing
 
   /// Returns the x positions of the moving message markers on the Ladder tab, keyed by screen row.
   private func markerPositions(_ driver: ScreenDriver) -> [Int: [Int]] {
-    var unanimated = driver
-    unanimated.model.preferences.hasMotion = false
-    let (moving, resting) = (driver.render(160, 45), unanimated.render(160, 45))
+    var unanimatedDriver = driver
+    unanimatedDriver.model.preferences.showsAnimations = false
+    let (animatedScreen, staticScreen) = (driver.render(160, 45), unanimatedDriver.render(160, 45))
     var positions: [Int: [Int]] = [:]
     for y in 0..<45 {
-      for x in 0..<160 where y > 0 && moving[x, y] != resting[x, y] {
-        #expect(moving[x, y].glyph == "•")
+      for x in 0..<160 where y > 0 && animatedScreen[x, y] != staticScreen[x, y] {
+        #expect(animatedScreen[x, y].glyph == "•")
         positions[y, default: []].append(x)
       }
     }
@@ -35,8 +35,8 @@ import Testing
     let scene = Scene(driver.model.resized(to: Size(columns: 160, rows: 45)))
     let now = try #require(driver.model.shownInstant)
     let layout = LadderLayout(BodyLayout(scene).tabContent, hasHeading: false)
-    let diagram = driver.model.ladderDrawing.visibleSequenceDiagram(layout.rows.rows)
-    let lanes = driver.model.ladderDrawing.ladderLanes(layout.rows, diagram.diagramRows)
+    let diagram = driver.model.ladderDrawing.visibleSequenceDiagram(layout.rowsRegion.rows)
+    let lanes = driver.model.ladderDrawing.ladderLanes(layout.rowsRegion, diagram.diagramRows)
     var expected: [Int: Set<Int>] = [:]
     for (row, diagramRow) in diagram.diagramRows.enumerated() {
       for copy in diagramRow.copies {
@@ -51,7 +51,7 @@ import Testing
           lanes.x(from) + Int((Double(lanes.x(to) - lanes.x(from)) * fraction).rounded(.towardZero))
         #expect((0...1).contains(fraction))
         if x != lanes.x(from), x != lanes.x(to) {
-          expected[layout.rows.y + row, default: []].insert(x)
+          expected[layout.rowsRegion.y + row, default: []].insert(x)
         }
       }
     }
@@ -83,7 +83,7 @@ import Testing
     for _ in 0..<40 {
       let now = driver.model.shownInstant ?? driver.model.world.now
       #expect(now >= driver.model.world.now)
-      if let next = driver.model.playback.motion?.end { #expect(now <= next) }
+      if let nextEventTime = driver.model.playback.animation?.end { #expect(now <= nextEventTime) }
       for envelope in driver.model.world.inFlight {
         let elapsed = now.microseconds - envelope.sent.microseconds
         #expect(elapsed >= lastElapsedByID[envelope.id] ?? 0)
@@ -99,7 +99,9 @@ import Testing
   func `playback takes the same time with and without animation`(_ speed: Speed) throws {
     let times = try [true, false].map { hasMotion in
       var driver = try ScreenDriver("")
-      (driver.model.preferences.speed, driver.model.preferences.hasMotion) = (speed, hasMotion)
+      (driver.model.preferences.speed, driver.model.preferences.showsAnimations) = (
+        speed, hasMotion
+      )
       driver.type("Nc ")
       return driver.seconds { $0.model.history.step >= 62 }
     }
@@ -108,56 +110,66 @@ import Testing
 
   @Test func `pausing freezes animated messages in place and stops the animation timer`() throws {
     var driver = try ScreenDriver("", "step 1")
-    driver.model.preferences.hasMotion = true
+    driver.model.preferences.showsAnimations = true
     driver.type("N ")
-    let start = driver.lines(of: "page")
+    let initialLines = driver.lines(of: "page")
     for _ in 0..<10 {
       #expect(driver.model.tickInterval == .milliseconds(33))
       _ = driver.model.update(.tick)
     }
-    let moving = driver.lines(of: "page")
+    let linesDuringAnimation = driver.lines(of: "page")
     driver.type(" ")
     #expect(
-      moving != start && driver.lines(of: "page") == moving && driver.model.tickInterval == nil)
+      linesDuringAnimation != initialLines && driver.lines(of: "page") == linesDuringAnimation
+        && driver.model.tickInterval == nil)
   }
 
-  @Test func `the animation after a manual step is brief and never delays the next key press`() throws {
-    var (driver, unanimated) = (try ScreenDriver("", "step 1"), try ScreenDriver("", "step 1"))
-    driver.model.preferences.hasMotion = true
+  @Test func `the animation after a manual step is brief and never delays the next key press`()
+    throws
+  {
+    var (driver, unanimatedDriver) = (
+      try ScreenDriver("", "step 1"), try ScreenDriver("", "step 1")
+    )
+    driver.model.preferences.showsAnimations = true
     for key in [Key.character("N"), .right, .right, .right, .left] {
       driver.press(key)
-      unanimated.press(key)
+      unanimatedDriver.press(key)
       #expect(
-        driver.model.history.step == unanimated.model.history.step
-          && unanimated.model.tickInterval == nil)
+        driver.model.history.step == unanimatedDriver.model.history.step
+          && unanimatedDriver.model.tickInterval == nil)
     }
-    #expect(driver.text != unanimated.text)
+    #expect(driver.text != unanimatedDriver.text)
     #expect(driver.seconds { _ in false } < 0.25)
-    #expect(driver.text == unanimated.text)
+    #expect(driver.text == unanimatedDriver.text)
   }
 
   @Test func `timer bars shrink steadily during playback while the cluster is idle`() throws {
     var driver = try ScreenDriver("", "crash R0", "run 1200ms")
-    driver.model.preferences.hasMotion = true
+    driver.model.preferences.showsAnimations = true
     driver.type(" ")
-    var lengths: [Int] = []
+    var barLengths: [Int] = []
     let seconds = driver.seconds {
-      lengths.append($0.words(of: "R1").count { $0 == "■" })
+      barLengths.append($0.words(of: "R1").count { $0 == "■" })
       return $0.model.world.now > Instant(microseconds: 3_000_000)
     }
-    #expect(seconds < 1.5 && lengths == lengths.sorted(by: >) && Set(lengths).count >= 6)
+    #expect(seconds < 1.5 && barLengths == barLengths.sorted(by: >) && Set(barLengths).count >= 6)
   }
 
   @Test func `animated playback produces the same state as single-stepping`() throws {
-    var (running, stepped) = (try ScreenDriver("", "crash R0"), try ScreenDriver("", "crash R0"))
-    running.model.preferences.hasMotion = true
-    running.type(" ")
-    _ = running.seconds { $0.model.history.step >= 20 }
-    stepped.press(.step, times: running.model.history.step - 2)
-    running.type("n ")
-    stepped.type("n")
-    _ = running.seconds { $0.model.history.step >= 90 }
-    stepped.press(.step, times: running.model.history.step - stepped.model.history.step)
-    #expect(running.model.history.step >= 90 && running.model.world == stepped.model.world)
+    var (playbackDriver, steppingDriver) = (
+      try ScreenDriver("", "crash R0"), try ScreenDriver("", "crash R0")
+    )
+    playbackDriver.model.preferences.showsAnimations = true
+    playbackDriver.type(" ")
+    _ = playbackDriver.seconds { $0.model.history.step >= 20 }
+    steppingDriver.press(.step, times: playbackDriver.model.history.step - 2)
+    playbackDriver.type("n ")
+    steppingDriver.type("n")
+    _ = playbackDriver.seconds { $0.model.history.step >= 90 }
+    steppingDriver.press(
+      .step, times: playbackDriver.model.history.step - steppingDriver.model.history.step)
+    #expect(
+      playbackDriver.model.history.step >= 90
+        && playbackDriver.model.world == steppingDriver.model.world)
   }
 }

@@ -44,15 +44,17 @@ import Testing
       let previousIDs = Set(try #require(driver.model.lookups.previousWorld).inFlight.map(\.id))
       let newIDs = driver.model.world.inFlight.map(\.id).filter { !previousIDs.contains($0) }
       let screen = driver.render(300, 60)
-      let marked = screen.marks.map(\.text).filter { $0.hasPrefix("#") }
-      #expect(marked == newIDs.map { "#\($0)" }, "step \(driver.model.history.step)")
+      let highlightedIDs = screen.marks.map(\.text).filter { $0.hasPrefix("#") }
+      #expect(highlightedIDs == newIDs.map { "#\($0)" }, "step \(driver.model.history.step)")
       maxNewCount = max(maxNewCount, newIDs.count)
     }
     #expect(maxNewCount >= 3)
   }
 
   @Test
-  func `a message's 'held' label is highlighted when it is held back, but not after release`() throws {
+  func `a message's 'held' label is highlighted when it is held back, but not after release`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.press(.step)
     driver.type("#")
@@ -88,8 +90,8 @@ import Testing
   {
     var driver = try GoldenState.request.driver()
     driver.press(.character("R"))
-    let before = try #require(driver.model.lookups.previousWorld)
-    let (currentCoverage, previousCoverage) = (driver.model.world.coverage, before.coverage)
+    let previousWorld = try #require(driver.model.lookups.previousWorld)
+    let (currentCoverage, previousCoverage) = (driver.model.world.coverage, previousWorld.coverage)
     let changedRules = Rule.allCases.filter {
       currentCoverage[$0].accepted != previousCoverage[$0].accepted
     }
@@ -134,11 +136,11 @@ import Testing
     for theme in Themes.all {
       // Changed text keeps its colours and gains an underline, even in a selected row.
       for role in [Role.plain, .prepare, .commit] {
-        let (old, new) = (Style(role), Style(role, .fresh))
+        let (unchangedStyle, changedStyle) = (Style(role), Style(role, .recentlyChanged))
         for depth in [ColourDepth.none, .sixteen, .indexed256] {
-          var expected = theme.attributes(for: old.reverse, depth: depth)
+          var expected = theme.attributes(for: unchangedStyle.reverse, depth: depth)
           expected.emphasis.insert(.underline)
-          #expect(theme.attributes(for: new.reverse, depth: depth) == expected)
+          #expect(theme.attributes(for: changedStyle.reverse, depth: depth) == expected)
         }
       }
     }

@@ -13,10 +13,10 @@ struct `Change highlights do not depend on how a step was reached` {
     var screens = [driver.render(80, 24)]
     guard driver.model.history.step % 11 == 0 else { return screens }
     screens += [driver.render(60, 18), driver.render(120, 36)]
-    var other = driver
+    var driverCopy = driver
     for key: Key in [.character("k"), .character("y"), .escape, .character("R")] {
-      other.press(key)
-      screens.append(other.render(80, 24))
+      driverCopy.press(key)
+      screens.append(driverCopy.render(80, 24))
     }
     return screens
   }
@@ -24,7 +24,7 @@ struct `Change highlights do not depend on how a step was reached` {
   @Test(arguments: Demo.allCases)
   func `a step looks the same after stepping forward, stepping back or jumping`(_ demo: Demo) throws
   {
-    var driver = try demo.played()
+    var driver = try demo.driverAtEnd()
     let end = driver.model.history.end
     driver.press(.home)
     var forwardScreens = [Self.screens(driver)]
@@ -65,12 +65,12 @@ struct `Change highlights do not depend on how a step was reached` {
       var firstVisits: [(step: Int, marks: [String])] = []
       for _ in 0..<30 {
         _ = model.update(.key(.character(" ")))
-        firstVisits.append((model.history.step, Self.paneMarks(model)))
+        firstVisits.append((model.history.step, Self.highlightedLogLines(model)))
       }
       for (step, marks) in firstVisits {
         _ = model.update(.key(.home))
         while model.history.step < step { _ = model.update(.key(.step)) }
-        #expect(Self.paneMarks(model) == marks, "\(demo) step \(step)")
+        #expect(Self.highlightedLogLines(model) == marks, "\(demo) step \(step)")
       }
     }
   }
@@ -90,8 +90,8 @@ struct `Change highlights do not depend on how a step was reached` {
       let key = keys[Int.random(in: keys.indices, using: &random)]
       driver.press(key)
       // A model created at this step recomputes the previous state from scratch.
-      let expectedMarks = Self.paneMarks(Model(history: driver.model.history))
-      #expect(Self.paneMarks(driver.model) == expectedMarks, "seed \(seed), \(key)")
+      let expectedMarks = Self.highlightedLogLines(Model(history: driver.model.history))
+      #expect(Self.highlightedLogLines(driver.model) == expectedMarks, "seed \(seed), \(key)")
       maxBranchCount = max(maxBranchCount, driver.model.history.branches.count)
       highlightedCount += expectedMarks.isEmpty ? 0 : 1
     }
@@ -102,7 +102,7 @@ struct `Change highlights do not depend on how a step was reached` {
 
   @Test(arguments: Demo.allCases)
   func `a replica's log has no highlight if the last step did not involve it`(_ demo: Demo) throws {
-    var driver = try demo.played()
+    var driver = try demo.driverAtEnd()
     driver.press(.home)
     var (uninvolvedCount, highlightedCount) = (0, 0)
     while driver.model.history.step < driver.model.history.end {
@@ -110,12 +110,14 @@ struct `Change highlights do not depend on how a step was reached` {
       let screen = driver.render(80, 24)
       let traceEvents = driver.model.history.recentEvents.last ?? []
       for (pane, id) in zip(screen.panes(4), driver.model.cluster.replicas) {
-        let marks = screen.newLogLines(in: pane)
+        let highlightedLines = screen.newLogLines(in: pane)
         if traceEvents.contains(where: { $0.involves(id) }) {
-          highlightedCount += marks.isEmpty ? 0 : 1
+          highlightedCount += highlightedLines.isEmpty ? 0 : 1
         } else {
           uninvolvedCount += 1
-          #expect(marks.isEmpty, "\(id) at step \(driver.model.history.step): \(marks)")
+          #expect(
+            highlightedLines.isEmpty,
+            "\(id) at step \(driver.model.history.step): \(highlightedLines)")
         }
       }
     }
@@ -125,7 +127,7 @@ struct `Change highlights do not depend on how a step was reached` {
   }
 
   /// Returns the highlighted log lines of all replica panes, regardless of the focus.
-  private static func paneMarks(_ model: Model) -> [String] {
+  private static func highlightedLogLines(_ model: Model) -> [String] {
     var model = model
     _ = model.update(.key(.character("C")))
     let screen = draw(model, Size(columns: 100, rows: 28))

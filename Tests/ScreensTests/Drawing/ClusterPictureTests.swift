@@ -22,11 +22,12 @@ import Testing
   }
 
   @Test(arguments: [7, 13])
-  func `the Cluster tab matches its golden files with 7 and 13 replicas`(_ count: Int) throws {
-    var driver = try ScreenDriver(replicas: count)
+  func `the Cluster tab matches its golden files with 7 and 13 replicas`(_ replicaCount: Int) throws
+  {
+    var driver = try ScreenDriver(replicas: replicaCount)
     driver.press(.step, times: 60)
     driver.press(.character("5"))
-    try expectGolden(driver.render(80, 24), "cluster-\(count)-80x24")
+    try expectGolden(driver.render(80, 24), "cluster-\(replicaCount)-80x24")
   }
 
   @Test func `a lesson with more than f faulty replicas matches its golden files`() throws {
@@ -118,8 +119,8 @@ import Testing
   }
 
   @Test(arguments: [4, 7, 13])
-  func `tabs and windows draw at exactly the requested screen size`(_ count: Int) throws {
-    var driver = try ScreenDriver(replicas: count)
+  func `tabs and windows draw at exactly the requested screen size`(_ replicaCount: Int) throws {
+    var driver = try ScreenDriver(replicas: replicaCount)
     driver.press(.step, times: 20)
     driver.press(.character("c"))
     var drivers = [driver]
@@ -131,9 +132,9 @@ import Testing
       [.character("T")], [.left, .character("c"), .character("T"), .up],
       [.left, .character("c"), .character("v"), .pageDown],
     ] {
-      var other = driver
-      for key in keys { other.press(key) }
-      drivers.append(other)
+      var driverCopy = driver
+      for key in keys { driverCopy.press(key) }
+      drivers.append(driverCopy)
     }
     for columns in stride(from: 0, through: 130, by: 7) {
       for rows in stride(from: 0, through: 50, by: 3) {
@@ -190,7 +191,8 @@ import Testing
     driver.press(.character("?"))
     let text = driver.render(130, 300).text
     for entry in KeyTable.table {
-      #expect(text.contains(entry.label) && text.contains(entry.help.prefix(30)), "\(entry.label)")
+      #expect(
+        text.contains(entry.label) && text.contains(entry.helpText.prefix(30)), "\(entry.label)")
     }
   }
 }

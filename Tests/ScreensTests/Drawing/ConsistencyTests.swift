@@ -11,18 +11,20 @@ import Testing
   func `the large-print display is used automatically only on small terminals`() throws {
     var driver = try GoldenState.changed.driver()
     driver.press(.function(12))
-    var large = driver
-    large.press(.character("+"), .function(12))
+    var largeDisplayDriver = driver
+    largeDisplayDriver.press(.character("+"), .function(12))
     for tab in Tab.allCases {
-      driver.press(.character(tab.letter), .function(12))
-      large.press(.character(tab.letter), .function(12))
+      driver.press(.character(tab.shortcutKey), .function(12))
+      largeDisplayDriver.press(.character(tab.shortcutKey), .function(12))
       for (columns, rows) in [(44, 16), (59, 17), (59, 40), (200, 17)] {
-        #expect(driver.render(columns, rows) == large.render(columns, rows), "\(tab)")
+        #expect(driver.render(columns, rows) == largeDisplayDriver.render(columns, rows), "\(tab)")
       }
     }
     driver.type("C")
-    large.type("C")
-    #expect(driver.render(60, 18) != large.render(60, 18) && !driver.model.display.isBig)
+    largeDisplayDriver.type("C")
+    #expect(
+      driver.render(60, 18) != largeDisplayDriver.render(60, 18)
+        && !driver.model.display.usesLargeDisplay)
   }
 
   /// Key sequences that each open a window.
@@ -35,55 +37,62 @@ import Testing
   func `lists show the selected row in reverse video with an arrow before it`()
     throws
   {
-    let lists: [[Key]] =
+    let listOpeningKeys: [[Key]] =
       [[.character("b")], [.character("p")], [.character("L"), .character("/")]]
       + [":", "M", "R", "T", "S"].map { [.character($0), .down, .down] }
       + [[.character("L"), .up, .up], [.tab, .tab, .tab, .tab, .down, .character("z")]]
-    for (index, keys) in lists.enumerated() {
+    for (index, keys) in listOpeningKeys.enumerated() {
       var driver = try GoldenState.request.driver()
       for key in keys { driver.press(key) }
       for (columns, rows) in [(80, 24), (120, 36)] {
         let screen = driver.render(columns, rows)
-        var rowsInReverse = 0
+        var reverseVideoRowCount = 0
         for y in 2..<rows - 2 {
-          let reversed = (0..<columns).filter { screen[$0, y].style.emphasis.contains(.reverse) }
+          let reverseVideoColumns = (0..<columns).filter {
+            screen[$0, y].style.emphasis.contains(.reverse)
+          }
           // Require five adjacent cells in reverse video. This skips the letters that label
           // requests, which are in reverse video too but shorter.
-          guard let first = reversed.first(where: { ($0..<$0 + 5).allSatisfy(reversed.contains) })
+          guard
+            let first = reverseVideoColumns.first(where: {
+              ($0..<$0 + 5).allSatisfy(reverseVideoColumns.contains)
+            })
           else { continue }
-          rowsInReverse += 1
+          reverseVideoRowCount += 1
           #expect(
             screen[first - 1, y].glyph == "►", "\(index) \(keys) at \(columns)x\(rows), row \(y)")
         }
-        #expect(rowsInReverse == 1, "\(index) \(keys) at \(columns)x\(rows)")
+        #expect(reverseVideoRowCount == 1, "\(index) \(keys) at \(columns)x\(rows)")
       }
     }
   }
 
   @Test(arguments: windowOpeningKeys.indices)
-  func `key presses do not change the tab or simulation behind an open window`(_ index: Int) throws {
-    var start = try ScreenDriver()
+  func `key presses do not change the tab or simulation behind an open window`(_ index: Int) throws
+  {
+    var initialDriver = try ScreenDriver()
     for line in ["step 9", "crash R3", "step 3", "back 6", "crash R2", "step 3"] {
-      start.command(line)
+      initialDriver.command(line)
     }
-    for key in Self.windowOpeningKeys[index] { start.press(key) }
-    let overlay = try #require(start.model.overlay)
+    for key in Self.windowOpeningKeys[index] { initialDriver.press(key) }
+    let overlay = try #require(initialDriver.model.overlay)
     // Skip the keys that move through time, move in a list, or activate the selected item.
     let exemptKeys: [Key] =
       KeyTable.table.filter { $0.group == .time }.flatMap(\.keys) + [
         .up, .down, .character("j"), .enter, .backTab,
       ]
     for key in KeyTable.table.flatMap(\.keys) where !exemptKeys.contains(key) {
-      var driver = start
+      var driver = initialDriver
       let effect = driver.press(key)
       let model = driver.model
-      #expect(model.tab == start.model.tab, "\(key) behind \(overlay)")
+      #expect(model.tab == initialDriver.model.tab, "\(key) behind \(overlay)")
       #expect(
-        model.history.branches.count == start.model.history.branches.count
-          && model.history.end == start.model.history.end, "\(key) behind \(overlay)")
+        model.history.branches.count == initialDriver.model.history.branches.count
+          && model.history.end == initialDriver.model.history.end, "\(key) behind \(overlay)")
       #expect(
-        model.windowState != start.model.windowState || model.notice != nil || effect != .none
-          || driver.text != start.text, "\(key) behind \(overlay)")
+        model.windowState != initialDriver.model.windowState || model.notice != nil
+          || effect != .none
+          || driver.text != initialDriver.text, "\(key) behind \(overlay)")
     }
   }
 
@@ -98,22 +107,22 @@ import Testing
     var driver = try ScreenDriver()
     driver.model.toggleTour()
     driver.command("step 1")
-    #expect(driver.model.classroom.tour?.step == 1)
+    #expect(driver.model.teachingAids.tour?.step == 1)
     driver.type("N")
     driver.command("run until R1 prepared 1")
-    #expect(driver.model.classroom.tour?.step == 2)
+    #expect(driver.model.teachingAids.tour?.step == 2)
     driver.type("Dl")
     driver.press(.character("b"), .enter)
-    #expect(driver.model.classroom.tour?.step == 3 && driver.model.world.isCrashed(ReplicaID(0)))
+    #expect(driver.model.teachingAids.tour?.step == 3 && driver.model.world.isCrashed(ReplicaID(0)))
     driver.command("request bob append x b")
-    #expect(driver.model.classroom.tour?.step == 4)
+    #expect(driver.model.teachingAids.tour?.step == 4)
     _ = driver.model.update(.resize(Size(columns: 80, rows: 24)))
-    let bar = driver.text.split(separator: "\n")[1]
-    let x = try #require(bar.firstRange(of: "View change")).lowerBound
-    let position = Position(x: bar.distance(from: bar.startIndex, to: x), y: 1)
+    let tabBar = driver.text.split(separator: "\n")[1]
+    let x = try #require(tabBar.firstRange(of: "View change")).lowerBound
+    let position = Position(x: tabBar.distance(from: tabBar.startIndex, to: x), y: 1)
     _ = driver.model.update(.mouse(Mouse(.left, at: position)))
-    #expect(driver.model.tab == .viewChange && driver.model.classroom.tour?.step == 4)
+    #expect(driver.model.tab == .viewChange && driver.model.teachingAids.tour?.step == 4)
     driver.command("run until R2 view 1")
-    #expect(driver.model.classroom.tour == nil)
+    #expect(driver.model.teachingAids.tour == nil)
   }
 }

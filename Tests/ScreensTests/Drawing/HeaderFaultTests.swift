@@ -20,7 +20,7 @@ import Testing
     driver.keys(keys)
     driver.expect("faulty 2/1: \(warning)")
     #expect(
-      driver.model.commentary.whereLines.contains { $0.contains(": \(phrase) (R0 ") }
+      driver.model.commentary.statusReportLines.contains { $0.contains(": \(phrase) (R0 ") }
     )
   }
 

@@ -38,7 +38,7 @@ struct
   {
     var driver = try driver()
     driver.press(.character(letter))
-    var (previousProgress, ticks) = (0, 0)
+    var (previousProgress, tickCount) = (0, 0)
     while let progress = driver.model.lookups.scannedStep {
       #expect(
         progress - previousProgress <= Lookups.chunksPerInput * History.snapshotInterval
@@ -46,15 +46,15 @@ struct
       #expect(driver.shows("step \(progress) of \(driver.model.history.step)"), "\(driver.text)")
       #expect(driver.model.tickInterval != nil)
       // A key pressed during the search still takes effect.
-      if ticks == 1 {
+      if tickCount == 1 {
         driver.press(.character("2"))
         #expect(driver.model.replica == ReplicaID(2))
       } else {
         _ = driver.model.update(.tick)
       }
-      (previousProgress, ticks) = (progress, ticks + 1)
+      (previousProgress, tickCount) = (progress, tickCount + 1)
     }
-    #expect(ticks >= 3 && driver.model.tickInterval == nil)
+    #expect(tickCount >= 3 && driver.model.tickInterval == nil)
     let (archive, subject): (EventArchive, EventArchive.Subject) =
       letter == "Q"
       ? (driver.model.tabs[QuorumsTab.self].uncountedVotes, .strayVotes)
@@ -72,20 +72,22 @@ struct
     for line in ["goto 3000", "crash R3", "run 20s", "goto 100"] {
       driver.command(line)
       driver.model.finishHistoryScans()
-      let past = Array(
-        driver.model.tabs[QuorumsTab.self].uncountedVotes.past(of: driver.model.history))
+      let pastEvents = Array(
+        driver.model.tabs[QuorumsTab.self].uncountedVotes.pastEvents(of: driver.model.history))
       var archive = EventArchive(of: .strayVotes)
       archive.follow(driver.model.history)
-      #expect(past == Array(archive.past(of: driver.model.history)), "\(line)")
+      #expect(pastEvents == Array(archive.pastEvents(of: driver.model.history)), "\(line)")
     }
     for line in ["goto end", "goto 3020"] {
       driver.command(line)
       driver.model.finishHistoryScans()
-      let (world, strays) = (driver.model.world, driver.model.tabs[QuorumsTab.self].uncountedVotes)
+      let (world, uncountedVotes) = (
+        driver.model.world, driver.model.tabs[QuorumsTab.self].uncountedVotes
+      )
       for n in QuorumTable.sequenceNumbers(in: world) {
         let isSame =
-          QuorumTable(n, in: world, using: strays)
-          == QuorumTable(n, in: world, strays: strays.past(of: driver.model.history))
+          QuorumTable(n, in: world, using: uncountedVotes)
+          == QuorumTable(n, in: world, strays: uncountedVotes.pastEvents(of: driver.model.history))
         #expect(isSame, "\(line), \(n)")
       }
     }

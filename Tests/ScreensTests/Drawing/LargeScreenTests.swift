@@ -33,7 +33,7 @@ import Testing
       case .thirteenReplicasEarlier: try largeCluster(13, steps: 40)
       case .withFaults: try LadderPictureTests.driverWithFaults()
       case .conflictingMessages: try MessageTabTests.conflictingPrePrepares()
-      case .newView: try MessageTabTests.newView()
+      case .newView: try MessageTabTests.driverShowingNewView()
       case .forged: try MessageTabTests.forgedCommit()
       case .demos: try ScreenDriver.onStartTab()
       case .crash: try ViewChangeTabTests.crashDemo(stop: 6)
@@ -54,12 +54,12 @@ import Testing
   func `every tab is drawn completely and with a valid layout on large screens`(
     _ fixture: Fixture
   ) throws {
-    let start = try fixture.driver()
-    let legendSymbols = LegendTests.legendSymbols(start.model)
+    let initialDriver = try fixture.driver()
+    let legendSymbols = LegendTests.legendSymbols(initialDriver.model)
     for tab in Tab.allCases {
       for displayKey: Key? in [nil, .character("z"), .character("+")] {
-        var driver = start
-        if driver.model.tab != tab { driver.press(.character(tab.letter)) }
+        var driver = initialDriver
+        if driver.model.tab != tab { driver.press(.character(tab.shortcutKey)) }
         if let displayKey { driver.press(displayKey) }
         // F12 clears the notice left by the previous key.
         driver.press(.function(12))
@@ -70,17 +70,18 @@ import Testing
           expectValidLayout(driver.model, size, context)
           let screen = draw(driver.model, size)
           let name = "\(context) at \(size.columns)x\(size.rows)"
-          let unknown = Set(screen.text.unicodeScalars).filter {
+          let unexplainedSymbols = Set(screen.text.unicodeScalars).filter {
             LegendTests.needsLegendEntry($0) && !legendSymbols.contains($0)
           }
-          #expect(unknown.isEmpty, "\(name): not in the legend")
-          for row in screen.portable.text.split(separator: "\n")
+          #expect(unexplainedSymbols.isEmpty, "\(name): not in the legend")
+          for row in screen.withPortableWidths.text.split(separator: "\n")
           where String(row).columns > size.columns {
             Issue.record("\(name): a row is too wide: \(row)")
           }
           // The Start tab has two panes side by side, and 160 columns are not enough for both.
-          let truncated = tab == .start && size.columns < 300 ? [] : needlesslyTruncatedRows(screen)
-          #expect(truncated.isEmpty, "\(name): there is room for more")
+          let truncatedRows =
+            tab == .start && size.columns < 300 ? [] : needlesslyTruncatedRows(screen)
+          #expect(truncatedRows.isEmpty, "\(name): there is room for more")
           guard displayKey == nil else { continue }
           let missing = missingItems(driver.model, size, screen)
           #expect(missing.isEmpty, "\(name):\n\(screen.text)")
@@ -103,7 +104,7 @@ import Testing
     let (world, text) = (model.world, screen.text)
     let rows = screen.lines(of: screen.region)
     let replicas = world.replicas.map { "\($0.id)" }
-    func absent(_ words: [String]) -> [String] { words.filter { !text.contains($0) } }
+    func missingWords(_ words: [String]) -> [String] { words.filter { !text.contains($0) } }
     switch model.tab {
     case .cluster: return world.replicas.flatMap { missingItems($0, model, size, screen) }
     case .ladder, .quorums:
@@ -114,17 +115,21 @@ import Testing
       let firstWords = Set(
         rows.map { row in String(row.dropFirst().split { $0 == " " }.first ?? "") })
       return replicas.filter { !firstWords.contains($0) }
-    case .message: return absent(model.messageTab.sentMessage?.copies.map { "#\($0.id) " } ?? [])
+    case .message:
+      return missingWords(model.messageTab.sentMessage?.copies.map { "#\($0.id) " } ?? [])
     case .rules:
       // On the shorter screen the list scrolls, so some rules may be hidden.
-      let hidden = absent(Rule.allCases.map { " \($0.name) " })
-      return hidden.count <= max(Rule.allCases.count - (size.rows - 22), 0) ? [] : hidden
-    case .timeline: return absent(model.history.branches.map(\.name))
+      let hiddenRuleNames = missingWords(Rule.allCases.map { " \($0.name) " })
+      return hiddenRuleNames.count <= max(Rule.allCases.count - (size.rows - 22), 0)
+        ? [] : hiddenRuleNames
+    case .timeline: return missingWords(model.history.branches.map(\.name))
     case .start:
       // On a 45-row screen with a lesson open, the settings fit but the "Start the new cluster" row
       // below them does not.
-      let last = size.rows > 45 || model.lesson == nil ? "Start the new cluster" : "digest-replies"
-      return absent(model.library.demos.map(\.name) + [last, "latency", "seed"])
+      let lastVisibleRowText =
+        size.rows > 45 || model.lesson == nil ? "Start the new cluster" : "digest-replies"
+      return missingWords(
+        model.library.demos.map(\.name) + [lastVisibleRowText, "latency", "seed"])
     default: return []
     }
   }
@@ -141,17 +146,17 @@ import Testing
     let isCrashed = model.world.isCrashed(id)
     var expectedMarks: [String] = []
     if isCrashed { expectedMarks.append("✗") }
-    if model.world.leads(id) { expectedMarks.append("★") }
+    if model.world.isLeading(id) { expectedMarks.append("★") }
     if !isCrashed, !model.world.activeFaults(of: id).isEmpty {
-      expectedMarks.append(model.world.leads(id) ? "★" : "◆")
+      expectedMarks.append(model.world.isLeading(id) ? "★" : "◆")
     }
-    let marks = expectedMarks.filter { !lines[0].contains($0) }
+    let missingSymbols = expectedMarks.filter { !lines[0].contains($0) }
     // The first word of each row, after the pane's border.
     let firstWords = lines.map { line in String(line.dropFirst().split { $0 == " " }.first ?? "") }
     let sequences = model.world.slotsInUse(at: replica).filter {
       model.world.progress(of: $0.sequence, at: id).remark != .withheld
         && $0.sequence > min(model.world.latestStableCheckpoint, replica.lastExecuted)
     }.map { "\($0.sequence.number)" }
-    return (marks + sequences.filter { !firstWords.contains($0) }).map { "\(id) \($0)" }
+    return (missingSymbols + sequences.filter { !firstWords.contains($0) }).map { "\(id) \($0)" }
   }
 }

@@ -14,13 +14,13 @@ import Testing
 
   /// Returns a random command that breaks or heals links, sets a timeout, or adds or removes R1's
   /// twin (a second copy of R1).
-  private static func randomFaultCommand(_ randomSource: inout SeededRandom, _ replicas: Int)
+  private static func randomFaultCommand(_ randomSource: inout SeededRandom, _ replicaCount: Int)
     -> String
   {
     func randomEndpoint() -> String {
-      let index = randomSource.below(replicas + 4)
-      return index < replicas
-        ? "R\(index)" : ["*", "alice", "bob", "R1'"][index - replicas]
+      let index = randomSource.below(replicaCount + 4)
+      return index < replicaCount
+        ? "R\(index)" : ["*", "alice", "bob", "R1'"][index - replicaCount]
     }
     var (from, to) = (randomEndpoint(), randomEndpoint())
     while from == to, from != "*" { to = randomEndpoint() }
@@ -34,7 +34,7 @@ import Testing
     case 5: return "lose COMMIT \(link) 50%"
     case 6: return "delay PREPARE \(link) v0 n1..3 200ms"
     case 7: return "partition R0 R1 | R2 R3 bob"
-    case 8: return "timeout R\(randomSource.below(replicas)) \(1 + randomSource.below(4))s"
+    case 8: return "timeout R\(randomSource.below(replicaCount)) \(1 + randomSource.below(4))s"
     case 9: return "twin R1"
     case 10: return "honest R1"
     case 11: return "cut R1'>R0"
@@ -46,14 +46,14 @@ import Testing
   @Test(arguments: [4, 7, 13])
   func
     `a link fault or custom timeout is shown on screen exactly while it applies`(
-      _ count: Int
+      _ replicaCount: Int
     ) throws
   {
-    var randomSource = SeededRandom(seed: UInt64(count))
-    var driver = try ScreenDriver(replicas: count)
+    var randomSource = SeededRandom(seed: UInt64(replicaCount))
+    var driver = try ScreenDriver(replicas: replicaCount)
     var coveredCases: Set<[Bool]> = []
     for round in 0..<60 {
-      driver.command(Self.randomFaultCommand(&randomSource, count))
+      driver.command(Self.randomFaultCommand(&randomSource, replicaCount))
       // A rejected command leaves the prompt open, so close it.
       if driver.model.overlay != nil { driver.press(.escape) }
       let faults = driver.model.world.networkFaults.flatMap(\.links)
@@ -63,7 +63,7 @@ import Testing
       coveredCases.insert([faults.isEmpty, customTimeoutReplicas.isEmpty])
       for (index, tab) in Tab.allCases.enumerated() {
         var tabDriver = driver
-        tabDriver.press(.character(tab.letter))
+        tabDriver.press(.character(tab.shortcutKey))
         if round % 2 == 1 { tabDriver.press(.character("i")) }
         // Each tab is drawn at every size in turn, in both Unicode and ASCII.
         let (columns, rows) = Self.sizes[(round / 2 + index) % Self.sizes.count]
@@ -97,19 +97,19 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `the network summary names every faulty link and no other`(_ count: Int) throws {
-    var randomSource = SeededRandom(seed: UInt64(90 + count))
-    var driver = try ScreenDriver(replicas: count)
-    var partitions = 0
+  func `the network summary names every faulty link and no other`(_ replicaCount: Int) throws {
+    var randomSource = SeededRandom(seed: UInt64(90 + replicaCount))
+    var driver = try ScreenDriver(replicas: replicaCount)
+    var partitionCount = 0
     for round in 0..<400 {
-      driver.command(Self.randomFaultCommand(&randomSource, count))
+      driver.command(Self.randomFaultCommand(&randomSource, replicaCount))
       // A rejected command leaves the prompt open, so close it.
       if driver.model.overlay != nil { driver.press(.escape) }
       let network = NetworkSummary(driver.model.world)
-      if !network.groups.isEmpty { partitions += 1 }
+      if !network.partitionSides.isEmpty { partitionCount += 1 }
       var namedLinks: Set<[String]> = []
-      for (index, group) in network.groups.enumerated() {
-        for other in network.groups[(index + 1)...].joined() {
+      for (index, group) in network.partitionSides.enumerated() {
+        for other in network.partitionSides[(index + 1)...].joined() {
           for member in group where member.principal != other.principal {
             namedLinks.formUnion([["\(member)", "\(other)"], ["\(other)", "\(member)"]])
           }
@@ -132,49 +132,52 @@ import Testing
           }
         }
       }
-      let faulty = Set(
+      let faultyLinks = Set(
         world.networkFaults.flatMap(\.links).map { link in
           ["\(link.from)\(link.fromTwin ? "'" : "")", "\(link.to)\(link.toTwin ? "'" : "")"]
         })
       // Nothing is ever sent from client to client.
       func isUsed(_ link: [String]) -> Bool { link.contains { $0.hasPrefix("R") } }
       #expect(
-        namedLinks.filter(isUsed) == faulty.filter(isUsed), "round \(round): \(network.sentences)")
+        namedLinks.filter(isUsed) == faultyLinks.filter(isUsed),
+        "round \(round): \(network.sentences)")
     }
-    #expect(partitions > 10)
+    #expect(partitionCount > 10)
   }
 
   @Test(arguments: [4, 7, 13])
   func `the fault menu can partition and heal the cluster, whichever replica is selected`(
-    _ count: Int
+    _ replicaCount: Int
   ) throws {
-    var splits: Set<String> = []
-    for replicaIndex in 0..<min(count, 10) {
+    var partitionLabels: Set<String> = []
+    for replicaIndex in 0..<min(replicaCount, 10) {
       for word in ["partition", "partition 2"] {
-        var driver = try ScreenDriver(replicas: count)
+        var driver = try ScreenDriver(replicas: replicaCount)
         driver.press(.character(Character("\(replicaIndex)")), .character("b"))
         let index = try #require(driver.model.faultItems().firstIndex { $0.name == word })
         driver.press(.down, times: index)
         driver.press(.enter)
         let network = NetworkSummary(driver.model.world)
         #expect(
-          network.groups.count == 2 && network.otherFaults.isEmpty, "\(word) of R\(replicaIndex)")
-        splits.insert(network.labels[1])
+          network.partitionSides.count == 2 && network.otherFaults.isEmpty,
+          "\(word) of R\(replicaIndex)")
+        partitionLabels.insert(network.labels[1])
         // Neither side has a quorum.
-        let largestSide = network.groups.map { $0.count(where: \.isReplica) }.max() ?? count
-        #expect(largestSide < driver.model.world.settings.needs.quorum)
+        let largestSide =
+          network.partitionSides.map { $0.count(where: \.isReplica) }.max() ?? replicaCount
+        #expect(largestSide < driver.model.world.settings.voteThresholds.quorum)
         driver.press(.character("b"))
         #expect(driver.model.faultItems()[index].isOn)
-        let heal = try #require(driver.model.faultItems().lastIndex { $0.name == "heal" })
-        driver.press(.down, times: heal)
+        let healIndex = try #require(driver.model.faultItems().lastIndex { $0.name == "heal" })
+        driver.press(.down, times: healIndex)
         driver.press(.enter)
         #expect(driver.model.world.linkFaults.isEmpty)
       }
     }
     // The menu must be able to produce all three ways of splitting four replicas into two pairs.
-    guard count == 4 else { return }
+    guard replicaCount == 4 else { return }
     for pair in ["R0 R1", "R0 R2", "R0 R3"] {
-      #expect(splits.contains { $0.contains(pair) }, "\(pair): \(splits)")
+      #expect(partitionLabels.contains { $0.contains(pair) }, "\(pair): \(partitionLabels)")
     }
   }
 

@@ -12,21 +12,22 @@ import Testing
   @Test(arguments: [4, 6, 13, 16])
   func
     `every tab has a valid layout at random sizes in random simulations`(
-      _ count: Int
+      _ replicaCount: Int
     ) throws
   {
     for round in 0..<4 {
-      var randomSource = SeededRandom(seed: UInt64(count * 100 + round))
-      var driver = try RandomScreens.make(replicas: count, &randomSource)
+      var randomSource = SeededRandom(seed: UInt64(replicaCount * 100 + round))
+      var driver = try RandomScreens.make(replicas: replicaCount, &randomSource)
       for tab in Tab.allCases {
         for window in RandomScreens.windowKeys {
-          driver.model = RandomScreens.opened(driver.model, tab, window, &randomSource)
+          driver.model = RandomScreens.modelShowing(driver.model, tab, window, &randomSource)
           for _ in 0..<2 {
             let size = Size(
               columns: 1 + randomSource.below(120),
               rows: randomSource.below(3) == 0
                 ? 1 + randomSource.below(17) : 18 + randomSource.below(33))
-            expectValidLayout(driver.model, size, "n=\(count) round \(round) \(tab) \(window)")
+            expectValidLayout(
+              driver.model, size, "n=\(replicaCount) round \(round) \(tab) \(window)")
           }
         }
       }
@@ -35,18 +36,21 @@ import Testing
 
   /// Covers states before, during and after a reconfiguration, with a random replica selected.
   @Test(arguments: [(4, 1), (4, 4), (5, 2), (12, 4)])
-  func `every tab has a valid layout during reconfiguration`(_ count: Int, _ spare: Int) throws {
+  func `every tab has a valid layout during reconfiguration`(_ replicaCount: Int, _ spareCount: Int)
+    throws
+  {
     for round in 0..<3 {
-      var randomSource = SeededRandom(seed: UInt64(count * 100 + spare * 10 + round))
-      var driver = try RandomScreens.make(replicas: count, spare: spare, &randomSource)
+      var randomSource = SeededRandom(seed: UInt64(replicaCount * 100 + spareCount * 10 + round))
+      var driver = try RandomScreens.make(replicas: replicaCount, spare: spareCount, &randomSource)
       for tab in Tab.allCases {
         for window in RandomScreens.windowKeys {
-          let machine = randomSource.below(min(count + spare, 10))
-          driver.press(.character(Character("\(machine)")))
-          driver.model = RandomScreens.opened(driver.model, tab, window, &randomSource)
+          let replicaIndex = randomSource.below(min(replicaCount + spareCount, 10))
+          driver.press(.character(Character("\(replicaIndex)")))
+          driver.model = RandomScreens.modelShowing(driver.model, tab, window, &randomSource)
           let size = Size(columns: 20 + randomSource.below(120), rows: 10 + randomSource.below(40))
           expectValidLayout(
-            driver.model, size, "n=\(count) spare=\(spare) round \(round) \(tab) \(window)")
+            driver.model, size,
+            "n=\(replicaCount) spare=\(spareCount) round \(round) \(tab) \(window)")
         }
       }
     }
@@ -58,7 +62,7 @@ import Testing
     let models = try (0..<6).map { round in
       var randomSource = SeededRandom(seed: UInt64(700 + round))
       let driver = try RandomScreens.make(replicas: [4, 7, 13][round % 3], &randomSource)
-      return RandomScreens.opened(driver.model, tab, [], &randomSource)
+      return RandomScreens.modelShowing(driver.model, tab, [], &randomSource)
     }
     let tabIndex = Tab.allCases.firstIndex(of: tab) ?? 0
     for columns in 1...120 {
@@ -83,12 +87,12 @@ import Testing
 
   @Test(arguments: [(200, 60), (300, 100), (60, 18), (60, 100), (300, 18)])
   func `every tab has a valid layout at extreme screen sizes`(_ columns: Int, _ rows: Int) throws {
-    for count in [4, 10, 13] {
-      var randomSource = SeededRandom(seed: UInt64(count))
-      let driver = try RandomScreens.make(replicas: count, &randomSource)
+    for replicaCount in [4, 10, 13] {
+      var randomSource = SeededRandom(seed: UInt64(replicaCount))
+      let driver = try RandomScreens.make(replicas: replicaCount, &randomSource)
       for tab in Tab.allCases {
-        let model = RandomScreens.opened(driver.model, tab, [], &randomSource)
-        expectValidLayout(model, Size(columns: columns, rows: rows), "n=\(count) \(tab)")
+        let model = RandomScreens.modelShowing(driver.model, tab, [], &randomSource)
+        expectValidLayout(model, Size(columns: columns, rows: rows), "n=\(replicaCount) \(tab)")
       }
     }
   }
@@ -125,13 +129,14 @@ enum RandomScreens {
     let f = (replicas - 1) / 3
     for _ in 0..<(3 + randomSource.below(5)) {
       let replica = "R\(randomSource.below(replicas))"
-      let other = "R\(randomSource.below(replicas))"
+      let otherReplica = "R\(randomSource.below(replicas))"
       driver.command(
         randomSource.pick([
           "crash \(replica)", "restart \(replica)", "equivocate \(replica)", "silence \(replica)",
-          "misbehave \(replica) wrong-digest", "hold \(replica)>\(other)", "cut \(replica)>*",
+          "misbehave \(replica) wrong-digest", "hold \(replica)>\(otherReplica)",
+          "cut \(replica)>*",
           "request bob append some-longer-key and-a-value", "request alice append x \(f)",
-          "run until \(other) changing 1", "run 900ms", "load 200ms", "rule one-vote off",
+          "run until \(otherReplica) changing 1", "run 900ms", "load 200ms", "rule one-vote off",
           "note \"somebody has much to say about this moment, more than fits on one row\"",
         ]))
       driver.press(.step, times: randomSource.below(25))
@@ -143,18 +148,18 @@ enum RandomScreens {
 
   /// Returns the model with the given tab and window open, and with random focus, zoom and
   /// big-display settings.
-  static func opened(
+  static func modelShowing(
     _ model: Model, _ tab: Tab, _ window: [Key], _ randomSource: inout SeededRandom
   ) -> Model {
     var model = model
     func press(_ key: Key) { _ = model.update(.key(key)) }
     press(.escape)
     press(.escape)
-    press(.character(tab.letter))
+    press(.character(tab.shortcutKey))
     for _ in 0..<randomSource.below(4) { press(.tab) }
     if randomSource.below(3) == 0 { press(.down) }
-    if model.display.isBig != (randomSource.below(4) == 0) {
-      press(.character(model.display.isBig ? "-" : "+"))
+    if model.display.usesLargeDisplay != (randomSource.below(4) == 0) {
+      press(.character(model.display.usesLargeDisplay ? "-" : "+"))
     }
     if model.display.isZoomed != (randomSource.below(4) == 0), model.activeFilter == nil {
       press(.character("z"))

@@ -26,9 +26,9 @@ import Testing
     var driver = try ScreenDriver(cluster, "load 400ms")
     if cluster.hasPrefix("spare") { driver.command("request admin members 0: +R4") }
     driver.type(tab)
-    let count = driver.model.machineCount
+    let machineCount = driver.model.machineCount
     for _ in 0..<80 {
-      let (replica, peer) = (randomSource.below(count), randomSource.below(count))
+      let (replica, peer) = (randomSource.below(machineCount), randomSource.below(machineCount))
       let id = driver.model.world.inFlight.last?.id ?? 1
       driver.command(
         randomSource.pick([
@@ -41,7 +41,7 @@ import Testing
           "back 9", "run 700ms", "fire R\(replica) view-change",
         ]))
       if driver.model.overlay != nil { driver.press(.escape) }
-      driver.press(.step, times: randomSource.below(4 * count))
+      driver.press(.step, times: randomSource.below(4 * machineCount))
       driver.press(.tab, times: randomSource.below(3))
       driver.resize(80 + randomSource.below(100), 24 + randomSource.below(30))
       let context = "seed \(seed), step \(driver.model.history.step)"
@@ -62,22 +62,25 @@ import Testing
         if rows.count > 1 {
           // A replica's pane merges all sequence numbers up to the stable checkpoint into one row.
           guard n > world.latestStableCheckpoint else { continue }
-          let section = rows.map { String($0.dropFirst().dropLast()) }.prefix {
+          let rowsFromSequence = rows.map { String($0.dropFirst().dropLast()) }.prefix {
             !$0.hasPrefix(" log ")
           }.drop { !$0.hasPrefix("\(n.number) ") }
-          try #require(!section.isEmpty, "\(context): seq \(n) is hidden\n\(screen.text)")
+          try #require(!rowsFromSequence.isEmpty, "\(context): seq \(n) is hidden\n\(screen.text)")
           rows = Array(
-            section.prefix(1) + section.dropFirst().prefix(1).filter { $0.first?.isNumber == false }
+            rowsFromSequence.prefix(1)
+              + rowsFromSequence.dropFirst().prefix(1).filter { $0.first?.isNumber == false }
           )
         }
         let words = rows.joined(separator: " ").replacing("was prepared", with: "").replacing(
           "pre-prep.", with: "pre-prepared"
         ).split(separator: " ").map(String.init)
-        let reached = phases.last { world.hasReached($0, n, at: id) }.map { [$0.name] } ?? []
+        let expectedPhaseNames =
+          phases.last { world.hasReached($0, n, at: id) }.map { [$0.name] } ?? []
         #expect(
-          words.filter(phases.map(\.name).contains) == reached, "\(context), \(id)\n\(screen.text)"
+          words.filter(phases.map(\.name).contains) == expectedPhaseNames,
+          "\(context), \(id)\n\(screen.text)"
         )
-        phasesSeen.formUnion(reached)
+        phasesSeen.formUnion(expectedPhaseNames)
       }
     }
     #expect(!phasesSeen.isEmpty)
@@ -87,18 +90,18 @@ import Testing
   func `the Network tab draws or counts every message in flight, without overlaps`(
     _ cluster: String
   ) throws {
-    var (drawn, inPlace) = (0, 0)
+    var (drawnCount, wellPositionedCount) = (0, 0)
     try checkRandomRun(cluster, on: "N") { driver, context in
       let (network, screen, world) = (
         driver.network, draw(driver.model, driver.size), driver.model.world
       )
       let ids = network.labels.flatMap(\.messages).map(\.id)
-      let counted =
+      let hiddenCount =
         screen.text.firstMatch(of: #/\+(\d+) more in flight/#).flatMap { Int($0.1) } ?? 0
       #expect(
         Set(ids).count == ids.count && Set(ids).isSubset(of: world.inFlight.map(\.id)), "\(context)"
       )
-      #expect(ids.count + counted == world.inFlight.count, "\(context)")
+      #expect(ids.count + hiddenCount == world.inFlight.count, "\(context)")
       let regions = network.labels.map(\.region) + network.layout.nodes.map(\.region)
       for (index, region) in regions.enumerated() {
         #expect(
@@ -126,12 +129,12 @@ import Testing
           start.x + (end.x - start.x) * elapsed / latency),
           abs(label.region.y - start.y - (end.y - start.y) * elapsed / latency) <= 2
         {
-          inPlace += 1
+          wellPositionedCount += 1
         }
-        drawn += 1
+        drawnCount += 1
       }
     }
-    #expect(drawn > 10 && inPlace * 3 > drawn * 2)
+    #expect(drawnCount > 10 && wellPositionedCount * 3 > drawnCount * 2)
   }
 
   @Test(arguments: clusters)
@@ -140,22 +143,22 @@ import Testing
   )
     throws
   {
-    var arrows = 0
+    var arrowCount = 0
     try checkRandomRun(cluster, on: "D") { driver, context in
       let (history, diagram) = (driver.model.history, driver.model.shownDiagram)
       #expect(diagram.arrows == Model(history: history).shownDiagram.arrows, "\(context)")
       guard let start = diagram.arrows.first?.sendTime else { return }
-      var trace: [Int: [TraceEvent]] = [:]
+      var eventsByMessageID: [Int: [TraceEvent]] = [:]
       history.visit(0...history.step) { event in
         guard let time = event.first?.time, time >= start else { return }
         for traceEvent in event {
           if let id = traceEvent.kind.messageWithID?.id {
-            trace[id, default: []].append(traceEvent)
+            eventsByMessageID[id, default: []].append(traceEvent)
           }
         }
       }
       for arrow in diagram.arrows {
-        let events = try #require(trace[arrow.id], "\(context)")
+        let events = try #require(eventsByMessageID[arrow.id], "\(context)")
         switch events[0].kind {
         case .send(_, arrow.message, arrow.from, arrow.to, _),
           .duplicate(_, _, arrow.message, arrow.from, arrow.to, _):
@@ -164,36 +167,39 @@ import Testing
         }
         switch events.last?.kind {
         case .receive(_, _, _, _, let result):
-          #expect(arrow.status == .judged(result) && arrow.arrival == events.last?.time)
+          #expect(arrow.status == .judged(result) && arrow.arrivalTime == events.last?.time)
         case .drop(_, _, _, _, let loss): #expect(arrow.status == .lost(loss))
         default: #expect(arrow.status.isPending)
         }
-        arrows += 1
+        arrowCount += 1
       }
     }
-    #expect(arrows > 40)
+    #expect(arrowCount > 40)
   }
 
   @Test(arguments: clusters.filter { $0 != "n=16" })
-  func `routine events that stepping skips do not change the protocol state`(_ cluster: String) throws {
-    var housekeepingSteps = 0
+  func `routine events that stepping skips do not change the protocol state`(_ cluster: String)
+    throws
+  {
+    var housekeepingStepCount = 0
     try checkRandomRun(cluster, on: "") { driver, context in
       var history = driver.model.history
-      for _ in 0..<20 where history.world.next != nil {
-        let before = history.world
+      for _ in 0..<20 where history.world.nextEvent != nil {
+        let worldBefore = history.world
         try history.advance()
         guard history.isAfterHousekeeping else { continue }
-        housekeepingSteps += 1
-        let isSame =
-          before.summaries == history.world.summaries
-          && zip(before.replicas, history.world.replicas).allSatisfy {
+        housekeepingStepCount += 1
+        let isStateUnchanged =
+          worldBefore.summaries == history.world.summaries
+          && zip(worldBefore.replicas, history.world.replicas).allSatisfy {
             $0.log == $1.log && $0.viewChanges == $1.viewChanges && $0.checkpoints == $1.checkpoints
-              && $0.waiting.map(\.request) == $1.waiting.map(\.request)
-          } && before.clients.map(\.replies) == history.world.clients.map(\.replies)
+              && $0.waitingRequests.map(\.request) == $1.waitingRequests.map(\.request)
+          } && worldBefore.clients.map(\.replies) == history.world.clients.map(\.replies)
         #expect(
-          isSame, "\(context): \(history.recentEvents.last?.map(before.formatter.plain) ?? [])")
+          isStateUnchanged,
+          "\(context): \(history.recentEvents.last?.map(worldBefore.formatter.traceLine) ?? [])")
       }
     }
-    #expect(housekeepingSteps > 10)
+    #expect(housekeepingStepCount > 10)
   }
 }

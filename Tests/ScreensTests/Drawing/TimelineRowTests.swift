@@ -57,8 +57,8 @@ import Testing
     driver.press(.home, .home)
     #expect(driver.timeline(160, 45).firstMatch(of: #/●─*✗[─V]*V[─V]*1[─V]*┤/#) != nil)
     driver.press(.character("i"))
-    let ascii = driver.timeline(160, 45)
-    #expect(ascii.firstMatch(of: #/@-*x[-V]*V[-V]*1[-V]*\+/#) != nil, "\(ascii)")
+    let asciiRow = driver.timeline(160, 45)
+    #expect(asciiRow.firstMatch(of: #/@-*x[-V]*V[-V]*1[-V]*\+/#) != nil, "\(asciiRow)")
   }
 
   @Test func `a timeline cell that covers several events shows the most important one`() throws {
@@ -89,13 +89,13 @@ import Testing
     #expect(driver.model.history.step == end)
     driver.mouse(.press, left, rows - 2)
     #expect(driver.model.history.step == 0)
-    var last = 0
+    var previousStep = 0
     for x in left...right {
       driver.mouse(.drag, x, rows - 3)
-      #expect(driver.model.history.step >= last)
-      last = driver.model.history.step
+      #expect(driver.model.history.step >= previousStep)
+      previousStep = driver.model.history.step
     }
-    #expect(last == end)
+    #expect(previousStep == end)
     driver.mouse(.drag, left - 30, 0)
     #expect(driver.model.history.step == 0)
     driver.mouse(.release, left, rows - 2)

@@ -13,7 +13,7 @@ import Testing
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     driver.model.library.demos = [
       DemoFile(
-        name: "texts", path: "texts.pbft", title: scenario.title ?? "", stops: 2, kind: .lesson)
+        name: "texts", path: "texts.pbft", title: scenario.title ?? "", stopCount: 2, kind: .lesson)
     ]
     driver.press(.character(" "))
     return driver
@@ -22,12 +22,12 @@ import Testing
   @Test(arguments: Tab.allCases)
   func `Unicode text is drawn intact on every tab`(tab: Tab) throws {
     var driver = try driver()
-    if driver.model.tab != tab { driver.press(.character(tab.letter)) }
-    try expectGolden(driver.render(80, 24), "texts-\(tab.word)-80x24")
+    if driver.model.tab != tab { driver.press(.character(tab.shortcutKey)) }
+    try expectGolden(driver.render(80, 24), "texts-\(tab.stableName)-80x24")
     driver.press(.character(" "))
     #expect(driver.inASCII.render(80, 24).isASCII)
     for columns in [60, 61, 83, 110] {
-      for row in driver.render(columns, 30).portable.text.split(separator: "\n") {
+      for row in driver.render(columns, 30).withPortableWidths.text.split(separator: "\n") {
         #expect(String(row).columns <= columns, "\(columns): \(row)")
       }
     }
@@ -38,9 +38,9 @@ import Testing
     driver.type(":note \"主é👨‍👩‍👧‍👦")
     driver.press(.character("e"), .character("\u{301}"))
     #expect(driver.shows(": note \"主é👨‍👩‍👧‍👦é█"))
-    for rest in ["主é👨‍👩‍👧‍👦", "主é", "主", ""] {
+    for remainingText in ["主é👨‍👩‍👧‍👦", "主é", "主", ""] {
       driver.press(.backspace)
-      #expect(driver.shows(": note \"\(rest)█"))
+      #expect(driver.shows(": note \"\(remainingText)█"))
     }
     driver.type(String(repeating: "节点", count: 50) + "尾")
     #expect(driver.shows("节点节点尾█"))

@@ -75,22 +75,22 @@ import Testing
     #expect(!text.contains("violated at"))
     // In this demo a request executes as soon as it is prepared. A later view then gives the same
     // sequence number to a different request.
-    var forked = try ScreenDriver(lesson: Demo.lesson("rules/committed"))
-    forked.press(.character(" "), times: 9)
+    var demoDriver = try ScreenDriver(lesson: Demo.lesson("rules/committed"))
+    demoDriver.press(.character(" "), times: 9)
     let violationStep = try #require(
-      (1...forked.model.history.end).first {
-        forked.model.history.marks(of: $0).contains(.violation)
+      (1...demoDriver.model.history.end).first {
+        demoDriver.model.history.marks(of: $0).contains(.violation)
       })
-    forked.press(.character("!"))
-    #expect(forked.render(100, 40).text.contains("violated at step \(violationStep)"))
+    demoDriver.press(.character("!"))
+    #expect(demoDriver.render(100, 40).text.contains("violated at step \(violationStep)"))
     let index = try #require(Invariant.allCases.firstIndex(of: .agreement))
-    forked.press(.down, times: index)
-    forked.press(.left)
-    #expect(forked.model.history.marks(of: forked.model.history.step).contains(.violation))
-    #expect(forked.model.world.holds(.violated(.agreement)))
-    forked.press(.left, .escape)
-    forked.press(.left)
-    #expect(!forked.model.world.holds(.violated(.agreement)))
+    demoDriver.press(.down, times: index)
+    demoDriver.press(.left)
+    #expect(demoDriver.model.history.marks(of: demoDriver.model.history.step).contains(.violation))
+    #expect(demoDriver.model.world.holds(.violated(.agreement)))
+    demoDriver.press(.left, .escape)
+    demoDriver.press(.left)
+    #expect(!demoDriver.model.world.holds(.violated(.agreement)))
   }
 
   @Test func `the Home key goes to the step where the session opened, then to step 0`() throws {

@@ -12,11 +12,12 @@ import Testing
     let testDescription: String
     let maxKeyPresses: Int
     let keys: String
-    let answer: [String]
+    let expectedTexts: [String]
 
-    init(_ text: String, within maxKeyPresses: Int = 20, _ keys: String, _ answer: String...) {
-      (testDescription, self.maxKeyPresses, self.keys, self.answer) = (
-        text, maxKeyPresses, keys, answer
+    init(_ text: String, within maxKeyPresses: Int = 20, _ keys: String, _ expectedTexts: String...)
+    {
+      (testDescription, self.maxKeyPresses, self.keys, self.expectedTexts) = (
+        text, maxKeyPresses, keys, expectedTexts
       )
     }
   }
@@ -31,9 +32,10 @@ import Testing
       #expect(driver.keys("\(sender) down g") <= 4)
       driver.expect("[arrived ✓]", "Selected: the VIEW-CHANGE from R\(sender) to R1")
     }
-    let unused = try #require([0, 2, 3].first { $0 != first && $0 != second })
+    let unusedSender = try #require([0, 2, 3].first { $0 != first && $0 != second })
     driver.expect(
-      "3 send NEW-VIEW ✓", "R\(unused) not in V", "R\(first) timed out", "R\(second) timed out")
+      "3 send NEW-VIEW ✓", "R\(unusedSender) not in V", "R\(first) timed out",
+      "R\(second) timed out")
     #expect(
       driver.model.world.replicas[1].newView?.viewChanges.map(\.replica.index).sorted()
         == [1, first, second].sorted())
@@ -104,7 +106,7 @@ import Testing
     var driver = try ScreenDriver("")
     #expect(driver.keys(question.keys) <= question.maxKeyPresses && !question.keys.contains(":"))
     let screen = driver.text.replacing(#/[┏┓┌┐━┆]/#, with: " ")
-    for words in question.answer {
+    for words in question.expectedTexts {
       #expect(screen.containsWords(words), "\(words) is not on\n\(driver.text)")
     }
   }

@@ -32,26 +32,26 @@ import Testing
   @Test(arguments: 0..<7)
   func `every key on every tab has an effect or explains why not`(_ index: Int) throws {
     let state = Self.states[index]
-    let start = try driver(state.lines)
+    let initialDriver = try driver(state.lines)
     for tab in Tab.allCases {
-      var tabDriver = start
+      var tabDriver = initialDriver
       if tab != tabDriver.model.tab {
-        tabDriver.press(.character(tab.letter))
+        tabDriver.press(.character(tab.shortcutKey))
         #expect(tabDriver.model.tab == tab)
       }
       // Keys that start a long search behave the same on every tab, so the search runs to
       // completion only on the Cluster tab.
       tabDriver.model.pending.runsWorkInSlices = tab != .cluster
-      let before = tabDriver.render(120, 40)
+      let screenBefore = tabDriver.render(120, 40)
       for entry in KeyTable.table {
         // Escape is exempt, because it does nothing when there is nothing to close.
         for key in entry.keys where key != .escape {
           var driver = tabDriver
           let response = driver.press(key)
           // Any key clears the previous notice; that alone does not count as a response.
-          let isSame = driver.render(120, 40) == before
+          let isScreenUnchanged = driver.render(120, 40) == screenBefore
           #expect(
-            response != .none || driver.model.notice != nil || !isSame
+            response != .none || driver.model.notice != nil || !isScreenUnchanged
               || driver.model.overlay != nil,
             "\(key) (\(entry.hint)) on the page \(tab), \(state.name)")
         }
@@ -66,10 +66,11 @@ import Testing
     let endsBefore = driver.model.history.branches.map(\.end)
     let keys: [Key] = [.pageUp, .pageDown, .character("."), .function(5), .escape]
     for tab in Tab.allCases {
-      driver.press(.escape, .escape, .character(tab.letter))
+      driver.press(.escape, .escape, .character(tab.shortcutKey))
       // Press the remote's keys in varying order.
-      for pair in 0..<keys.count * keys.count {
-        let key = keys[pair.isMultiple(of: 2) ? pair / keys.count : pair % keys.count]
+      for pairIndex in 0..<keys.count * keys.count {
+        let key = keys[
+          pairIndex.isMultiple(of: 2) ? pairIndex / keys.count : pairIndex % keys.count]
         #expect(driver.press(key) != .quit)
         _ = driver.model.update(.tick)
       }

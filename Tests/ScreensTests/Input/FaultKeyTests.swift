@@ -35,7 +35,7 @@ import Testing
     driver.press(.step, times: steps)
     driver.type("e")
     for _ in 0..<150
-    where !driver.model.commentary.lastEvent[0].contains("R0 equivocates: seq") {
+    where !driver.model.commentary.lastEventTexts[0].contains("R0 equivocates: seq") {
       driver.press(.right)
     }
     #expect(driver.shows("R0 equivocates: seq"))
@@ -47,20 +47,21 @@ import Testing
   {
     var driver = try ScreenDriver("")
     driver.type("c")
-    var stops = [driver.model.history.step]
-    while !driver.model.world.hasChangedView, stops.count <= 20 {
+    var visitedSteps = [driver.model.history.step]
+    while !driver.model.world.hasChangedView, visitedSteps.count <= 20 {
       driver.press(.right)
-      let skipped = driver.model.history.step - stops[stops.count - 1] - 1
-      #expect(driver.words(of: "commentary").contains("(\(skipped) ") == (skipped > 0))
-      stops.append(driver.model.history.step)
+      let skippedCount = driver.model.history.step - visitedSteps[visitedSteps.count - 1] - 1
+      #expect(driver.words(of: "commentary").contains("(\(skippedCount) ") == (skippedCount > 0))
+      visitedSteps.append(driver.model.history.step)
     }
-    #expect(stops.count - 1 == 14 && driver.words(of: "commentary").contains("sends NEW-VIEW"))
+    #expect(
+      visitedSteps.count - 1 == 14 && driver.words(of: "commentary").contains("sends NEW-VIEW"))
     for traceEvent in driver.traceEvents {
       if case .receive(_, .viewChange, _, _, let result) = traceEvent.kind {
-        #expect(stops.contains(traceEvent.step) == (result.verdict != .nothingNew))
+        #expect(visitedSteps.contains(traceEvent.step) == (result.verdict != .nothingNew))
       }
     }
-    for step in stops.dropLast().reversed() {
+    for step in visitedSteps.dropLast().reversed() {
       driver.press(.left)
       #expect(driver.model.history.step == step)
     }
@@ -74,17 +75,19 @@ import Testing
   }
 
   @Test func `the d key makes a message take several times as long to cross its link`() throws {
-    let times = try ["Nl ", "Ndl "].map { keys in
+    let crossingSeconds = try ["Nl ", "Ndl "].map { keys in
       var driver = try ScreenDriver("")
       driver.type(keys)
       #expect(driver.shows("slow") == keys.contains("d"))
       return driver.seconds { $0.model.world.inFlight.contains { $0.message.kind == .prepare } }
     }
-    #expect(times[1] > 3 * times[0])
+    #expect(crossingSeconds[1] > 3 * crossingSeconds[0])
   }
 
   @Test(arguments: ["", "N", "D"])
-  func `the screen shows the phase that an equivocating primary has reached in its own log`(_ tab: String) throws {
+  func `the screen shows the phase that an equivocating primary has reached in its own log`(
+    _ tab: String
+  ) throws {
     var driver = try ScreenDriver("")
     driver.type(tab + "e")
     driver.press(.right, times: 14)
@@ -100,18 +103,19 @@ import Testing
     #expect(driver.shows("R0 receives COMMIT") && driver.shows("from R1 and steps down."))
   }
 
-  @Test func `stepping over routine events stops at a note, a breakpoint or the skip limit`() throws {
+  @Test func `stepping over routine events stops at a note, a breakpoint or the skip limit`() throws
+  {
     var driver = try ScreenDriver("", "crash R0", "step 13", "note \"here\"", "goto 7")
     driver.press(.right)
     #expect(driver.model.history.step == 15)
     driver.command("break time 2200ms")
     driver.press(.right)
     #expect(driver.shows("stopped at a breakpoint") && driver.model.history.step < 27)
-    var idle = try ScreenDriver("protocol=paxos", "crash R0", "run 4s")
-    idle.press(.right)
+    var idleDriver = try ScreenDriver("protocol=paxos", "crash R0", "run 4s")
+    idleDriver.press(.right)
     #expect(
-      idle.model.playback.skippedEventCount > 0
-        && idle.model.world.now < Instant(microseconds: 30_000_000))
+      idleDriver.model.playback.skippedEventCount > 0
+        && idleDriver.model.world.now < Instant(microseconds: 30_000_000))
   }
 
   @Test(arguments: [
@@ -122,13 +126,15 @@ import Testing
     ("crash R0;crash R1;run 6s", "1 more VIEW-CHANGE at R2; type :restart R1"),
     ("delay R0>R3 500ms;run 500ms", "R3 to execute seq 1; PRE-PREPARE from R0 reaches R3"),
   ])
-  func `the status line names what the cluster is waiting for`(_ commands: String, _ words: String)
+  func `the status line names what the cluster is waiting for`(
+    _ commands: String, _ expectedText: String
+  )
     throws
   {
     var driver = try ScreenDriver("")
     for line in commands.split(separator: ";") { driver.command(String(line)) }
-    let awaited = driver.model.commentary.waitingTexts[0]
-    #expect(awaited.hasPrefix("Waiting for " + words))
+    let waitingText = driver.model.commentary.waitingTexts[0]
+    #expect(waitingText.hasPrefix("Waiting for " + expectedText))
   }
 
   @Test func `key bindings from older settings files still work, without a warning`() throws {
@@ -158,10 +164,12 @@ import Testing
     ("misbehave R1 lie-to-clients", "sends REPLY \"LIE\" to alice"),
   ])
   func `the event description shows what a Byzantine replica actually sent`(
-    _ command: String, _ words: String
+    _ command: String, _ expectedText: String
   ) throws {
     var driver = try ScreenDriver("", command)
-    for _ in 0..<30 where !driver.words(of: "commentary").contains(words) { driver.press(.right) }
-    #expect(driver.words(of: "commentary").contains(words) && !driver.shows("proposes"))
+    for _ in 0..<30 where !driver.words(of: "commentary").contains(expectedText) {
+      driver.press(.right)
+    }
+    #expect(driver.words(of: "commentary").contains(expectedText) && !driver.shows("proposes"))
   }
 }

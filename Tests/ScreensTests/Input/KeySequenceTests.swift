@@ -11,9 +11,9 @@ import Testing
     var driver = try ScreenDriver()
     driver.press(.right)
     #expect(driver.shows("step 2/2 "))
-    let after = driver.text
+    let screenAfterStep = driver.text
     driver.press(.pageUp, .character("l"))
-    #expect(driver.text == after)
+    #expect(driver.text == screenAfterStep)
     driver.press(.left, .left, .left)
     #expect(driver.shows("already at the first step"))
   }
@@ -21,7 +21,7 @@ import Testing
   @Test func `the ] and [ keys move forward and back through the phases of a request`() throws {
     var driver = try ScreenDriver()
     var screens: [String] = []
-    while driver.model.world.clients[0].accepted == nil {
+    while driver.model.world.clients[0].lastAcceptedReply == nil {
       screens.append(driver.textWithoutTimeline)
       driver.press(.character("]"))
       try #require(screens.count < 12)
@@ -78,7 +78,7 @@ import Testing
     driver.command("break R1 prepared 1")
     driver.command("run until alice/1 accepted")
     #expect(driver.shows("stopped at a breakpoint: R1 prepared 1"), "\(driver.text)")
-    #expect(driver.model.world.clients[0].accepted == nil)
+    #expect(driver.model.world.clients[0].lastAcceptedReply == nil)
   }
 
   @Test func `a message is selected, inspected and dropped`() throws {
@@ -134,9 +134,9 @@ import Testing
     var driver = try ScreenDriver()
     driver.press(.character("%"))
     #expect(driver.shows("\"%\" does nothing"))
-    let before = driver.text
+    let screenBefore = driver.text
     #expect(driver.model.update(.paste("qqq")) == .none)
-    #expect(driver.text == before)
+    #expect(driver.text == screenBefore)
     for key: Key in [.function(12), .unbound, .delete, .control("z")] { driver.press(key) }
     driver.press(.character("9"))
     #expect(driver.shows("there is no R9"))
@@ -183,7 +183,8 @@ import Testing
     #expect(driver.shows("2/3 The primary proposes it.") && driver.model.history.branch == 0)
   }
 
-  @Test func `a lesson continues on a new branch if the user stepped ahead during a pause`() throws {
+  @Test func `a lesson continues on a new branch if the user stepped ahead during a pause`() throws
+  {
     let scenario = try Scenario(
       parsing: """
         say "One."

@@ -37,12 +37,12 @@ import Testing
     #expect(driver.model.history.step == step + 1)
     driver.click(try #require(driver.firstPosition(of: "back", row: 23)))
     #expect(driver.model.history.step == step)
-    let help = try #require(driver.firstPosition(of: "help", row: 23))
-    driver.click(help)
+    let helpPosition = try #require(driver.firstPosition(of: "help", row: 23))
+    driver.click(helpPosition)
     #expect(driver.model.shown(HelpWindow.self)?.scroll == 0)
-    let quit = try #require(driver.firstPosition(of: "quit", row: 23))
-    #expect(driver.click(quit) == .none)
-    #expect(driver.click(quit) == .quit)
+    let quitPosition = try #require(driver.firstPosition(of: "quit", row: 23))
+    #expect(driver.click(quitPosition) == .none)
+    #expect(driver.click(quitPosition) == .quit)
   }
 
   @Test func `clicks above the timeline neither change the step nor quit`() throws {
@@ -56,11 +56,11 @@ import Testing
         let step = driver.model.history.step
         for y in stride(from: -1, through: rows - 3, by: 3) {
           for x in stride(from: -1, through: columns + 1, by: 9) {
-            var clicked = driver
-            let response = clicked.click(Position(x: x, y: y))
+            var clickedDriver = driver
+            let response = clickedDriver.click(Position(x: x, y: y))
             #expect(
-              response == .none && clicked.model.history.step == step,
-              "\(x),\(y) at \(columns)x\(rows) after \(keys): \(clicked.model.tab)")
+              response == .none && clickedDriver.model.history.step == step,
+              "\(x),\(y) at \(columns)x\(rows) after \(keys): \(clickedDriver.model.tab)")
           }
         }
         _ = driver.render(columns, rows)

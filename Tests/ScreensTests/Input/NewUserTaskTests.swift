@@ -29,13 +29,13 @@ import Testing
   {
     var driver = try ScreenDriver()
     #expect(driver.render(120, 36).text.contains("] phase") && driver.shows("→ step"))
-    var presses = 0
-    while !driver.shows("got the result"), presses < 20 {
+    var pressCount = 0
+    while !driver.shows("got the result"), pressCount < 20 {
       driver.press(.character("]"))
-      presses += 1
+      pressCount += 1
     }
     // Each press of ] stops at the next new phase, and finally where the client accepts the result.
-    #expect(driver.shows("alice got the result \"a\""), "\(presses) times ]:\n\(driver.text)")
+    #expect(driver.shows("alice got the result \"a\""), "\(pressCount) times ]:\n\(driver.text)")
     for index in 0..<4 { #expect(replica(driver, index).lastExecuted == SequenceNumber(1)) }
     #expect(driver.text.split(separator: "executed ✓").count == 5, "\(driver.text)")
     driver.press(.character("]"))
@@ -54,12 +54,13 @@ import Testing
     // The user can ask about seq 2 even before R3 has received its PRE-PREPARE.
     driver.press(.character("3"), .character("y"), .down, .right)
     #expect(driver.shows("Why: progress at R3") && driver.shows("Why R3 has not prepared seq 2"))
-    let copy = try #require(
+    let prePrepareToR3 = try #require(
       driver.model.world.inFlight.first {
         guard case .prePrepare(let proposal, _) = $0.message else { return false }
         return proposal.sequence == SequenceNumber(2) && $0.to == .replica(ReplicaID(3))
       })
-    #expect(driver.shows("PRE-PREPARE from R0 to R3 (#\(copy.id)) arrives"), "\(driver.text)")
+    #expect(
+      driver.shows("PRE-PREPARE from R0 to R3 (#\(prePrepareToR3.id)) arrives"), "\(driver.text)")
     // Once R3 has the PRE-PREPARE, the explanation counts its PREPAREs.
     driver.press(.escape)
     while replica(driver, 3).log[SequenceNumber(2)]?.prePrepare == nil { driver.press(.right) }
@@ -83,9 +84,9 @@ import Testing
       #expect(
         driver.text.contains(try Regex("R\(index) (★ )?not yet +times out in ■")), "\(driver.text)"
       )
-      var details = driver
-      details.keys("\(index) enter enter")
-      details.expect(
+      var detailsDriver = driver
+      detailsDriver.keys("\(index) enter enter")
+      detailsDriver.expect(
         "R\(index) is a backup in view 0; its timer for alice/1 expires at \(formattedTime(timer.due))"
       )
     }
@@ -98,12 +99,14 @@ import Testing
     driver.press(.character("c"))
     // Step until alice has multicast the request and every backup has started its timer.
     while !(1...3).allSatisfy({ timer(driver, of: $0) != nil }) { driver.press(.right) }
-    let first = try #require(
+    let earliestTimer = try #require(
       (1...3).compactMap { timer(driver, of: $0) }.min { $0.due < $1.due })
     let line = try #require(
       driver.text.split(separator: "\n").first { $0.hasPrefix(" Waiting for ") })
     #expect(line.contains("primary R0 has crashed"), "\(line)")
-    #expect(line.contains("times out") && line.contains("\(formattedTime(first.due)) s"), "\(line)")
+    #expect(
+      line.contains("times out") && line.contains("\(formattedTime(earliestTimer.due)) s"),
+      "\(line)")
     #expect(!line.contains("…") && !line.contains("restart"), "\(line)")
     // The status line also fits when two requests are pending.
     driver.press(.character("n"), .right)
@@ -123,10 +126,10 @@ import Testing
     #expect(
       newView.prePrepares[0].digest == replica(driver, 2).log[SequenceNumber(1)]?.prePrepare?.digest
     )
-    let members = newView.viewChanges.map { "\($0.replica)" }.sorted().joined(separator: " ")
+    let senderNames = newView.viewChanges.map { "\($0.replica)" }.sorted().joined(separator: " ")
     driver.expect(
       "NEW-VIEW (O) 0 A",
-      "seq 1 gets A: A is the only prepared request (view 0, reported by \(members))")
+      "seq 1 gets A: A is the only prepared request (view 0, reported by \(senderNames))")
     #expect(driver.shows("view 1  primary R1"))
   }
 
@@ -134,10 +137,10 @@ import Testing
     var driver = try ScreenDriver()
     #expect(driver.render(120, 36).text.contains("b faults"))
     driver.press(.character("b"))
-    var presses = 0
-    while !driver.shows(": equivocate R0 alice/1>R1,R2 bob/1>R3"), presses < 20 {
+    var pressCount = 0
+    while !driver.shows(": equivocate R0 alice/1>R1,R2 bob/1>R3"), pressCount < 20 {
       driver.press(.down)
-      presses += 1
+      pressCount += 1
     }
     #expect(
       driver.shows("deceives one backup") && driver.text.containsWords("press n to send"),
@@ -161,7 +164,7 @@ import Testing
       "\(row)")
     #expect(driver.shows("R0 ★ EQUIVOCATES"))
     driver.press(.character("b"))
-    for _ in 0..<presses { driver.press(.down) }
+    for _ in 0..<pressCount { driver.press(.down) }
     #expect(driver.shows("deceives one backup (active)"), "\(driver.text)")
   }
 
@@ -173,8 +176,8 @@ import Testing
     driver.press(.character("b"))
     for _ in 0..<20 where !driver.shows(": equivocate R0 alice/1>") { driver.press(.down) }
     driver.press(.enter)
-    let order = driver.model.world.activeFaults(of: ReplicaID(0)).map(\.behaviour).last
-    guard case .equivocation(let plan) = order else {
+    let latestBehaviour = driver.model.world.activeFaults(of: ReplicaID(0)).map(\.behaviour).last
+    guard case .equivocation(let plan) = latestBehaviour else {
       Issue.record("\(driver.text)")
       return
     }
@@ -211,9 +214,9 @@ import Testing
     while headersSeen.last != "view 1  primary R1", driver.model.history.step < 300 {
       driver.press(.right)
       let world = driver.model.world
-      let live = (1...3).map { world.replicas[$0] }
-      let isViewEntered = live.contains { $0.view == View(1) && $0.isActive }
-      let isViewRequested = live.contains { $0.view == View(1) }
+      let runningReplicas = (1...3).map { world.replicas[$0] }
+      let isViewEntered = runningReplicas.contains { $0.view == View(1) && $0.isActive }
+      let isViewRequested = runningReplicas.contains { $0.view == View(1) }
       let expectedHeader =
         isViewEntered
         ? "view 1  primary R1"

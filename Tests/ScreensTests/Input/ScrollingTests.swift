@@ -9,25 +9,25 @@ import Testing
   func `after scrolling past the end of a window, one Up press scrolls back`(
     _ columns: Int, _ rows: Int
   ) throws {
-    var scrolled: [String] = []
+    var keysOfScrolledWindows: [String] = []
     for openingKey in ["?", "k"] {
       var driver = try GoldenState.changed.driver()
       driver.resize(columns, rows)
       driver.type(openingKey)
-      let top = driver.render(columns, rows).text
+      let screenAtTop = driver.render(columns, rows).text
       // In the replica state window (key `k`), Page Down advances the simulation instead of
       // scrolling.
       if openingKey == "?" { driver.press(.pageDown, times: 70) }
       driver.press(.down, times: 100)
-      let end = driver.render(columns, rows).text
-      guard end != top else { continue }
-      scrolled.append(openingKey)
+      let screenAtBottom = driver.render(columns, rows).text
+      guard screenAtBottom != screenAtTop else { continue }
+      keysOfScrolledWindows.append(openingKey)
       driver.press(.down)
-      #expect(driver.render(columns, rows).text == end, "\(openingKey)")
+      #expect(driver.render(columns, rows).text == screenAtBottom, "\(openingKey)")
       driver.press(.up)
-      #expect(driver.render(columns, rows).text != end, "\(openingKey)")
+      #expect(driver.render(columns, rows).text != screenAtBottom, "\(openingKey)")
     }
     // The help is longer than every screen tested; a replica's state fits only on the tallest.
-    #expect(scrolled == (rows < 45 ? ["?", "k"] : ["?"]))
+    #expect(keysOfScrolledWindows == (rows < 45 ? ["?", "k"] : ["?"]))
   }
 }

@@ -12,16 +12,17 @@ import Testing
     let items = [
       ("censor", "ignores a client"), ("wrong", "it lies"), ("to-lie", ""), ("lie-to-clients", ""),
     ]
-    let ranked = TypedFilter("LIE").ranked(items, name: \.0, description: \.1).map(\.0)
-    #expect(ranked == ["lie-to-clients", "to-lie", "wrong"])
+    let rankedNames = TypedFilter("LIE").rankedMatches(items, name: \.0, description: \.1).map(\.0)
+    #expect(rankedNames == ["lie-to-clients", "to-lie", "wrong"])
     #expect(
-      TypedFilter("cli lie").ranked(items, name: \.0, description: \.1).map(\.0) == [
+      TypedFilter("cli lie").rankedMatches(items, name: \.0, description: \.1).map(\.0) == [
         "lie-to-clients"
       ])
   }
 
   @Test(arguments: ["b", "?", "R", "S"])
-  func `letters typed in a list go to the search instead of acting as shortcuts`(_ key: String) throws
+  func `letters typed in a list go to the search instead of acting as shortcuts`(_ key: String)
+    throws
   {
     var driver = try ScreenDriver("")
     driver.keys(key)
@@ -80,9 +81,11 @@ import Testing
   @Test func `a search on the Start tab finds lessons and cluster settings`() throws {
     var driver = try ScreenDriver("")
     driver.model.library.demos = [
-      DemoFile(name: "1-normal-case", path: "one", title: "One request", stops: 3, kind: .lesson),
       DemoFile(
-        name: "9-checkpoints", path: "nine", title: "Garbage collection", stops: 3, kind: .lesson),
+        name: "1-normal-case", path: "one", title: "One request", stopCount: 3, kind: .lesson),
+      DemoFile(
+        name: "9-checkpoints", path: "nine", title: "Garbage collection", stopCount: 3,
+        kind: .lesson),
     ]
     driver.type("Sgarb")
     #expect(driver.press(.enter) == .open("nine"))
@@ -101,7 +104,9 @@ import Testing
     #expect(output.dropFirst(2).first?.hasPrefix("join ") == true && output.count < 20, "\(output)")
   }
 
-  @Test func `the fault menu can restrict COMMITs to chosen recipients, even COMMITs in flight`() throws {
+  @Test func `the fault menu can restrict COMMITs to chosen recipients, even COMMITs in flight`()
+    throws
+  {
     var driver = try ScreenDriver("", "run until R2 prepared 1")
     driver.keys("1 b c o m m enter 3")
     driver.expect(
@@ -110,14 +115,14 @@ import Testing
     driver.keys("up")
     try driver.click(on: "Apply")
     driver.command("run 1500ms")
-    let reached = driver.traceEvents.compactMap { event -> Principal? in
+    let commitRecipients = driver.traceEvents.compactMap { event -> Principal? in
       if case .receive(_, .commit(let commit), _, let to, _) = event.kind, commit.view == View(0) {
         to
       } else {
         nil
       }
     }
-    #expect(Set(reached) == [.replica(ReplicaID(1)), .replica(ReplicaID(3))])
+    #expect(Set(commitRecipients) == [.replica(ReplicaID(1)), .replica(ReplicaID(3))])
   }
 
   @Test(arguments: ["", "K=3 L=6", "K=20 L=40 batch=4"], [0, 3, 200])
@@ -131,7 +136,7 @@ import Testing
     let interval = driver.model.world.settings.checkpointInterval
     #expect(
       driver.model.world.replicas.allSatisfy {
-        $0.low.number == interval && $0.lastExecuted.number == interval
+        $0.lowWatermark.number == interval && $0.lastExecuted.number == interval
       })
   }
 
@@ -152,8 +157,8 @@ import Testing
     let scenario = try Scenario(parsing: "world n=4\nshow rules join\nstop \"The rule.\"")
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     driver.keys("space")
-    var quitting = driver
-    #expect(driver.model.tab == .rules && quitting.press(.character("q")) == .quit)
+    var quittingDriver = driver
+    #expect(driver.model.tab == .rules && quittingDriver.press(.character("q")) == .quit)
     driver.keys("R q")
     driver.expect("Search: q")
   }

@@ -19,7 +19,8 @@ import Testing
     let scene = Scene(driver.model)
     let bodyLayout = BodyLayout(scene)
     let region = ClusterDrawing(scene: scene).cards(
-      in: ClusterDrawing(scene: scene).clusterLayout(bodyLayout.tabContent).cards)[replica].log
+      in: ClusterDrawing(scene: scene).clusterLayout(bodyLayout.tabContent).cardRegions)[replica]
+      .logRegion
     let screen = draw(driver.model, driver.model.display.size)
     return (region, screen.lines(of: region))
   }
@@ -29,31 +30,31 @@ import Testing
     var driver = try driver(100, 28)
     driver.press(.character("1"))
     for replica in [2, 3] {
-      let (region, start) = try log(driver, replica)
-      let others = try log(driver, 1).lines
+      let (region, initialLines) = try log(driver, replica)
+      let otherReplicaLines = try log(driver, 1).lines
       driver.wheel(.wheelUp, region.origin)
-      let second = try log(driver, replica).lines
-      #expect(Array(second.dropFirst()) == Array(start.dropLast()))
-      #expect(try log(driver, 1).lines == others)
+      let scrolledLines = try log(driver, replica).lines
+      #expect(Array(scrolledLines.dropFirst()) == Array(initialLines.dropLast()))
+      #expect(try log(driver, 1).lines == otherReplicaLines)
       #expect(driver.model.replica == ReplicaID(1) && driver.model.cursor.focus == .replicas)
       let screen = draw(driver.model, driver.model.display.size)
       #expect(screen[region.endX, region.y].glyph == "▲")
       #expect(screen[region.endX, region.endY - 1].glyph == "▼")
       // Scrolling up passes through every available log line.
-      var turns = 1
-      while driver.model.notice == nil, turns < 1_000 {
+      var wheelTurnCount = 1
+      while driver.model.notice == nil, wheelTurnCount < 1_000 {
         driver.wheel(.wheelUp, region.origin)
-        turns += 1
+        wheelTurnCount += 1
       }
       #expect(driver.model.notice?.isError == true)
       let scene = Scene(driver.model)
       let allLines = ClusterDrawing(scene: scene).logLines(
         of: .replica(ReplicaID(replica)), width: region.columns, atMost: .max)
-      #expect(turns == allLines.count - region.rows + 1)
+      #expect(wheelTurnCount == allLines.count - region.rows + 1)
       while driver.model.tabs[ClusterTab.self].logScroll != nil {
         driver.wheel(.wheelDown, region.origin)
       }
-      #expect(try log(driver, replica).lines == start)
+      #expect(try log(driver, replica).lines == initialLines)
       driver.wheel(.wheelDown, region.origin)
       #expect(driver.model.notice?.text.contains("newest") == true)
     }
@@ -69,10 +70,12 @@ import Testing
       scene: scene, logScroll: driver.model.tabs[ClusterTab.self].logScroll
     )
     .visibleLog(of: .replica(ReplicaID(2)), region).lines
-    let row = try #require(visibleLines.firstIndex { $0.message != nil })
+    let row = try #require(visibleLines.firstIndex { $0.messageID != nil })
     driver.press(.character("2"))
     driver.click(Position(x: region.x, y: region.y + row))
-    #expect(driver.model.tab == .message && driver.model.messageTab.id == visibleLines[row].message)
+    #expect(
+      driver.model.tab == .message
+        && driver.model.messageTab.messageID == visibleLines[row].messageID)
     driver.press(.escape)
     #expect(driver.model.tabs[ClusterTab.self].logScroll != nil)
     driver.press(.left)
@@ -84,17 +87,18 @@ import Testing
     for (columns, rows) in [(80, 24), (160, 45)] {
       var driver = try driver(columns, rows)
       driver.press(.character("1"), .character("z"))
-      let before = draw(driver.model, driver.model.display.size).text
+      let screenBefore = draw(driver.model, driver.model.display.size).text
       driver.wheel(.wheelUp, Position(x: columns / 2, y: rows / 3))
       #expect(driver.model.tabs[ClusterTab.self].logScroll?.replica == ReplicaID(1))
-      #expect(draw(driver.model, driver.model.display.size).text != before)
+      #expect(draw(driver.model, driver.model.display.size).text != screenBefore)
       driver = try GoldenState.request.driver()
       driver.resize(columns, rows)
       driver.press(.tab, .down, .up, .character("z"))
-      let first = driver.model.selectedInFlightMessage?.id
+      let initialMessageID = driver.model.selectedInFlightMessage?.id
       driver.wheel(.wheelDown, Position(x: columns / 2, y: rows / 3))
       #expect(
-        driver.model.selectedInFlightMessage?.id != first && driver.model.cursor.focus == .messages)
+        driver.model.selectedInFlightMessage?.id != initialMessageID
+          && driver.model.cursor.focus == .messages)
     }
   }
 
@@ -104,20 +108,21 @@ import Testing
     driver.resize(160, 45)
     let scene = Scene(driver.model)
     let bodyLayout = BodyLayout(scene)
-    let first = driver.model.world.inFlight.first?.id
+    let firstMessageID = driver.model.world.inFlight.first?.id
     driver.wheel(.wheelDown, bodyLayout.inFlight.origin)
     driver.wheel(.wheelDown, bodyLayout.inFlight.origin)
-    #expect(driver.model.cursor.focus == .messages && driver.model.cursor.message != first)
-    let ladder = ClusterDrawing(scene: scene).clusterLayout(bodyLayout.tabContent).figures
-    #expect(ladder.rows > 3)
+    #expect(driver.model.cursor.focus == .messages && driver.model.cursor.message != firstMessageID)
+    let diagramRegion = ClusterDrawing(scene: scene).clusterLayout(bodyLayout.tabContent)
+      .figuresRegion
+    #expect(diagramRegion.rows > 3)
     let selectedMessage = driver.model.cursor.message
-    driver.wheel(.wheelDown, ladder.origin)
+    driver.wheel(.wheelDown, diagramRegion.origin)
     #expect(
       driver.model.cursor.message == selectedMessage
         && driver.model.notice?.text.contains("Ladder") == true)
     // The wheel does nothing over the status lines that describe the next event and what the
     // cluster is waiting for.
-    driver.wheel(.wheelDown, bodyLayout.next.origin)
+    driver.wheel(.wheelDown, bodyLayout.nextEvent.origin)
     #expect(driver.model.cursor.message == selectedMessage && driver.model.notice == nil)
     let step = driver.model.history.step
     driver.wheel(.wheelUp, ScreenLayout(driver.model.display.size).timeline.origin.moved(right: 60))
@@ -130,17 +135,17 @@ import Testing
   {
     var driver = try driver(80, 24)
     driver.press(.character("M"))
-    let id = driver.model.messageTab.id
+    let id = driver.model.messageTab.messageID
     let scene = Scene(driver.model)
     let layout = MessageDrawing(scene: scene, tab: driver.model.messageTab).messageLayout(
       BodyLayout(scene).tabArea)
-    driver.wheel(.wheelDown, layout.details[0].origin)
-    #expect(driver.model.messageTab.scroll == 1 && driver.model.messageTab.id == id)
-    driver.wheel(.wheelUp, layout.details[0].origin)
-    driver.wheel(.wheelUp, layout.details[0].origin)
-    #expect(driver.model.messageTab.scroll == 0 && driver.model.notice?.isError == true)
+    driver.wheel(.wheelDown, layout.detailRegions[0].origin)
+    #expect(driver.model.messageTab.scrollOffset == 1 && driver.model.messageTab.messageID == id)
+    driver.wheel(.wheelUp, layout.detailRegions[0].origin)
+    driver.wheel(.wheelUp, layout.detailRegions[0].origin)
+    #expect(driver.model.messageTab.scrollOffset == 0 && driver.model.notice?.isError == true)
     driver.wheel(.wheelUp, layout.list.region.origin)
-    #expect(driver.model.messageTab.id != id)
+    #expect(driver.model.messageTab.messageID != id)
   }
 
   @Test
@@ -168,16 +173,16 @@ import Testing
   func `if the selected message is not sent yet, Up selects the last sent message`() throws {
     var driver = try GoldenState.request.driver()
     driver.command("goto 6")
-    let next = driver.model.world.copiesSent + 1
+    let firstUnsentID = driver.model.world.copiesSent + 1
     driver.command("goto 12")
     driver.press(.character("M"))
-    while driver.model.messageTab.id ?? 0 < next { driver.press(.down) }
+    while driver.model.messageTab.messageID ?? 0 < firstUnsentID { driver.press(.down) }
     driver.command("goto 6")
     #expect(driver.model.messageTab.sentMessage == nil)
     driver.press(.down)
     #expect(driver.model.notice?.isError == true)
     driver.press(.up)
-    #expect(driver.model.messageTab.id == driver.model.world.copiesSent)
+    #expect(driver.model.messageTab.messageID == driver.model.world.copiesSent)
     #expect(driver.model.messageTab.sentMessage != nil)
   }
 }

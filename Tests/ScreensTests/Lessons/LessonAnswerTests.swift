@@ -59,8 +59,10 @@ import Testing
   ])
   func `answers about the set O are parsed in several notations`(_ text: String) throws {
     let question = Question("O?", kind: .proposals)
-    #expect(question.text(of: try question.guess(parsing: text, in: Vocabulary())) == "1:A 2:null")
-    #expect(try question.guess(parsing: "{}", in: Vocabulary()) == .value(.proposals([])))
+    #expect(
+      question.text(of: try question.studentAnswer(parsing: text, in: Vocabulary())) == "1:A 2:null"
+    )
+    #expect(try question.studentAnswer(parsing: "{}", in: Vocabulary()) == .value(.proposals([])))
   }
 
   @Test func `the Space key starts and pauses playback in an exercise`() throws {

@@ -44,7 +44,7 @@ import Testing
   @Test func `a lesson question switches to its tab and accepts a digit as the answer`() throws {
     var driver = try driver()
     driver.press(.character(" "))
-    #expect(driver.model.tab.word == "quorums" && driver.model.replica == ReplicaID(1))
+    #expect(driver.model.tab.stableName == "quorums" && driver.model.replica == ReplicaID(1))
     #expect(driver.shows("[1]   [2]   [3]"))
     // The next event is hidden, because it would give the answer away.
     #expect(!driver.text.contains("\n next"))
@@ -119,18 +119,20 @@ import Testing
   }
 
   @Test(arguments: 0...4)
-  func `a lesson reaches the same end state whatever the user does during a pause`(stop: Int) throws {
-    var (undisturbed, disturbed) = (try driver(), try driver())
+  func `a lesson reaches the same end state whatever the user does during a pause`(stop: Int) throws
+  {
+    var (undisturbedDriver, disturbedDriver) = (try driver(), try driver())
     for stopIndex in 0..<6 {
-      if stopIndex == stop { for key in "c3cn" { disturbed.press(.character(key)) } }
+      if stopIndex == stop { for key in "c3cn" { disturbedDriver.press(.character(key)) } }
       // At a question, these keys start typing an answer, so close the prompt.
-      if disturbed.model.overlay != nil { disturbed.press(.escape) }
-      undisturbed.press(.character(" "))
-      disturbed.press(.character(" "))
+      if disturbedDriver.model.overlay != nil { disturbedDriver.press(.escape) }
+      undisturbedDriver.press(.character(" "))
+      disturbedDriver.press(.character(" "))
     }
-    #expect(disturbed.shows("6/6 The end."))
-    #expect(disturbed.model.world.replicas == undisturbed.model.world.replicas, "\(stop)")
-    #expect(!disturbed.model.world.isCrashed(ReplicaID(3)))
+    #expect(disturbedDriver.shows("6/6 The end."))
+    #expect(
+      disturbedDriver.model.world.replicas == undisturbedDriver.model.world.replicas, "\(stop)")
+    #expect(!disturbedDriver.model.world.isCrashed(ReplicaID(3)))
   }
 
   @Test func `the Space key returns from a quiz question to the lesson`() throws {
@@ -145,12 +147,12 @@ import Testing
     var driver = try driver()
     driver.press(.character("."))
     #expect(driver.model.isRunning && driver.model.history.step == 0)
-    var ticks = 0
-    while driver.model.isRunning, ticks < 1_000 {
+    var tickCount = 0
+    while driver.model.isRunning, tickCount < 1_000 {
       _ = driver.model.update(.tick)
-      ticks += 1
+      tickCount += 1
     }
-    #expect(driver.shows("1/6") && driver.model.history.step == 5 && ticks > 4)
+    #expect(driver.shows("1/6") && driver.model.history.step == 5 && tickCount > 4)
     // After the answer is revealed, "." starts playback again, and another press pauses it.
     driver.press(.character("."), .character("."), .character("."))
     #expect(driver.model.isRunning)
@@ -199,10 +201,10 @@ import Testing
       """
     var driver = try driver(source)
     driver.press(.character(" "))
-    let marked = driver.render(100, 28).cells.count {
+    let highlightedCellCount = driver.render(100, 28).cells.count {
       $0.style.emphasis.isSuperset(of: [.reverse, .underline])
     }
-    #expect((1...40).contains(marked), "\(target): \(marked)")
+    #expect((1...40).contains(highlightedCellCount), "\(target): \(highlightedCellCount)")
     driver = driver.inASCII
     #expect(driver.shows("(look at \(target)"))
     driver.press(.character(" "))
@@ -224,10 +226,10 @@ import Testing
       """)
     driver.press(.character(" "))
     let screen = driver.render(100, 28)
-    let first = (0..<28).first { y in
+    let firstHighlightedRow = (0..<28).first { y in
       (0..<100).contains { screen[$0, y].style.emphasis.isSuperset(of: [.reverse, .underline]) }
     }
-    #expect(try #require(first) < 14, "the list of messages in flight stands below")
+    #expect(try #require(firstHighlightedRow) < 14, "the list of messages in flight stands below")
   }
 
   @Test func `playback can be started and paused while a lesson lets the user experiment`() throws {
@@ -313,7 +315,8 @@ import Testing
   private func driver() throws -> ScreenDriver {
     var driver = try ScreenDriver(lesson: Lesson(Scenario(parsing: Self.source)))
     driver.model.library.demos = ["01-one", "02-two"].map {
-      DemoFile(name: $0, path: "demos/exercises/\($0).pbft", title: $0, stops: 1, kind: .exercise)
+      DemoFile(
+        name: $0, path: "demos/exercises/\($0).pbft", title: $0, stopCount: 1, kind: .exercise)
     }
     driver.model.openFile = "demos/exercises/01-one.pbft"
     return driver
@@ -327,40 +330,43 @@ import Testing
     #expect(driver.shows("1/1 Crash a backup.") && driver.shows("· A backup is down (2)"))
     driver.press(.character("0"), .character("c"), .character("2"), .character("c"))
     #expect(driver.showsWhenWide("solved with 2 commands (shortest known solution: crash R1)"))
-    #expect(driver.model.library.solved.fewestCommands == ["01-one": 2])
+    #expect(driver.model.library.solvedExercises.fewestCommands == ["01-one": 2])
     #expect(driver.press(.character(" ")) == .open("demos/exercises/02-two.pbft"))
     driver.press(.character("E"))
     #expect(driver.shows("✓ 2 commands") && driver.shows("to do"))
     driver.press(.escape)
     driver.type(":reset")
     #expect(driver.press(.enter) == .open("demos/exercises/01-one.pbft"))
-    #expect(driver.model.library.solved.fewestCommands.isEmpty)
+    #expect(driver.model.library.solvedExercises.fewestCommands.isEmpty)
   }
 
   @Test(arguments: ["in pbft rule quorum off", "disable quorum"])
-  func `an exercise rejects a forbidden command written with an alias or an "in" prefix`(line: String) throws {
+  func `an exercise rejects a forbidden command written with an alias or an "in" prefix`(
+    line: String
+  ) throws {
     var driver = try driver()
     driver.press(.character(" "))
     driver.command(line)
     driver.command("crash R1")
     #expect(driver.showsWhenWide("rules cannot be changed here"))
-    #expect(driver.model.library.solved.fewestCommands.isEmpty)
+    #expect(driver.model.library.solvedExercises.fewestCommands.isEmpty)
   }
 
   @Test func `the count of solved exercises appears only once the exercise list is loaded`() throws
   {
-    var listed = try driver()
-    var unlisted = try ScreenDriver(lesson: Lesson(Scenario(parsing: Self.source)))
-    listed.press(.character(" "), .character("1"), .character("c"))
-    unlisted.press(.character(" "), .character("1"), .character("c"))
-    #expect(listed.showsWhenWide("1 of 2 exercises solved"))
+    var driverWithList = try driver()
+    var driverWithoutList = try ScreenDriver(lesson: Lesson(Scenario(parsing: Self.source)))
+    driverWithList.press(.character(" "), .character("1"), .character("c"))
+    driverWithoutList.press(.character(" "), .character("1"), .character("c"))
+    #expect(driverWithList.showsWhenWide("1 of 2 exercises solved"))
     #expect(
-      unlisted.showsWhenWide("solved with 1 command") && !unlisted.showsWhenWide("every exercise"))
+      driverWithoutList.showsWhenWide("solved with 1 command")
+        && !driverWithoutList.showsWhenWide("every exercise"))
   }
 
   @Test(arguments: [("task", false), ("free", true)])
   func `the status line suggests a fix while the user experiments, but not in an exercise`(
-    keyword: String, suggests: Bool
+    keyword: String, expectsSuggestion: Bool
   ) throws {
     let source = """
       partition R0 R1 | R2 R3 alice
@@ -373,7 +379,7 @@ import Testing
     driver.press(.character(" "))
     #expect(
       driver.showsWhenWide("blocked by the partition")
-        && driver.showsWhenWide("type :heal") == suggests)
+        && driver.showsWhenWide("type :heal") == expectsSuggestion)
   }
 
   @Test func `an exercise reports an exceeded command limit, and Backspace resets it`() throws {

@@ -32,7 +32,7 @@ import Testing
     )
     driver.press(.character(")"))
     #expect(driver.shows("view 1  primary R1") && driver.shows("A is the only prepared request"))
-    #expect(driver.model.classroom.tour == nil)
+    #expect(driver.model.teachingAids.tour == nil)
     #expect(driver.shows("end of the tour"))
   }
 
@@ -45,7 +45,7 @@ import Testing
     driver.press(.backspace, times: 2)
     #expect(driver.shows("1/5") && driver.shows("this is the first step of the tour"))
     driver.press(.character(" "), times: 5)
-    #expect(driver.model.classroom.tour == nil)
+    #expect(driver.model.teachingAids.tour == nil)
   }
 
   @Test(arguments: 0..<5)
@@ -54,9 +54,9 @@ import Testing
     driver.press(.character(" "), times: step)
     #expect(driver.shows("\(step + 1)/5"))
     driver.press(.character("?"), .escape)
-    #expect(driver.model.classroom.tour != nil, "what lies over the page is closed first")
+    #expect(driver.model.teachingAids.tour != nil, "what lies over the page is closed first")
     driver.press(.escape)
-    #expect(driver.model.classroom.tour == nil && !driver.shows("/5 "))
+    #expect(driver.model.teachingAids.tour == nil && !driver.shows("/5 "))
     driver.press(.function(2))
     #expect(driver.shows("1/5"))
   }
@@ -81,6 +81,6 @@ import Testing
     let scenario = try Scenario(parsing: "title \"A page\"\nrequest alice append x a\nstop\n")
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     driver.press(.function(2))
-    #expect(driver.model.classroom.tour == nil && driver.shows("a lesson is open"))
+    #expect(driver.model.teachingAids.tour == nil && driver.shows("a lesson is open"))
   }
 }

@@ -72,9 +72,9 @@ import Testing
     try #require(!driver.model.world.violations.isEmpty)
     try driver.addNote("here it breaks")
     let text = driver.render(120, 36).text
-    let sentence = try #require(text.firstRange(of: "is violated"))
-    let note = try #require(text.firstRange(of: "\"here it breaks\""))
-    #expect(sentence.upperBound < note.lowerBound)
+    let violationRange = try #require(text.firstRange(of: "is violated"))
+    let noteRange = try #require(text.firstRange(of: "\"here it breaks\""))
+    #expect(violationRange.upperBound < noteRange.lowerBound)
   }
 
   @Test func `the quote key opens the command prompt with a note command started`() throws {
@@ -131,10 +131,10 @@ import Testing
     throws
   {
     var driver = try ScreenDriver()
-    let words = "no matching event occurred before step 1"
+    let shortNotice = "no matching event occurred before step 1"
     let noticeEnding = "lesson is open; press S to list the demos"
     driver.press(.character("["))
-    #expect(driver.shows(words))
+    #expect(driver.shows(shortNotice))
     driver.press(.backspace)
     for (columns, rows) in PictureTests.sizes + [(60, 18)] {
       let text = driver.render(columns, rows).text
@@ -155,25 +155,27 @@ import Testing
     """
 
   @Test(arguments: 0...3)
-  func `a lesson restored from its recorded progress continues like the original`(_ count: Int) throws {
+  func `a lesson restored from its recorded progress continues like the original`(
+    _ reachedStopCount: Int
+  ) throws {
     let scenario = try Scenario(parsing: Self.lessonSource)
-    var first = try ScreenDriver(lesson: Lesson(scenario))
-    for _ in 0..<count { first.press(.character(" ")) }
-    let moments = try #require(first.model.lesson).reachedMoments
-    #expect(moments.count == count)
-    var second = first
-    second.model = Model(
-      history: first.model.history, lesson: Lesson(scenario, reachedStops: moments))
-    #expect(second.text == first.text)
-    for _ in count..<3 {
-      first.press(.character(" "))
-      second.press(.character(" "))
-      #expect(second.text == first.text)
+    var originalDriver = try ScreenDriver(lesson: Lesson(scenario))
+    for _ in 0..<reachedStopCount { originalDriver.press(.character(" ")) }
+    let stopPositions = try #require(originalDriver.model.lesson).reachedMoments
+    #expect(stopPositions.count == reachedStopCount)
+    var restoredDriver = originalDriver
+    restoredDriver.model = Model(
+      history: originalDriver.model.history, lesson: Lesson(scenario, reachedStops: stopPositions))
+    #expect(restoredDriver.text == originalDriver.text)
+    for _ in reachedStopCount..<3 {
+      originalDriver.press(.character(" "))
+      restoredDriver.press(.character(" "))
+      #expect(restoredDriver.text == originalDriver.text)
     }
     for _ in 0..<3 {
-      first.press(.backspace)
-      second.press(.backspace)
-      #expect(second.text == first.text)
+      originalDriver.press(.backspace)
+      restoredDriver.press(.backspace)
+      #expect(restoredDriver.text == originalDriver.text)
     }
   }
 
@@ -192,9 +194,9 @@ import Testing
     let (end, name) = (history.end, history.branches[2].name)
     history.go(to: 0, step: 0)
     let scenario = try Scenario(parsing: Self.lessonSource)
-    let reached = [Simulation.Moment(branch: 2, step: end)]
+    let stopPositions = [Simulation.Moment(branch: 2, step: end)]
     var driver = try ScreenDriver()
-    driver.model = Model(history: history, lesson: Lesson(scenario, reachedStops: reached))
+    driver.model = Model(history: history, lesson: Lesson(scenario, reachedStops: stopPositions))
     driver.command("forget crash-R1")
     #expect(driver.shows("deleted branch crash-R1") && driver.model.history.branches.count == 2)
     driver.press(.character(" "))
@@ -254,8 +256,8 @@ import Testing
     driver.press(.character(" "), .character(" "))
     let history = driver.model.history
     // The lesson's recorded pauses refer to a branch that does not exist.
-    let moments = [1, 2].map { Simulation.Moment(branch: 7, step: history.end + $0) }
-    driver.model = Model(history: history, lesson: Lesson(scenario, reachedStops: moments))
+    let stopPositions = [1, 2].map { Simulation.Moment(branch: 7, step: history.end + $0) }
+    driver.model = Model(history: history, lesson: Lesson(scenario, reachedStops: stopPositions))
     driver.press(.home, .character(" "))
     #expect(driver.shows("the branch with this stop was deleted"))
     driver.press(.backspace, .end, .character(" "))

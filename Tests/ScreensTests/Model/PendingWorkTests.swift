@@ -20,23 +20,25 @@ import Testing
     driver.command("load 300ms")
     driver.command("run 99999s")
     #expect(driver.model.isWorking && driver.model.tickInterval == .seconds(0))
-    let steps = driver.model.history.step
+    let initialStep = driver.model.history.step
     driver.runPendingWork(milliseconds: 50)
-    #expect(driver.model.history.step > steps && driver.model.overlay == nil)
-    let step = driver.model.history.step.grouped
-    #expect(driver.text.containsWords("running: step \(step), "))
+    #expect(driver.model.history.step > initialStep && driver.model.overlay == nil)
+    let stepText = driver.model.history.step.withThousandsSeparators
+    #expect(driver.text.containsWords("running: step \(stepText), "))
     #expect(driver.text.containsWords("of 99,999 s") && driver.text.containsWords("Esc stops"))
     // The screen shows the step that the run has reached.
     #expect(driver.text.containsWords("step \(driver.model.history.step)/"))
     // The displayed rate is the work done divided by the elapsed time.
-    let rate = driver.model.pending.completedSteps * 1_000 / 51
-    #expect(driver.text.containsWords("\(rate.grouped) steps/s; Esc stops") && rate > 1_000)
+    let rate = driver.model.pending.completedStepCount * 1_000 / 51
+    #expect(
+      driver.text.containsWords("\(rate.withThousandsSeparators) steps/s; Esc stops")
+        && rate > 1_000)
     for (columns, rows) in [(60, 18), (200, 60)] {
       #expect(driver.render(columns, rows).text.contains("Esc"))
     }
     driver.model.preferences.glyphs = .ascii
     #expect(driver.text.containsWords("Esc stops"))
-    driver.model.display.isLarge = true
+    driver.model.display.wantsLargeDisplay = true
     #expect(driver.render(44, 16).text.contains("running: step"))
   }
 
@@ -46,18 +48,21 @@ import Testing
     driver.command("load 300ms")
     driver.command("run 99999s")
     driver.runPendingWork(milliseconds: 20)
-    let steps = driver.model.history.step
+    let interruptedStep = driver.model.history.step
     #expect(driver.model.update(input) == .none)
-    #expect(!driver.model.isWorking && driver.model.history.step == steps)
-    #expect(driver.text.containsWords("stopped at step \(steps.grouped), "))
+    #expect(!driver.model.isWorking && driver.model.history.step == interruptedStep)
+    #expect(
+      driver.text.containsWords("stopped at step \(interruptedStep.withThousandsSeparators), "))
     let resumeCommand = try #require(
       driver.model.notice?.text.firstMatch(of: #/type `(run .+s)` to continue/#)?.output.1)
-    var shorter = try self.driver()
-    shorter.model.pending.runsWorkInSlices = false
-    shorter.command("load 300ms")
-    shorter.command("step \(steps - 2)")
-    #expect(shorter.model.world == driver.model.world)
-    #expect(shorter.model.history.branches.map(\.end) == driver.model.history.branches.map(\.end))
+    var shorterRunDriver = try self.driver()
+    shorterRunDriver.model.pending.runsWorkInSlices = false
+    shorterRunDriver.command("load 300ms")
+    shorterRunDriver.command("step \(interruptedStep - 2)")
+    #expect(shorterRunDriver.model.world == driver.model.world)
+    #expect(
+      shorterRunDriver.model.history.branches.map(\.end) == driver.model.history.branches.map(\.end)
+    )
     // The suggested command runs to the original end time.
     let remainingMicroseconds = 99_999_000_000 - driver.model.world.now.microseconds
     #expect(
@@ -70,7 +75,7 @@ import Testing
     var driver = try driver()
     driver.command("load 300ms")
     driver.command("run 20s")
-    var undisturbed = driver
+    var undisturbedDriver = driver
     for character in "nq c?LT:crash R0" { driver.press(.character(character)) }
     driver.press(.enter, .up, .pageDown, .backspace)
     _ = driver.model.update(.paste("crash R1\ncrash R2\n"))
@@ -80,40 +85,40 @@ import Testing
     #expect(driver.press(.control("l")) == .redraw)
     #expect(driver.model.isWorking && driver.model.display.size.columns == 100)
     driver.finishPendingWork()
-    undisturbed.finishPendingWork()
-    #expect(driver.model.history.world == undisturbed.model.history.world)
-    undisturbed.resize(100, 30)
-    #expect(driver.render(100, 30) == undisturbed.render(100, 30))
+    undisturbedDriver.finishPendingWork()
+    #expect(driver.model.history.world == undisturbedDriver.model.history.world)
+    undisturbedDriver.resize(100, 30)
+    #expect(driver.render(100, 30) == undisturbedDriver.render(100, 30))
     #expect(driver.text.containsWords("run 20s"))
   }
 
   /// Commands that take long to run, or fail only at the end.
-  private static let lines = [
+  private static let slowCommands = [
     "run 15s", "run until executed 90 at all correct", "run until executed 999 at R0 within 12s",
     "step 1500", "back until executed 2 at R1", "back 1s", "next violation",
     "break executed 70 at R2", "run 40s", "back 9s", "crash R0", "run 25s", "goto 0",
   ]
 
   @Test func `commands give the same result whether run in slices or all at once`() throws {
-    var sliced = try driver()
-    var unsliced = sliced
-    unsliced.model.pending.runsWorkInSlices = false
-    for line in ["load 300ms"] + Self.lines {
-      unsliced.command(line)
-      sliced.command(line)
-      sliced.finishPendingWork()
-      #expect(sliced.text == unsliced.text, "after \(line)")
-      #expect(sliced.model.notice == unsliced.model.notice, "after \(line)")
-      unsliced.press(.escape)
-      sliced.press(.escape)
+    var slicedDriver = try driver()
+    var unslicedDriver = slicedDriver
+    unslicedDriver.model.pending.runsWorkInSlices = false
+    for line in ["load 300ms"] + Self.slowCommands {
+      unslicedDriver.command(line)
+      slicedDriver.command(line)
+      slicedDriver.finishPendingWork()
+      #expect(slicedDriver.text == unslicedDriver.text, "after \(line)")
+      #expect(slicedDriver.model.notice == unslicedDriver.model.notice, "after \(line)")
+      unslicedDriver.press(.escape)
+      slicedDriver.press(.escape)
     }
-    #expect(unsliced.model.history.branches.count == 2)
+    #expect(unslicedDriver.model.history.branches.count == 2)
     // Also compare the keys that search for an event, and Home.
     for key: Key in [.character("("), .character(")"), .character("]"), .character("["), .home] {
-      unsliced.press(key)
-      sliced.press(key)
-      sliced.finishPendingWork()
-      #expect(sliced.text == unsliced.text, "after \(key)")
+      unslicedDriver.press(key)
+      slicedDriver.press(key)
+      slicedDriver.finishPendingWork()
+      #expect(slicedDriver.text == unslicedDriver.text, "after \(key)")
     }
   }
 
@@ -127,27 +132,29 @@ import Testing
       stop "two"
       """
     var driver = try driver(lesson: Lesson(Scenario(parsing: source)))
-    var unsliced = driver
-    unsliced.model.pending.runsWorkInSlices = false
+    var unslicedDriver = driver
+    unslicedDriver.model.pending.runsWorkInSlices = false
     driver.press(.character(" "))
     driver.finishPendingWork()
-    let first = driver.model.history.step
+    let firstStopStep = driver.model.history.step
     driver.command("break executed 40 at R1")
-    unsliced.press(.character(" "))
-    unsliced.command("break executed 40 at R1")
+    unslicedDriver.press(.character(" "))
+    unslicedDriver.command("break executed 40 at R1")
 
     driver.press(.character(" "))
     driver.runPendingWork(milliseconds: 3)
     #expect(driver.model.isWorking)
     driver.press(.escape)
     #expect(driver.text.containsWords("interrupted before the lesson's next stop"))
-    #expect(driver.model.history.step == first && driver.model.history.breakpoints.count == 1)
+    #expect(
+      driver.model.history.step == firstStopStep && driver.model.history.breakpoints.count == 1)
     #expect(driver.model.lesson?.reachedStops.count == 1)
 
     driver.press(.character(" "))
     driver.finishPendingWork()
-    unsliced.press(.character(" "))
-    #expect(driver.text == unsliced.text && driver.text.containsWords("stopped at a breakpoint"))
+    unslicedDriver.press(.character(" "))
+    #expect(
+      driver.text == unslicedDriver.text && driver.text.containsWords("stopped at a breakpoint"))
     #expect(
       driver.model.lesson?.reachedStops.count == 2 && driver.model.history.branches.count == 1)
   }
@@ -173,7 +180,9 @@ import Testing
     #expect(driver.model.history.breakpoints.map(\.text).sorted() == ["R2 crashed", "R3 crashed"])
   }
 
-  @Test func `a lesson that deletes a branch keeps its recorded pauses on the other branches`() throws {
+  @Test func `a lesson that deletes a branch keeps its recorded pauses on the other branches`()
+    throws
+  {
     let source = """
       request alice append x a
       step 3
@@ -189,14 +198,14 @@ import Testing
     var driver = try driver(lesson: Lesson(Scenario(parsing: source)))
     driver.press(.character(" "))
     driver.finishPendingWork()
-    let moment = driver.model.history.moment
+    let firstStopPosition = driver.model.history.moment
     #expect(driver.model.history.branches.map(\.name) == ["main", "crash-R3", "crash-R2"])
     driver.press(.character(" "))
     driver.finishPendingWork()
     #expect(driver.model.history.branches.map(\.name) == ["main", "crash-R2"])
     #expect(
       driver.model.lesson?.reachedMoments == [
-        Simulation.Moment(branch: 1, step: moment.step),
+        Simulation.Moment(branch: 1, step: firstStopPosition.step),
         Simulation.Moment(branch: 0, step: driver.model.history.step),
       ])
   }

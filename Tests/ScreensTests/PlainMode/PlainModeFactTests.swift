@@ -21,15 +21,16 @@ import Testing
     let world = session.driver.model.world
     for replica in world.replicas {
       let slot = try #require(replica.log[SequenceNumber(1)])
-      let accepted = try #require(slot.prePrepare)
-      let requestLabel = EventFormatter(digests: world.requestLabels).name(of: accepted.digest)
-      let phase = replica.phase(of: SequenceNumber(1)).word
+      let prePrepare = try #require(slot.prePrepare)
+      let requestLabel = EventFormatter(labelledDigests: world.requestLabels).name(
+        of: prePrepare.digest)
+      let phase = replica.phase(of: SequenceNumber(1)).name
       #expect(output.contains("\(replica.id) in view 0: \(phase), accepted \(requestLabel)"))
-      let prepares = slot.matchingPrepares(in: world.settings)
-      #expect(output.contains { $0.hasPrefix("\(replica.id) has \(prepares) of 2 PREPAREs") })
-      let commits = slot.matchingCommits()
-      #expect(output.contains { $0.hasPrefix("\(replica.id) has \(commits) of 3 COMMITs") })
-      for vote in slot.prepares where vote.digest != accepted.digest {
+      let prepareCount = slot.matchingPrepares(in: world.settings)
+      #expect(output.contains { $0.hasPrefix("\(replica.id) has \(prepareCount) of 2 PREPAREs") })
+      let commitCount = slot.matchingCommits()
+      #expect(output.contains { $0.hasPrefix("\(replica.id) has \(commitCount) of 3 COMMITs") })
+      for vote in slot.prepares where vote.digest != prePrepare.digest {
         #expect(
           output.contains {
             $0.hasPrefix("\(replica.id) stores \(vote.replica)'s PREPARE v0 seq 1")
@@ -71,7 +72,8 @@ import Testing
     let rows = output.filter { $0.hasPrefix("O has ") }
     #expect(rows.count == newView.prePrepares.count)
     for (row, proposal) in zip(rows, newView.prePrepares) {
-      let requestLabel = EventFormatter(digests: world.requestLabels).name(of: proposal.digest)
+      let requestLabel = EventFormatter(labelledDigests: world.requestLabels).name(
+        of: proposal.digest)
       #expect(
         row.hasPrefix(
           "O has \(requestLabel) at seq \(proposal.sequence.number) (certificates \(requestLabel) v0 "

@@ -98,9 +98,9 @@ import Testing
       output += session.enter(line).output.filter { $0.hasPrefix("  ") }
     }
     let history = session.driver.model.history
-    let formatter = EventFormatter(digests: history.world.requestLabels)
+    let formatter = EventFormatter(labelledDigests: history.world.requestLabels)
     var expectedLines: [String] = []
-    history.visit(1...history.step) { expectedLines += $0.map(formatter.plain) }
+    history.visit(1...history.step) { expectedLines += $0.map(formatter.traceLine) }
     // The letters (A, B, …) that label requests are assigned during the run, so only the columns
     // before those letters are compared.
     #expect(output.map { $0.prefix(40) } == expectedLines.map { $0.prefix(40) })
@@ -120,7 +120,8 @@ import Testing
   }
 
   @Test(arguments: ["2-primary-crash.pbft", "4-equivocation.pbft", "5-what-if.pbft"])
-  func `commands reach the same state in --plain mode as in the full-screen interface`(demo: String) throws
+  func `commands reach the same state in --plain mode as in the full-screen interface`(demo: String)
+    throws
   {
     let lesson = try Self.lesson(demo)
     var driver = try ScreenDriver(lesson: lesson)
@@ -146,9 +147,9 @@ import Testing
   @Test func `going back prints the new position in one line`() throws {
     var session = Conversation(try ScreenDriver())
     session.enter("step 12")
-    let back = session.enter("back 2").output
-    #expect(back.count == 1)
-    #expect(back[0].hasPrefix("step 11 of 13 on branch main, 0.2"))
+    let output = session.enter("back 2").output
+    #expect(output.count == 1)
+    #expect(output[0].hasPrefix("step 11 of 13 on branch main, 0.2"))
     #expect(session.enter("start").output == ["step 0 of 13 on branch main, 0.00 s"])
     #expect(session.enter("goto end").output.count == 1)
     #expect(session.enter("goto 4").output.count == 1)
@@ -214,12 +215,14 @@ import Testing
 
   @Test func `--plain mode never prints an escape code or a control character`() throws {
     var session = Conversation(try ScreenDriver())
-    let hostile = "\u{1b}[31m\u{7}\u{9b}2J\r\t\u{0}\u{7f}"
+    let controlCharacters = "\u{1b}[31m\u{7}\u{9b}2J\r\t\u{0}\u{7f}"
     for line in [
-      "note \"\(hostile)\"", hostile, "request alice \"append x \(hostile)\"", "name \(hostile)",
-      "save \"\(hostile)\"", "page \(hostile)", "open", "help \(hostile)", "where", "notes",
+      "note \"\(controlCharacters)\"", controlCharacters,
+      "request alice \"append x \(controlCharacters)\"", "name \(controlCharacters)",
+      "save \"\(controlCharacters)\"", "page \(controlCharacters)", "open",
+      "help \(controlCharacters)", "where", "notes",
       "page cluster", "page timeline 100x28", "run 2s", "messages", "log alice", "rules",
-      "# \(hostile)",
+      "# \(controlCharacters)",
     ] { session.enter(line) }
     let text = session.lines.filter { !$0.hasPrefix("> ") }.joined()
     #expect(text.unicodeScalars.count > 1_000)
@@ -234,17 +237,17 @@ import Testing
     #expect(rows.joined().unicodeScalars.allSatisfy { $0.isASCII })
     var model = session.driver.model
     model.preferences.glyphs = .ascii
-    model.show(try #require(Tab(word: name)), at: Size(columns: 100, rows: 28))
+    model.show(try #require(Tab(stableName: name)), at: Size(columns: 100, rows: 28))
     #expect(draw(model, Size(columns: 100, rows: 28)).text == rows.joined(separator: "\n"))
     // Printing a tab does not switch to it.
     #expect(session.driver.model.tab == .cluster)
   }
 
   @Test func `a tab can be selected by its name or a prefix of it`() {
-    for tab in Tab.allCases { #expect(Tab(word: tab.word) == tab) }
-    #expect(Tab(word: "lad") == .ladder)
-    #expect(Tab(word: "V") == .viewChange)
-    #expect(Tab(word: "") == nil)
-    #expect(Tab(word: "x") == nil)
+    for tab in Tab.allCases { #expect(Tab(stableName: tab.stableName) == tab) }
+    #expect(Tab(stableName: "lad") == .ladder)
+    #expect(Tab(stableName: "V") == .viewChange)
+    #expect(Tab(stableName: "") == nil)
+    #expect(Tab(stableName: "x") == nil)
   }
 }

@@ -9,7 +9,7 @@ import Testing
   /// Returns a driver in which a NEW-VIEW is in flight to three replicas.
   ///
   /// The message to R2 is selected.
-  private func newView(_ settings: String = "") throws -> ScreenDriver {
+  private func driverWithNewViewInFlight(_ settings: String = "") throws -> ScreenDriver {
     var driver = try ScreenDriver(settings)
     driver.keys("c V ) down")
     return driver
@@ -55,7 +55,7 @@ import Testing
   }
 
   @Test func `Enter lists each action with its key, and the key works in the menu`() throws {
-    var driver = try newView()
+    var driver = try driverWithNewViewInFlight()
     driver.keys("enter")
     driver.expect(
       "The NEW-VIEW from R1 to R2", "Enter Show details", "M Inspect or alter", "g Deliver now",
@@ -69,11 +69,11 @@ import Testing
   @Test func `mouse clicks can select a held message, open its menu and deliver it`() throws {
     var driver = try ScreenDriver("", "crash R0", "run until R1 view 1", "hold NEW-VIEW R1>R3")
     try driver.click(on: "View change")
-    let result = try #require(
+    let newViewRowIndex = try #require(
       driver.text.split(separator: "\n", omittingEmptySubsequences: false).firstIndex {
         $0.hasPrefix(" NEW-VIEW (O)")
       })
-    driver.mouse(.press, 68, result)
+    driver.mouse(.press, 68, newViewRowIndex)
     driver.expect("[held]", "Selected: the NEW-VIEW from R1 to R3")
     try driver.click(on: "held]")
     try driver.click(on: "Deliver now")
@@ -81,14 +81,15 @@ import Testing
   }
 
   @Test func `the / key searches the actions menu`() throws {
-    var driver = try newView()
+    var driver = try driverWithNewViewInFlight()
     driver.keys("enter / r e s e n t enter")
     #expect(driver.commands.suffix(2) == ["cut NEW-VIEW *>* v1", "drop each NEW-VIEW R1>* v1"])
   }
 
-  @Test func `a NEW-VIEW dropped with X is resent, but Ctrl-X also blocks retransmissions`() throws {
+  @Test func `a NEW-VIEW dropped with X is resent, but Ctrl-X also blocks retransmissions`() throws
+  {
     for (key, view) in [("X", 1), ("^x", 2)] {
-      var driver = try newView()
+      var driver = try driverWithNewViewInFlight()
       driver.keys(key)
       driver.command("run until alice/1 accepted")
       #expect(driver.model.world.replicas[2].view == View(view))
@@ -96,7 +97,7 @@ import Testing
   }
 
   @Test func `the W and G keys hold and deliver a multicast for all its recipients`() throws {
-    var driver = try newView()
+    var driver = try driverWithNewViewInFlight()
     driver.keys("W")
     #expect(
       driver.model.world.inFlight.filter(\.isHeld).map(\.message.kind) == [
@@ -108,9 +109,8 @@ import Testing
     driver.expect("4 check and enter ✓", "R1, R2 and R3 entered view 1")
   }
 
-  @Test func `a command that affects only one recipient of a multicast says so`() throws
-  {
-    var driver = try newView()
+  @Test func `a command that affects only one recipient of a multicast says so`() throws {
+    var driver = try driverWithNewViewInFlight()
     driver.command("drop NEW-VIEW")
     driver.expect("took 1 of 3 copies, the one to R0; `drop each NEW-VIEW *>*` takes all")
     var output: [String] = []
@@ -121,7 +121,7 @@ import Testing
   }
 
   @Test func `Esc or a digit selects a replica, switching tabs only if necessary`() throws {
-    var driver = try newView()
+    var driver = try driverWithNewViewInFlight()
     driver.keys("esc")
     #expect(driver.model.tab == .viewChange && driver.model.selection == .replica(ReplicaID(0)))
     driver.keys("down 3")

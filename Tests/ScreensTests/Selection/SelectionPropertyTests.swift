@@ -21,12 +21,17 @@ import Testing
         var tabDriver = run
         tabDriver.model.start(on: tab)
         tabDriver.press(.function(12))
-        for selected in selections(from: tabDriver) {
+        for selectionDriver in selections(from: tabDriver) {
           let context = Comment(
-            rawValue: "PBFT_SEED=\(seed), \(tab), \(selected.model.selection)\n\(selected.text)")
-          expectHighlight(selected, context)
-          if Self.actionKeys.map({ expectCommands(for: $0, selected, context) }).contains(true) {
-            coveredSelections.insert("\(tab) \("\(selected.model.selection)".prefix { $0 != "(" })")
+            rawValue:
+              "PBFT_SEED=\(seed), \(tab), \(selectionDriver.model.selection)\n\(selectionDriver.text)"
+          )
+          expectHighlight(selectionDriver, context)
+          if Self.actionKeys.map({ expectCommands(for: $0, selectionDriver, context) }).contains(
+            true)
+          {
+            coveredSelections.insert(
+              "\(tab) \("\(selectionDriver.model.selection)".prefix { $0 != "(" })")
           }
         }
       }
@@ -61,15 +66,15 @@ import Testing
   /// Returns one driver for each item that key presses or clicks can select, with that item
   /// selected.
   private func selections(from start: ScreenDriver) -> [ScreenDriver] {
-    var found: [SelectedItem: ScreenDriver] = [start.model.selection: start]
-    var order = [start.model.selection]
+    var driversBySelection: [SelectedItem: ScreenDriver] = [start.model.selection: start]
+    var discoveryOrder = [start.model.selection]
     func recordIfNew(_ driver: ScreenDriver) {
       guard driver.model.tab == start.model.tab, driver.model.overlay == nil,
         driver.model.history.step == start.model.history.step,
-        case let selection = driver.model.selection, found[selection] == nil
+        case let selection = driver.model.selection, driversBySelection[selection] == nil
       else { return }
-      found[selection] = driver
-      order.append(selection)
+      driversBySelection[selection] = driver
+      discoveryOrder.append(selection)
     }
     for key in [Key.down, .up, .tab, .character("/")] {
       var driver = start
@@ -85,37 +90,39 @@ import Testing
         recordIfNew(driver)
       }
     }
-    return order.compactMap { found[$0] }
+    return discoveryOrder.compactMap { driversBySelection[$0] }
   }
 
   /// Checks that the selection is highlighted, and that clicking the highlight opens the actions
   /// for the same item.
   private func expectHighlight(_ driver: ScreenDriver, _ context: Comment) {
     let (selection, screen) = (driver.model.selection, driver.render(80, 24))
-    let marked = (2..<19).flatMap { y in (0..<80).map { Position(x: $0, y: y) } }.filter {
-      let cell = screen[$0.x, $0.y]
-      return cell.style.emphasis.contains(.reverse) || cell.style.role == .focus
-    }
+    let highlightedPositions = (2..<19).flatMap { y in (0..<80).map { Position(x: $0, y: y) } }
+      .filter {
+        let cell = screen[$0.x, $0.y]
+        return cell.style.emphasis.contains(.reverse) || cell.style.role == .focus
+      }
     switch selection {
     case .other: return
     case .replica(let id):
       let textWithFocusBorder = screen.text.contains(#/┏ R\d+/#) ? screen.text : ""
-      let text = String(marked.map { Character(screen[$0.x, $0.y].glyph) })
+      let text = String(highlightedPositions.map { Character(screen[$0.x, $0.y].glyph) })
       #expect(
         textWithFocusBorder.contains("┏ \(id) ") || text.contains("\(id.index)")
           || screen.text.contains("Selected: \(id) "), context)
     case .link, .copy, .message:
       #expect(!screen.text.contains("┏ R"), context)
-      let opensMenu = marked.contains { position in
-        var clicked = driver
-        clicked.mouse(.press, position.x, position.y)
-        return clicked.model.selection == selection
-          && (clicked.model.shown(ActionsMenu.self)?.choice == 0 || clicked.model.notice != nil)
+      let opensMenu = highlightedPositions.contains { position in
+        var clickedDriver = driver
+        clickedDriver.mouse(.press, position.x, position.y)
+        return clickedDriver.model.selection == selection
+          && (clickedDriver.model.shown(ActionsMenu.self)?.choice == 0
+            || clickedDriver.model.notice != nil)
       }
       #expect(opensMenu, context)
     }
     guard driver.model.tab == .viewChange, case .copy(let copy) = selection,
-      let cell = marked.last(where: { screen[$0.x, $0.y].glyph == "[" })
+      let cell = highlightedPositions.last(where: { screen[$0.x, $0.y].glyph == "[" })
     else { return }
     // The row of the cell names the sender, and its column the recipient.
     let rows = screen.text.split(separator: "\n", omittingEmptySubsequences: false).map(Array.init)
@@ -133,47 +140,54 @@ import Testing
   /// with a notice.
   ///
   /// Returns whether a command was issued.
-  private func expectCommands(for key: Key, _ before: ScreenDriver, _ context: Comment) -> Bool {
-    var driver = before
+  private func expectCommands(for key: Key, _ originalDriver: ScreenDriver, _ context: Comment)
+    -> Bool
+  {
+    var driver = originalDriver
     driver.press(key)
-    let world = before.model.world
+    let world = originalDriver.model.world
     let commands = driver.model.history.recordedCommands(upTo: driver.model.history.step).filter {
       $0.step > world.step
     }.map(\.command)
-    guard let first = commands.first else {
+    guard let firstCommand = commands.first else {
       #expect(
         driver.model.notice?.isError == true || driver.model.activeFilter?.isEmpty == false,
         "\(key) \(context)")
       return false
     }
-    let selection = before.model.selection
-    let names = first.text.split { !$0.isLetter && !$0.isNumber }.map(String.init)
+    let selection = originalDriver.model.selection
+    let commandWords = firstCommand.text.split { !$0.isLetter && !$0.isNumber }.map(String.init)
     switch selection {
-    case .other: Issue.record("\(key) gave \(first.text): \(context)")
+    case .other: Issue.record("\(key) gave \(firstCommand.text): \(context)")
     case .replica(let id):
       #expect(
-        names.filter { $0.wholeMatch(of: #/R\d+/#) != nil }.first == "\(id)",
-        "\(first.text) \(context)")
+        commandWords.filter { $0.wholeMatch(of: #/R\d+/#) != nil }.first == "\(id)",
+        "\(firstCommand.text) \(context)")
     case .link(let pair):
-      #expect(first.text.contains(" \(pair.first)<>\(pair.second)"), "\(first.text) \(context)")
+      #expect(
+        firstCommand.text.contains(" \(pair.first)<>\(pair.second)"),
+        "\(firstCommand.text) \(context)")
     case .copy, .message:
       let affectsAllCopies = !"gxw".map(Key.character).contains(key)
-      let selected = world.inFlight.filter { selection.copies.compactMap(\.id).contains($0.id) }
-      #expect(!selected.isEmpty, context)
-      for envelope in selected {
+      let selectedEnvelopes = world.inFlight.filter {
+        selection.copies.compactMap(\.id).contains($0.id)
+      }
+      #expect(!selectedEnvelopes.isEmpty, context)
+      for envelope in selectedEnvelopes {
         #expect(selection.copies.contains(MessageCopy(envelope)), context)
         let isHolding = key == .character("w") || key == .character("W")
         #expect(
           isHolding || !driver.model.world.inFlight.contains { $0.id == envelope.id },
           "\(key) \(context)")
       }
-      let untouched = world.inFlight.filter { envelope in
-        !selected.contains(envelope)
-          && !(affectsAllCopies && envelope.from == selected.first?.from
-            && envelope.message.kind == selected.first?.message.kind)
+      let otherEnvelopes = world.inFlight.filter { envelope in
+        !selectedEnvelopes.contains(envelope)
+          && !(affectsAllCopies && envelope.from == selectedEnvelopes.first?.from
+            && envelope.message.kind == selectedEnvelopes.first?.message.kind)
       }
       #expect(
-        untouched.allSatisfy(driver.model.world.inFlight.contains), "\(first.text) \(context)")
+        otherEnvelopes.allSatisfy(driver.model.world.inFlight.contains),
+        "\(firstCommand.text) \(context)")
     }
     return true
   }

@@ -17,7 +17,8 @@ extension CellBuffer {
     for style in cells.map(\.style) where letters[style] == nil {
       let letter = legend.count < alphabet.count ? alphabet[legend.count] : "#"
       letters[style] = letter
-      let role = Role.named.first { $0.role == style.role }?.name ?? "role \(style.role.rawValue)"
+      let role =
+        Role.allWithNames.first { $0.role == style.role }?.name ?? "role \(style.role.rawValue)"
       let words = [role] + emphases.filter { style.emphasis.contains($0.0) }.map(\.1)
       legend.append("\(letter) = \(words.joined(separator: " "))")
     }
@@ -31,11 +32,11 @@ extension CellBuffer {
 
 extension Role {
   /// Every style role with its name.
-  static let named: [(name: String, role: Role)] = [
-    ("plain", .plain), ("quiet", .quiet), ("header", .header), ("alarm", .alert),
+  static let allWithNames: [(name: String, role: Role)] = [
+    ("plain", .plain), ("quiet", .muted), ("header", .header), ("alarm", .alert),
     ("frame", .frame), ("focus", .focus), ("pre-prepare", .prePrepare), ("prepare", .prepare),
     ("commit", .commit), ("view-change", .viewChange), ("fault", .fault), ("client", .client),
-    ("upkeep", .maintenance), ("done", .done), ("leader", .leader), ("label", .label),
+    ("upkeep", .maintenance), ("done", .success), ("leader", .leader), ("label", .label),
     ("key", .key),
     ("lesson", .lesson), ("notice", .notice),
     ("digest-a", .digestA), ("digest-b", .digestB), ("digest-c", .digestC), ("digest-d", .digestD),

@@ -24,7 +24,7 @@ extension CellBuffer {
       var text = ""
       for x in region.x...region.endX {
         if x < region.endX,
-          self[x, y].style.emphasis.contains(.fresh)
+          self[x, y].style.emphasis.contains(.recentlyChanged)
         {
           text.unicodeScalars.append(self[x, y].glyph)
         } else if !text.isEmpty {
@@ -40,15 +40,16 @@ extension CellBuffer {
   /// bottom border.
   func panes(_ count: Int) -> [Region] {
     let corners: [Unicode.Scalar] = ["└", "┗", "+", "#"]
-    let end = (2..<size.rows).first { corners.contains(self[0, $0].glyph) } ?? size.rows - 1
-    return Region(x: 0, y: 1, columns: size.columns, rows: end).columns(count)
+    let bottomBorderRow =
+      (2..<size.rows).first { corners.contains(self[0, $0].glyph) } ?? size.rows - 1
+    return Region(x: 0, y: 1, columns: size.columns, rows: bottomBorderRow).columns(count)
   }
 
   /// Returns the log lines in a replica's pane that are highlighted as new.
   ///
   /// Lines about rejected messages are left out, because they are always highlighted.
-  func newLogLines(in card: Region) -> [String] {
-    let inside = card.inset(by: 1)
+  func newLogLines(in pane: Region) -> [String] {
+    let inside = pane.inset(by: 1)
     return lines(of: inside).enumerated().drop { !$0.element.hasPrefix(" log ") }.filter {
       row, text in
       self[inside.x, inside.y + row].style.emphasis.contains(.bold) && !text.hasPrefix("✗")
@@ -81,13 +82,15 @@ enum Demo: String, CaseIterable {
   /// question.
   static func lesson(_ name: String) throws -> Lesson {
     var scenario = try Scenario(parsing: Checkout.text(of: "demos/\(name).pbft"))
-    let ask = scenario.statements.firstIndex { if case .lesson(.ask) = $0 { true } else { false } }
-    scenario.lines = Array(scenario.lines[..<(ask ?? scenario.lines.endIndex)])
+    let firstQuestionIndex = scenario.statements.firstIndex {
+      if case .lesson(.ask) = $0 { true } else { false }
+    }
+    scenario.lines = Array(scenario.lines[..<(firstQuestionIndex ?? scenario.lines.endIndex)])
     return Lesson(scenario)
   }
 
   /// Returns a driver that has played the demo to its end.
-  func played() throws -> ScreenDriver {
+  func driverAtEnd() throws -> ScreenDriver {
     var driver = try ScreenDriver(lesson: lesson)
     for _ in 0..<30 { driver.press(.character(" ")) }
     return driver

@@ -59,8 +59,8 @@ struct Lab {
       [0.4124564, 0.3575761, 0.1804375], [0.2126729, 0.7151522, 0.0721750],
       [0.0193339, 0.1191920, 0.9503041],
     ]
-    let white = [0.95047, 1, 1.08883]
-    let f = zip(toXYZ, white).map { row, white in
+    let whitePoint = [0.95047, 1, 1.08883]
+    let f = zip(toXYZ, whitePoint).map { row, white in
       let part = zip(row, perceived).map(*).reduce(0, +) / white
       return part > 216.0 / 24389 ? cbrt(part) : (24389.0 / 27 * part + 16) / 116
     }

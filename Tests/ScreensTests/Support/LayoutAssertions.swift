@@ -11,41 +11,45 @@ func expectValidLayout(
   _ model: Model, _ size: Size, _ context: String, sourceLocation: SourceLocation = #_sourceLocation
 ) {
   let screen = draw(model, size)
-  let name =
-    "\(context) \(size.columns)x\(size.rows) big \(model.display.isBig) zoomed \(model.display.isZoomed) step \(model.history.step)"
+  let failureContext =
+    "\(context) \(size.columns)x\(size.rows) big \(model.display.usesLargeDisplay) zoomed \(model.display.isZoomed) step \(model.history.step)"
   let screenParts = parts(of: model, size)
   guard size.columns >= minimumScreenSize.columns, size.rows >= minimumScreenSize.rows else {
     return
   }
-  expectDisjoint(screenParts, size, name, sourceLocation: sourceLocation)
-  for part in screenParts { expectInside(part, size, name, sourceLocation: sourceLocation) }
+  expectDisjoint(screenParts, size, failureContext, sourceLocation: sourceLocation)
+  for part in screenParts {
+    expectInside(part, size, failureContext, sourceLocation: sourceLocation)
+  }
   let footer = screen.lines(of: Region(x: 0, y: size.rows - 1, columns: size.columns, rows: 1))[0]
   // While a search is active, typed letters go to the search, so the footer shows no letter
   // shortcuts.
   let isSearching = model.activeFilter != nil
   #expect(
-    footer.contains("? help") && footer.contains(isSearching ? " quit" : "q quit"), "\(name)",
+    footer.contains("? help") && footer.contains(isSearching ? " quit" : "q quit"),
+    "\(failureContext)",
     sourceLocation: sourceLocation)
-  let hints = footer.split(separator: "  ").filter { $0.contains(" ") }.count
-  #expect(hints >= 5, "\(name): \(footer)", sourceLocation: sourceLocation)
+  let hintCount = footer.split(separator: "  ").filter { $0.contains(" ") }.count
+  #expect(hintCount >= 5, "\(failureContext): \(footer)", sourceLocation: sourceLocation)
   let header = screen.lines(of: Region(x: 0, y: 0, columns: size.columns, rows: 1))[0]
   let guarantee = model.world.guarantee
   #expect(
-    header.contains("\(guarantee.count)/\(guarantee.faultsTolerated ?? 0)"), "\(name): \(header)",
+    header.contains("\(guarantee.count)/\(guarantee.faultsTolerated ?? 0)"),
+    "\(failureContext): \(header)",
     sourceLocation: sourceLocation)
-  let keys =
+  let expectedHints =
     switch model.selection {
     case .replica where !isSearching: "c crash  d delay  e equivocate"
     case .copy, .message: model.selectedEnvelopes.isEmpty || isSearching ? " step" : "x drop"
     default: " step"
     }
   #expect(
-    footer.contains(keys), "\(name): \(footer)",
+    footer.contains(expectedHints), "\(failureContext): \(footer)",
     sourceLocation: sourceLocation)
   if model.tab == .cluster, !model.display.isZoomed {
     let visiblePartNames = screenParts.filter { !$0.region.isEmpty }.map(\.name)
     #expect(
-      model.world.machines.allSatisfy { visiblePartNames.contains("\($0)") }, "\(name)",
+      model.world.machines.allSatisfy { visiblePartNames.contains("\($0)") }, "\(failureContext)",
       sourceLocation: sourceLocation)
   }
 }
@@ -53,17 +57,18 @@ func expectValidLayout(
 /// Checks that every part lies inside the screen, and that no two parts overlap unless one is a
 /// window.
 func expectDisjoint(
-  _ screenParts: [ScreenPart], _ size: Size, _ name: String,
+  _ screenParts: [ScreenPart], _ size: Size, _ failureContext: String,
   sourceLocation: SourceLocation = #_sourceLocation
 ) {
   let screen = Region(size: size)
   for (index, part) in screenParts.enumerated() where !part.region.isEmpty {
     #expect(
-      part.region.intersection(screen) == part.region, "\(name): \(part.name)",
+      part.region.intersection(screen) == part.region, "\(failureContext): \(part.name)",
       sourceLocation: sourceLocation)
     for other in screenParts[(index + 1)...] where !other.isOverlay && !part.isOverlay {
       #expect(
-        part.region.intersection(other.region).isEmpty, "\(name): \(part.name), \(other.name)",
+        part.region.intersection(other.region).isEmpty,
+        "\(failureContext): \(part.name), \(other.name)",
         sourceLocation: sourceLocation)
     }
   }
@@ -71,18 +76,18 @@ func expectDisjoint(
 
 /// Checks that drawing a part changes no cell outside its region.
 private func expectInside(
-  _ part: ScreenPart, _ size: Size, _ name: String, sourceLocation: SourceLocation
+  _ part: ScreenPart, _ size: Size, _ failureContext: String, sourceLocation: SourceLocation
 ) {
-  let untouched = Cell(" ", Style(Role(255)))
-  var buffer = CellBuffer(size: size, filledWith: untouched)
+  let sentinelCell = Cell(" ", Style(Role(255)))
+  var buffer = CellBuffer(size: size, filledWith: sentinelCell)
   part.draw(&buffer)
-  let drawn = buffer
-  buffer.fill(part.region, with: untouched)
-  guard buffer != CellBuffer(size: size, filledWith: untouched) else { return }
+  let drawnBuffer = buffer
+  buffer.fill(part.region, with: sentinelCell)
+  guard buffer != CellBuffer(size: size, filledWith: sentinelCell) else { return }
   for y in 0..<size.rows {
-    for x in 0..<size.columns where buffer[x, y] != untouched {
+    for x in 0..<size.columns where buffer[x, y] != sentinelCell {
       Issue.record(
-        "\(name): \(part.name) draws \"\(drawn[x, y].glyph)\" at \(x),\(y) outside \(part.region)",
+        "\(failureContext): \(part.name) draws \"\(drawnBuffer[x, y].glyph)\" at \(x),\(y) outside \(part.region)",
         sourceLocation: sourceLocation)
       return
     }

@@ -20,7 +20,8 @@ extension Model {
   var ladderFilterLines: [LadderFilterLine] { LadderFilterWindow().options(in: world) }
 
   var shownDiagram: MessageDiagram {
-    DiagramDrawing(scene: Scene(self), selectedSubject: tabs[DiagramTab.self].subject).shownDiagram
+    DiagramDrawing(scene: Scene(self), selectedSubject: tabs[DiagramTab.self].selectedSubject)
+      .shownDiagram
   }
 
   func faultItems(_ filter: TypedFilter = TypedFilter()) -> [FaultMenuItem] {
@@ -29,7 +30,7 @@ extension Model {
 
   func viewChangeLines(for words: [String]) -> [String]? {
     var tab = ViewChangeTab()
-    return tab.viewChangeLines(for: words, in: Scene(plainModel))
+    return tab.viewChangeLines(for: words, in: Scene(plainModeModel))
   }
 
   /// The selected messages that are still in flight, one envelope per recipient.

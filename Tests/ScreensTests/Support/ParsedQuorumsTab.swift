@@ -10,26 +10,28 @@ struct ParsedQuorumsTab {
   init?(_ screen: CellBuffer) {
     let rows = screen.lines(of: screen.region).map(Array.init)
     guard
-      let heading = rows.firstIndex(where: {
+      let headingRowIndex = rows.firstIndex(where: {
         String($0).contains(" seq ") && String($0).contains("R3") && String($0).contains("▲▼")
       })
     else { return nil }
     let columnStarts = (0..<16).compactMap { index -> Int? in
       let name = Array("R\(index)")
-      return rows[heading].indices.dropFirst(10).first { rows[heading][$0...].starts(with: name) }
-        .map { $0 - 1 }
+      return rows[headingRowIndex].indices.dropFirst(10).first {
+        rows[headingRowIndex][$0...].starts(with: name)
+      }
+      .map { $0 - 1 }
     }
     var kind = "PRE-PREPARE"
-    for row in rows[(heading + 1)...] {
+    for row in rows[(headingRowIndex + 1)...] {
       // A label may be preceded by the change marker "›".
       let label = String(row.prefix(columnStarts.first ?? 0)).split { $0 == " " || $0 == "›" }
         .map(String.init)
-      guard let first = label.first else { continue }
-      if first == "now" || first == "vote" { break }
-      var key = "\(kind) \(first)"
-      if first == "PRE-PREPARE" { key = "PRE-PREPARE \(label.last ?? "")" }
-      if ["PREPARE", "COMMIT", "CHECKPOINT", "CK", "REPLY", "RE"].contains(first) {
-        kind = first
+      guard let firstWord = label.first else { continue }
+      if firstWord == "now" || firstWord == "vote" { break }
+      var key = "\(kind) \(firstWord)"
+      if firstWord == "PRE-PREPARE" { key = "PRE-PREPARE \(label.last ?? "")" }
+      if ["PREPARE", "COMMIT", "CHECKPOINT", "CK", "REPLY", "RE"].contains(firstWord) {
+        kind = firstWord
         key = "\(kind) tally"
       }
       for (index, x) in columnStarts.enumerated() {

@@ -102,7 +102,7 @@ extension ScreenDriver {
       try Configuration(parsing: "scheme=ideal " + settings, base: Configuration()))
     try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))
     model = Model(history: history)
-    model.preferences.hasMotion = false
+    model.preferences.showsAnimations = false
     resize(80, 24)
     for line in commands {
       command(line)
@@ -139,22 +139,22 @@ extension ScreenDriver {
 
   /// Sends ticks until `isDone` holds, and returns how many seconds they would take in real time.
   mutating func seconds(until isDone: (ScreenDriver) -> Bool) -> Double {
-    var total = 0
-    while !isDone(self), let interval = model.tickInterval, total < 60_000_000 {
-      total += interval.microseconds
+    var elapsedMicroseconds = 0
+    while !isDone(self), let interval = model.tickInterval, elapsedMicroseconds < 60_000_000 {
+      elapsedMicroseconds += interval.microseconds
       _ = model.update(.tick)
     }
-    return Double(total) / 1e6
+    return Double(elapsedMicroseconds) / 1e6
   }
 }
 
 extension LadderDrawing {
   /// The sequence diagram of the run up to the current step, built in one piece.
-  var wholeLadder: SequenceDiagram {
+  var fullSequenceDiagram: SequenceDiagram {
     var chunk = SequenceDiagramChunk(from: 1)
     history.visit(1...world.step) { chunk.append($0) }
     return SequenceDiagram(
-      diagramRows: display.foldsStatus
+      diagramRows: display.collapsesStatusMessages
         ? chunk.diagramRows.withStatusFolded : chunk.diagramRows,
       chunks: [chunk])
   }

@@ -10,24 +10,24 @@ import Simulation
 /// diagram.
 struct SequenceDiagramFuzzer {
   var history: History
-  private var source: SplitMix64
+  private var randomSource: SplitMix64
 
   init(seed: UInt64, replicas: Int = 4, steps: Int) throws {
     var configuration = Configuration(seed: seed, scheme: .ideal)
     configuration.settings.cluster =
       Cluster(replicaCount: replicas) ?? configuration.settings.cluster
     history = History(configuration)
-    source = SplitMix64(seed)
+    randomSource = SplitMix64(seed)
     _ = try history.perform(.load(every: .milliseconds(60)))
     while history.step < steps {
-      if below(12) == 0 { injectRandomFault() } else { try history.perform(.step) }
+      if randomInt(below: 12) == 0 { injectRandomFault() } else { try history.perform(.step) }
     }
   }
 
-  mutating func below(_ bound: Int) -> Int { Int(source.next() >> 33) % bound }
+  mutating func randomInt(below bound: Int) -> Int { Int(randomSource.next() >> 33) % bound }
 
   private mutating func randomReplica() -> ReplicaID {
-    ReplicaID(below(history.world.replicas.count))
+    ReplicaID(randomInt(below: history.world.replicas.count))
   }
 
   /// Injects or repairs one random fault, ignoring a command that fails.
@@ -35,12 +35,13 @@ struct SequenceDiagramFuzzer {
     let link = LinkPattern(from: .replica(randomReplica()), to: .replica(randomReplica()))
     let inFlight = history.world.inFlight
     let message =
-      inFlight.isEmpty ? nil : MessageReference.number(inFlight[below(inFlight.count)].id)
+      inFlight.isEmpty
+      ? nil : MessageReference.number(inFlight[randomInt(below: inFlight.count)].id)
     let target = randomReplica()
     var command: Command?
-    switch below(14) {
+    switch randomInt(below: 14) {
     case 0: command = .lose(link, percent: 30)
-    case 1: command = .delay(link, by: .milliseconds(20 + below(200)))
+    case 1: command = .delay(link, by: .milliseconds(20 + randomInt(below: 200)))
     case 2: command = .holdLink(link)
     case 3, 4: command = .heal(nil)
     case 5: command = message.map { .drop($0) }
@@ -126,10 +127,10 @@ struct SequenceDiagramFuzzer {
 extension Model {
   /// Returns the visible rows of the Ladder tab's sequence diagram, each with its message's outcome
   /// at every recipient.
-  func visibleLadderRows(_ rows: Int) -> [(
+  func visibleLadderRows(_ rowCount: Int) -> [(
     diagramRow: SequenceDiagramRow, outcomes: [DeliveryOutcome]
   )] {
-    let diagram = self.ladderDrawing.visibleSequenceDiagram(rows)
+    let diagram = self.ladderDrawing.visibleSequenceDiagram(rowCount)
     let inFlight = Dictionary(world.inFlight.map { ($0.id, $0) }) { first, _ in first }
     return diagram.diagramRows.map { diagramRow in
       (

@@ -14,18 +14,18 @@ import Testing
     throws
   {
     var driver = try GoldenState.changed.driver()
-    driver.press(.character(tab.letter), .function(12))
+    driver.press(.character(tab.shortcutKey), .function(12))
     #expect(driver.model.tab == tab)
     for (columns, rows) in Self.sizes {
       let screen = driver.render(columns, rows)
-      let ascii = driver.inASCII.render(columns, rows)
-      #expect(ascii.isASCII)
+      let asciiScreen = driver.inASCII.render(columns, rows)
+      #expect(asciiScreen.isASCII)
       // The Unicode and ASCII screens have the same size.
-      #expect(screen.size == ascii.size)
+      #expect(screen.size == asciiScreen.size)
       let sections = [
         screen.text, "=== what each cell means", screen.styleMap,
         "=== without colour: b bold, r reverse, u underline", screen.emphasisMap,
-        "=== in plain ASCII", ascii.text,
+        "=== in plain ASCII", asciiScreen.text,
       ]
       try expectGolden(sections.joined(separator: "\n"), "page-\(tab)-\(columns)x\(rows)")
     }
@@ -34,12 +34,14 @@ import Testing
   @Test(arguments: Tab.allCases)
   func `switching the theme changes no cell's character or style role`(_ tab: Tab) throws {
     var driver = try GoldenState.changing.driver()
-    driver.press(.character(tab.letter), .function(12))
+    driver.press(.character(tab.shortcutKey), .function(12))
     #expect(driver.model.tab == tab)
-    let first = driver.render(100, 28)
-    for _ in Themes.all {
-      driver.press(.character("t"), .function(12))
-      #expect(driver.render(100, 28) == first)
+    let initialScreen = driver.render(100, 28)
+    for theme in Themes.all {
+      driver.command("theme \(theme.name)")
+      driver.press(.function(12))
+      #expect(driver.model.preferences.theme.name == theme.name)
+      #expect(driver.render(100, 28) == initialScreen)
     }
   }
 
@@ -49,12 +51,12 @@ import Testing
     let documentedTabs = manual.matches(of: #/\| `([A-Z])` \| ([\w ]+) \|/#).map {
       "\($0.output.1) \($0.output.2)"
     }
-    #expect(documentedTabs == Tab.allCases.map { "\($0.letter) \($0.title)" })
+    #expect(documentedTabs == Tab.allCases.map { "\($0.shortcutKey) \($0.title)" })
     for tab in Tab.allCases {
       let bindings = KeyTable.table.filter {
-        if case .tab = $0.group { false } else { $0.keys.contains(.character(tab.letter)) }
+        if case .tab = $0.group { false } else { $0.keys.contains(.character(tab.shortcutKey)) }
       }
-      #expect(bindings.map(\.action) == [.showTab(tab)], "\(tab.letter)")
+      #expect(bindings.map(\.action) == [.showTab(tab)], "\(tab.shortcutKey)")
     }
   }
 }

@@ -36,7 +36,9 @@ import Testing
     ).id
   }
 
-  @Test func `the screen shows a request as tentatively executed, rolled back and then executed`() throws {
+  @Test func `the screen shows a request as tentatively executed, rolled back and then executed`()
+    throws
+  {
     var driver = try ScreenDriver("tentative=on reads=fast", "cut COMMIT *>*", "run 500ms")
     driver.command("request bob get x")
     driver.command("run 200ms")
@@ -73,7 +75,9 @@ import Testing
     #expect(driver.plainOutput("R1 rolled-back 1") == ["yes: R1 rolled-back 1"])
   }
 
-  @Test func `the screen shows that a replica executed a committed request forwarded by others`() throws {
+  @Test func `the screen shows that a replica executed a committed request forwarded by others`()
+    throws
+  {
     let driver = try ScreenDriver("auth=macs", "cut PRE-PREPARE R0>R3", "run 3s")
     #expect(driver.shows("via DECIDED") && textAfterKeys("3z", driver).contains("via DECIDED"))
     #expect(textAfterKeys("D", driver).containsWords("commit reply decided"))
@@ -105,7 +109,9 @@ import Testing
     #expect(!text.contains("signature"), "\(text)")
   }
 
-  @Test func `the Message tab shows whether each MAC is valid, invalid or made with an old key`() throws {
+  @Test func `the Message tab shows whether each MAC is valid, invalid or made with an old key`()
+    throws
+  {
     var driver = try ScreenDriver(
       "auth=macs", "misbehave R0 bad-mac to R3", "step 1", "fire R1 key-refresh")
     let ids = try (
@@ -125,13 +131,16 @@ import Testing
     let driver = try ScreenDriver(
       "auth=macs", "cut COMMIT *>*", "misbehave R3 bad-mac to R2", "cut VIEW-CHANGE R0>R1",
       "run until sent NEW-VIEW")
-    let (withBadMAC, valid) = try (
+    let (textWithBadMAC, textWithValidMAC) = try (
       messageTabText(newestMessageID(.newView, driver, to: 2), driver),
       messageTabText(newestMessageID(.newView, driver, to: 0), driver)
     )
-    #expect(withBadMAC.containsWords("VIEW-CHANGE of R3 has no valid MAC for R2"), "\(withBadMAC)")
     #expect(
-      valid.containsWords("has a valid MAC for R0") && !valid.contains("signature"), "\(valid)")
+      textWithBadMAC.containsWords("VIEW-CHANGE of R3 has no valid MAC for R2"), "\(textWithBadMAC)"
+    )
+    #expect(
+      textWithValidMAC.containsWords("has a valid MAC for R0")
+        && !textWithValidMAC.contains("signature"), "\(textWithValidMAC)")
   }
 
   @Test func `tentative replies from different views are not counted together`() throws {
@@ -169,10 +178,10 @@ import Testing
     ("digest-replies=on", "2 of 2 replies needed (f + 1), but only digests"),
   ])
   func `the Quorums tab shows the reply quorum that the settings require`(
-    _ settings: String, _ words: String
+    _ settings: String, _ expectedText: String
   ) throws {
     let driver = try ScreenDriver(settings, "cut R1>alice", "run 900ms")
-    #expect(textAfterKeys("Q", driver, 120, 36).containsWords("alice/1 has " + words))
+    #expect(textAfterKeys("Q", driver, 120, 36).containsWords("alice/1 has " + expectedText))
     #expect(textAfterKeys("Q", driver).contains("✓ digest") == settings.hasPrefix("digest"))
   }
 
@@ -181,7 +190,9 @@ import Testing
   @Test(arguments: [
     ("misbehave R0 bad-mac to R3,alice", "✗ A bad MAC"), ("fire R3 key-refresh", "✗ A old key"),
   ])
-  func `the Quorums tab shows what is wrong with a rejected vote's MAC`(_ fault: String, _ cell: String) throws {
+  func `the Quorums tab shows what is wrong with a rejected vote's MAC`(
+    _ fault: String, _ cell: String
+  ) throws {
     let text = textAfterKeys(
       "3Q",
       try ScreenDriver(Self.allOptimisations, "step 1", "cut NEW-KEY R3>R0", fault, "run 300ms"))
@@ -207,7 +218,9 @@ import Testing
     #expect(text.contains(#/alice/1 \d digests/#) && text.contains("✓ dig"), "\(text)")
   }
 
-  @Test func `the Ladder tab spells out REPLY for a tentative reply that carries only a digest`() throws {
+  @Test func `the Ladder tab spells out REPLY for a tentative reply that carries only a digest`()
+    throws
+  {
     let text = textAfterKeys(
       "L", try ScreenDriver(Self.allOptimisations, "run until alice/1 accepted"))
     #expect(text.contains("REPLY tent. digest") && !text.contains("RE tent"), "\(text)")
@@ -221,14 +234,16 @@ import Testing
       driver.shows("COMMITs cut, link cut") && driver.text.ranges(of: "COMMITs cut").count == 3)
   }
 
-  @Test func `every tab keeps its layout with a duplicated, a restarted and an added replica`() throws {
+  @Test func `every tab keeps its layout with a duplicated, a restarted and an added replica`()
+    throws
+  {
     var driver = try ScreenDriver(
       "spare=1 K=4 L=8 " + Self.allOptimisations, "twin R3", "run 400ms", "crash R2",
       "request admin members 0: +R4", "run 200ms", "restart R2", "request bob get x", "run 2s",
       "request alice put x b", "run 200ms")
     #expect(driver.shows("e1") || driver.shows("epoch 1"), "\(driver.text)")
     for tab in Tab.allCases {
-      driver.press(.character(tab.letter))
+      driver.press(.character(tab.shortcutKey))
       #expect(driver.model.tab == tab)
       expectValidLayout(driver.model, Size(columns: 80, rows: 24), "\(tab)")
     }
@@ -249,7 +264,7 @@ import Testing
     func optionalKindsListed(_ settings: String) throws -> [Bool] {
       let driver = try ScreenDriver(settings)
       let meanings = LegendDrawing(scene: driver.scene).legend.flatMap(\.lines).map(\.meaning)
-      return Message.Kind.optional.map { kind in
+      return Message.Kind.optimisationKinds.map { kind in
         let isListed = driver.model.ladderFilterLines.contains(.kind(.message(kind)))
         #expect(isListed == meanings.contains { $0.hasPrefix(kind.rawValue + ":") })
         return isListed

@@ -20,13 +20,14 @@ import Testing
       settings.protocol == .pbft
       ? ["equivocate R2", "misbehave R3 \(forgeryFault)", "misbehave R3 wrong-digest"]
       : ["lose R0>R1 50%", "delay R0>R2 300ms", "cut R1>R0"]
-    let pause: String = "run \(150 + seed * 37 % 100)ms"
+    let shortRunCommand: String = "run \(150 + seed * 37 % 100)ms"
     return [
-      faults[Int(seed % 3)], pause, "request bob append x b", "fire R1 view-change", pause,
-      "crash R0", "fire R2 view-change", pause, "restart R0", "run 1s",
+      faults[Int(seed % 3)], shortRunCommand, "request bob append x b", "fire R1 view-change",
+      shortRunCommand,
+      "crash R0", "fire R2 view-change", shortRunCommand, "restart R0", "run 1s",
       // R1 times out twice, so it moves to a higher view than the other replicas and rejects their
       // messages.
-      "fire R1 view-change", "fire R1 view-change", "fire R2 view-change", pause,
+      "fire R1 view-change", "fire R1 view-change", "fire R2 view-change", shortRunCommand,
     ]
   }
 
@@ -35,23 +36,23 @@ import Testing
     let digests: [Digest] =
       Array(world.requestLabels) + [world.digest(of: .bogus)].compactMap { $0 }
     let words: Set<Substring> = Set(screen.split { !$0.isLetter && !$0.isNumber && $0 != "~" })
-    var found: [String] = digests.map { $0.description.prefix(4) }.filter { words.contains($0) }
+    var problems: [String] = digests.map { $0.description.prefix(4) }.filter { words.contains($0) }
       .map { "raw digest \($0)" }
     for match in screen.matches(of: #/([a-z]+-[a-z-]*)…/#) {
-      let start: Substring = match.output.1
+      let clippedWord: Substring = match.output.1
       // Skip "pre-prepared" and "view-change", which also occur in ordinary sentences that may be
       // truncated.
-      guard !["pre-prepared", "view-change"].contains(where: { $0.hasPrefix(start) }),
-        Rule.allCases.contains(where: { $0.name.hasPrefix(start) && $0.name != start })
+      guard !["pre-prepared", "view-change"].contains(where: { $0.hasPrefix(clippedWord) }),
+        Rule.allCases.contains(where: { $0.name.hasPrefix(clippedWord) && $0.name != clippedWord })
       else { continue }
-      found.append("clipped rule name \(start)")
+      problems.append("clipped rule name \(clippedWord)")
     }
-    if screen.contains("()") { found.append("empty description") }
-    return found
+    if screen.contains("()") { problems.append("empty description") }
+    return problems
   }
 
   /// Returns the legend entries and the kinds of in-flight message that have no description.
-  private static func undescribed(_ scene: Scene) -> [String] {
+  private static func itemsWithoutDescription(_ scene: Scene) -> [String] {
     let legend: [String] = LegendDrawing(scene: scene).legend.flatMap(\.lines).filter {
       $0.meaning.isEmpty || $0.meaning.hasSuffix(": ")
     }.map(\.mark.text)
@@ -72,7 +73,9 @@ import Testing
       driver.command(line)
       try #require(driver.model.overlay == nil, "\(line): \(driver.text)")
       guard line.hasPrefix("run") else { continue }
-      for name in Self.undescribed(driver.scene) { fail("\(name) has no description", seed) }
+      for name in Self.itemsWithoutDescription(driver.scene) {
+        fail("\(name) has no description", seed)
+      }
       for tab in Tab.allCases {
         for size in Self.sizes {
           var model: Model = driver.model
@@ -88,10 +91,10 @@ import Testing
 
   @Test func `the wording check detects each kind of problem`() throws {
     let world: World = try ScreenDriver("", "run 1s").model.world
-    let digits: Substring = world.requestLabels[0].description.prefix(4)
+    let digestPrefix: Substring = world.requestLabels[0].description.prefix(4)
     #expect(
-      Self.wordingProblems(on: "COMMIT \(digits) () within-watermar…", in: world) == [
-        "raw digest \(digits)", "clipped rule name within-watermar", "empty description",
+      Self.wordingProblems(on: "COMMIT \(digestPrefix) () within-watermar…", in: world) == [
+        "raw digest \(digestPrefix)", "clipped rule name within-watermar", "empty description",
       ])
   }
 }

@@ -15,21 +15,22 @@ import Testing
       #expect(text.contains("silence-R1 and main, which split after step 6"))
       #expect(text.contains("≠") && text.contains("silence-R1"))
     }
-    let wide = driver.render(120, 50).text
-    let rows = wide.split(separator: "\n").map(String.init)
-    let head = try #require(rows.first { $0.contains("┃ ") && $0.contains(" R1 ") })
-    #expect(head.contains("≠ R1") && head.contains("≠◆ faulty"), "\(head)")
+    let wideScreenText = driver.render(120, 50).text
+    let rows = wideScreenText.split(separator: "\n").map(String.init)
+    let replicaHeading = try #require(rows.first { $0.contains("┃ ") && $0.contains(" R1 ") })
+    #expect(
+      replicaHeading.contains("≠ R1") && replicaHeading.contains("≠◆ faulty"), "\(replicaHeading)")
     driver.press(.character("i"))
-    let ascii = driver.render(80, 24)
-    #expect(ascii.isASCII)
-    try expectGolden(ascii, "compare-80x24-ascii")
+    let asciiScreen = driver.render(80, 24)
+    #expect(asciiScreen.isASCII)
+    try expectGolden(asciiScreen, "compare-80x24-ascii")
   }
 
   @Test
   func `compared branches are equal at their fork, and the arrows step both together`() throws {
     var driver = try ScreenDriver.withBranches()
     let history = driver.model.history
-    let forkStep = history.branches[history.branch].fork
+    let forkStep = history.branches[history.branch].forkStep
     driver.press(.character("v"), .home)
     #expect(!driver.shows("≠") && driver.shows("step \(forkStep) (+0)"))
     driver.press(.left)
@@ -104,11 +105,11 @@ import Testing
       driver.press(.pageDown)
     }
     // After scrolling past the end, a single Page Up scrolls back.
-    let last = driver.render(60, 18)
+    let screenAtBottom = driver.render(60, 18)
     driver.press(.pageDown, times: 9)
-    #expect(driver.render(60, 18) == last)
+    #expect(driver.render(60, 18) == screenAtBottom)
     driver.press(.pageUp)
-    #expect(driver.render(60, 18) != last)
+    #expect(driver.render(60, 18) != screenAtBottom)
     for name in ["R0", "R1", "R2", "R3", "alice", "bob"] {
       #expect(scrolledText.contains(" \(name) "))
     }

@@ -86,16 +86,17 @@ import Testing
     for replica in 0..<4 {
       var driver = try state.driver()
       driver.press(.character(Character(String(replica))), .character("b"))
-      var last = ""
-      while driver.model.windowState != last {
-        last = driver.model.windowState
-        var trial = driver
-        trial.press(.enter)
-        if trial.model.window is RecipientsWindow { trial.press(.enter) }
-        let notice = trial.model.notice?.text ?? ""
+      var previousWindowState = ""
+      while driver.model.windowState != previousWindowState {
+        previousWindowState = driver.model.windowState
+        var driverCopy = driver
+        driverCopy.press(.enter)
+        if driverCopy.model.window is RecipientsWindow { driverCopy.press(.enter) }
+        let notice = driverCopy.model.notice?.text ?? ""
         #expect(
-          trial.model.overlay == nil || !notice.isEmpty, "R\(replica), \(String(describing: last))")
-        if replica == 1 { #expect(trial.showsNotice) }
+          driverCopy.model.overlay == nil || !notice.isEmpty,
+          "R\(replica), \(String(describing: previousWindowState))")
+        if replica == 1 { #expect(driverCopy.showsNotice) }
         driver.press(.down)
       }
     }

@@ -7,29 +7,29 @@ import Testing
 @Suite struct `Jumping to events, and playback in both directions` {
   @Test(arguments: [("]", "["), ("}", "{"), (")", "(")] as [(Character, Character)])
   func `each shortcut that jumps backward visits the same steps as its forward counterpart`(
-    _ forward: Character, _ backward: Character
+    _ forwardKey: Character, _ backwardKey: Character
   ) throws {
     var driver = try GoldenState.changed.driver()
     driver.press(.home)
-    var steps: [Int] = []
+    var forwardSteps: [Int] = []
     let end = driver.model.history.end
     while true {
-      driver.press(.character(forward))
+      driver.press(.character(forwardKey))
       guard driver.model.history.step <= end, driver.model.notice == nil else { break }
-      steps.append(driver.model.history.step)
+      forwardSteps.append(driver.model.history.step)
     }
-    try #require(!steps.isEmpty && steps.allSatisfy { $0 > 0 })
+    try #require(!forwardSteps.isEmpty && forwardSteps.allSatisfy { $0 > 0 })
     var backwardSteps: [Int] = []
     driver.press(.end)
     while driver.model.history.step > 0, backwardSteps.count < 1_000 {
-      driver.press(.character(backward))
+      driver.press(.character(backwardKey))
       if driver.model.notice?.isError == true { break }
       backwardSteps.append(driver.model.history.step)
     }
     #expect(driver.shows("no matching event occurred before step"))
     #expect(
       backwardSteps.filter { $0 <= end }.reversed()
-        == steps.filter { $0 < driver.model.history.end })
+        == forwardSteps.filter { $0 < driver.model.history.end })
   }
 
   @Test func `the jump window counts the events of each kind before and after the current step`()
@@ -45,8 +45,8 @@ import Testing
     #expect(text.firstMatch(of: #/view +· +1 /#) != nil, "\(text)")
     #expect(text.firstMatch(of: #/fault +· +1 /#) != nil)
     driver.press(.escape, .end, .character("p"))
-    let after = driver.render(120, 50).text
-    #expect(after.firstMatch(of: #/view +1 +· /#) != nil, "\(after)")
+    let textAtEnd = driver.render(120, 50).text
+    #expect(textAtEnd.firstMatch(of: #/view +1 +· /#) != nil, "\(textAtEnd)")
   }
 
   @Test func `the arrow keys jump to a chosen kind of event and leave the jump window open`() throws
@@ -72,14 +72,14 @@ import Testing
       let targets = NavigationTarget.withoutArguments + [.at(ReplicaID(2))]
       let counts = history.count(targets)
       for (target, count) in zip(targets, counts) {
-        var behind = 0, ahead = 0
-        var walker = history
-        while (try? walker.perform(TimeCommand.previous(target))) != nil { behind += 1 }
-        walker = history
-        while (try? walker.perform(TimeCommand.next(target))) != nil, walker.step <= end {
-          ahead += 1
+        var earlierCount = 0, laterCount = 0
+        var historyCopy = history
+        while (try? historyCopy.perform(TimeCommand.previous(target))) != nil { earlierCount += 1 }
+        historyCopy = history
+        while (try? historyCopy.perform(TimeCommand.next(target))) != nil, historyCopy.step <= end {
+          laterCount += 1
         }
-        #expect(count == (behind, ahead), "\(target.keyword) at \(step)")
+        #expect(count == (earlierCount, laterCount), "\(target.keyword) at \(step)")
       }
     }
   }
@@ -138,23 +138,23 @@ import Testing
     }
     for _ in 0..<6 { driver.press(.character("n")) }
     for _ in 0..<3 { driver.press(.character("+")) }
-    func run(_ key: Character, stops maxStops: Int) -> [Int] {
-      var stops: [Int] = []
+    func stepsWherePlaybackPauses(_ key: Character, maxPauses maxStops: Int) -> [Int] {
+      var pauseSteps: [Int] = []
       for _ in 0..<maxStops {
         driver.press(.character(key))
         for _ in 0..<200 where driver.model.isRunning { driver.tickToNextEvent() }
         guard driver.shows("✗ paused: ") else { break }
-        stops.append(driver.model.history.step)
+        pauseSteps.append(driver.model.history.step)
       }
-      return stops
+      return pauseSteps
     }
-    let forwards = run(".", stops: 3)
-    try #require(forwards.count > 1)
+    let forwardPauseSteps = stepsWherePlaybackPauses(".", maxPauses: 3)
+    try #require(forwardPauseSteps.count > 1)
     driver.press(.end)
     // Backward playback does not pause at the step from which it starts.
-    let backwards = run(",", stops: 4)
-    let passed = forwards.filter { $0 < driver.model.history.end }
-    #expect(backwards == passed.reversed())
+    let backwardPauseSteps = stepsWherePlaybackPauses(",", maxPauses: 4)
+    let pauseStepsBeforeEnd = forwardPauseSteps.filter { $0 < driver.model.history.end }
+    #expect(backwardPauseSteps == pauseStepsBeforeEnd.reversed())
     #expect(driver.model.history.step == 0)
   }
 }

@@ -20,7 +20,7 @@ extension ScreenDriver {
     for command in scenario.commands { try history.perform(command) }
     try self.init()
     model = Model(history: history)
-    model.preferences.hasMotion = false
+    model.preferences.showsAnimations = false
     resize(80, 24)
   }
 }
@@ -83,12 +83,12 @@ extension ScreenDriver {
     ),
   ])
   func `each kind of wait is explained with its cause and a suggested fix`(
-    _ name: String, _ fact: String, _ cause: String
+    _ scenarioName: String, _ expectedStatusText: String, _ expectedCauseText: String
   ) throws {
-    let world = try ScreenDriver(waitScenario: name).model.world
+    let world = try ScreenDriver(waitScenario: scenarioName).model.world
     let text = world.formatter.answer(.progress, in: world).joined(separator: "\n")
-    #expect(text.contains(fact) && text.contains(cause), "\(text)")
-    #expect(world.progress().allSatisfy { !$0.reason.remedies.isEmpty })
+    #expect(text.contains(expectedStatusText) && text.contains(expectedCauseText), "\(text)")
+    #expect(world.waitingRequests().allSatisfy { !$0.reason.remedies.isEmpty })
   }
 
   /// Returns the screen text with the Why window open, after running the commands with every
@@ -116,12 +116,15 @@ extension ScreenDriver {
     #expect(text.containsWords("R3's COMMIT is lost") != isBlamed, "\(text)")
   }
 
-  @Test func `if the selected replica is up to date, the Why window explains why a client waits`() throws {
-    let write = try whyWindowText("crash R1", "run 500ms")
-    #expect(write.containsWords("R0 is up to date. Why alice/1 is waiting"), "\(write)")
-    #expect(write.containsWords("but not the full result from R1"), "\(write)")
-    let read = try whyWindowText("run 500ms", "request bob get x")
-    #expect(read.containsWords("R0 is up to date. Why bob/1 is waiting"), "\(read)")
+  @Test func `if the selected replica is up to date, the Why window explains why a client waits`()
+    throws
+  {
+    let textForWrite = try whyWindowText("crash R1", "run 500ms")
+    #expect(
+      textForWrite.containsWords("R0 is up to date. Why alice/1 is waiting"), "\(textForWrite)")
+    #expect(textForWrite.containsWords("but not the full result from R1"), "\(textForWrite)")
+    let textForRead = try whyWindowText("run 500ms", "request bob get x")
+    #expect(textForRead.containsWords("R0 is up to date. Why bob/1 is waiting"), "\(textForRead)")
     #expect(try whyWindowText("run 500ms").containsWords("no client has sent another request"))
   }
 
@@ -130,25 +133,28 @@ extension ScreenDriver {
     ("R1,R2,R3,R4,R5", "only the primary and 1 backup vouch for it; 1 more PREPARE from another"),
   ])
   func `the explanation of an unverified request counts the PREPAREs still needed`(
-    _ victims: String, _ words: String
+    _ badMACRecipients: String, _ expectedText: String
   ) throws {
     let world = try ScreenDriver(
-      "n=7 auth=macs", "run 500ms", "misbehave bob bad-mac to \(victims)", "request bob put x b",
+      "n=7 auth=macs", "run 500ms", "misbehave bob bad-mac to \(badMACRecipients)",
+      "request bob put x b",
       "run 300ms"
     ).model.world
     let reason = try #require(world.whyNot(.prePrepared, SequenceNumber(2), at: ReplicaID(1)))
-    #expect(world.formatter.sentence(reason).contains(words), "\(world.formatter.sentence(reason))")
+    #expect(
+      world.formatter.sentence(reason).contains(expectedText), "\(world.formatter.sentence(reason))"
+    )
   }
 
   @Test func `the explanation says that a MAC does not authenticate a forwarded message`()
     throws
   {
     let world = try ScreenDriver(waitScenario: "old-key").model.world
-    let copy = try #require(world.inFlight.first { $0.to == .replica(ReplicaID(2)) })
+    let envelope = try #require(world.inFlight.first { $0.to == .replica(ReplicaID(2)) })
     let analyser = WaitAnalyser(world)
-    #expect(analyser.whyMACRejected(copy.message, from: copy.from, to: copy.to) == nil)
+    #expect(analyser.whyMACRejected(envelope.message, from: envelope.from, to: envelope.to) == nil)
     let reason = try #require(
-      analyser.whyMACRejected(copy.message, from: .replica(ReplicaID(1)), to: copy.to))
+      analyser.whyMACRejected(envelope.message, from: .replica(ReplicaID(1)), to: envelope.to))
     #expect(
       world.formatter.sentence(reason).contains(
         "R1 forwards it, and a MAC counts only from its author"))

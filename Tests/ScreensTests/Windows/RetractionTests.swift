@@ -14,13 +14,14 @@ import Testing
       "", "step 4", "crash R0", "run 1s", "request bob append x b", "run 5s", "goto 4")
     driver.keys("right")
     driver.expect("Next: crash R0, as you did before. → repeats it, Del goes on without it.")
-    var repeated = driver
-    repeated.keys("right")
+    var repeatingDriver = driver
+    repeatingDriver.keys("right")
     #expect(
-      repeated.model.world.isCrashed(ReplicaID(0)) && repeated.model.history.branches.count == 1)
+      repeatingDriver.model.world.isCrashed(ReplicaID(0))
+        && repeatingDriver.model.history.branches.count == 1)
     driver.keys("del")
     #expect(driver.model.history.branches.map(\.name) == ["main", "no-crash-R0"])
-    #expect(driver.model.history.step == 6 && driver.model.history.branches[1].fork == 5)
+    #expect(driver.model.history.step == 6 && driver.model.history.branches[1].forkStep == 5)
     driver.press(.end)
     #expect(
       driver.commands == ["request bob append x b"]
@@ -65,8 +66,8 @@ import Testing
   }
 
   @Test func `undoing a fault at the last step also creates a branch`() throws {
-    for start in ["step 3", "run 10s"] {
-      var driver = try ScreenDriver("", start, "crash R1")
+    for initialCommand in ["step 3", "run 10s"] {
+      var driver = try ScreenDriver("", initialCommand, "crash R1")
       driver.keys("del enter")
       #expect(
         !driver.model.world.isCrashed(ReplicaID(1)) && driver.model.history.branches.count == 2)

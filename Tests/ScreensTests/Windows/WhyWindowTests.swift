@@ -15,8 +15,7 @@ import Testing
   }
 
   @Test
-  func `the arrow keys select the phase and sequence number to explain`() throws
-  {
+  func `the arrow keys select the phase and sequence number to explain`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("1"), .character("y"), .left)
     #expect(driver.shows("Why R1 has prepared seq 1"))
@@ -87,7 +86,9 @@ import Testing
   }
 
   @Test(arguments: GoldenState.allCases)
-  func `the Why window has an explanation for every replica, phase and sequence number`(_ state: GoldenState)
+  func `the Why window has an explanation for every replica, phase and sequence number`(
+    _ state: GoldenState
+  )
     throws
   {
     var driver = try state.driver()
@@ -100,8 +101,8 @@ import Testing
           for (columns, rows) in PictureTests.sizes {
             let text = driver.render(columns, rows).text
             let lines = text.split(separator: "\n").map(String.init)
-            let question = lines.firstIndex { $0.contains(#/┃ Why R\d has /#) }
-            let questionRow = try #require(question, "at \(columns)x\(rows)\n\(text)")
+            let questionIndex = lines.firstIndex { $0.contains(#/┃ Why R\d has /#) }
+            let questionRow = try #require(questionIndex, "at \(columns)x\(rows)\n\(text)")
             let answer = lines[questionRow + 1]
             #expect(answer.contains(#/┃ \S.*┃/#), "at \(columns)x\(rows)\n\(text)")
           }
@@ -115,7 +116,9 @@ import Testing
 }
 
 @Suite struct `The replica state window` {
-  @Test func `the second running copy of a replica is shown in its pane and in the state window`() throws {
+  @Test func `the second running copy of a replica is shown in its pane and in the state window`()
+    throws
+  {
     var driver = try GoldenState.request.driver()
     driver.command("twin R2 R1 alice | R0 R3")
     driver.press(.character("2"))

@@ -45,16 +45,16 @@ import Testing
     // R2 and R3 have alice's request, ask for view 1 and hold 2 of the 3 VIEW-CHANGEs needed. R0
     // and R1 have not seen the request.
     for replica in [r2, r3] {
-      #expect(testCluster.replica(replica).waiting.map(\.request.client) == [alice])
+      #expect(testCluster.replica(replica).waitingRequests.map(\.request.client) == [alice])
       #expect(
         testCluster.replica(replica).view == View(1) && !testCluster.replica(replica).isActive)
       #expect(testCluster.replica(replica).viewChangeTimer == nil)
     }
     for replica in [r0, r1] {
-      #expect(testCluster.replica(replica).waiting.isEmpty)
+      #expect(testCluster.replica(replica).waitingRequests.isEmpty)
       #expect(testCluster.replica(replica).view == v0 && testCluster.replica(replica).isActive)
     }
-    #expect(testCluster.answers(to: alice).isEmpty)
+    #expect(testCluster.acceptedResults(of: alice).isEmpty)
     try testCluster.heal()
     try testCluster.run(until: .and(.accepted(alice), .executed(1)), within: 120)
     #expect(testCluster.world.violations.isEmpty)
@@ -62,7 +62,7 @@ import Testing
 
   @Test func `a replica that times out alone waits in view 1 while the others continue`() throws {
     var testCluster = TestCluster()
-    try testCluster.fire(r3)
+    try testCluster.forceTimeout(at: r3)
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     try testCluster.run(until: .and(.accepted(alice), .accepted(bob)))
@@ -72,7 +72,7 @@ import Testing
     try testCluster.run(until: .executed(2, by: r3))
     #expect(!testCluster.replica(r3).isActive && testCluster.replica(r3).view == View(1))
     // Once f more replicas time out, the view change completes and R3 is active again.
-    try testCluster.fire(r2)
+    try testCluster.forceTimeout(at: r2)
     try testCluster.run(until: .view(View(1), .allCorrect))
   }
 
@@ -94,7 +94,8 @@ import Testing
     try testCluster.perform(.crash(r3))
     try testCluster.request(alice, "a")
     try testCluster.run(20_000)
-    #expect(testCluster.executed(by: r0).isEmpty && testCluster.executed(by: r1).isEmpty)
+    #expect(
+      testCluster.executedBatches(at: r0).isEmpty && testCluster.executedBatches(at: r1).isEmpty)
 
     try testCluster.perform(.restart(r3))
     try testCluster.run(until: .accepted(alice), within: 120)
@@ -129,7 +130,7 @@ import Testing
     try testCluster.heal()
     // The view change shows R3 that checkpoint 2 is stable, but R3's FETCH messages are lost.
     try testCluster.cut(from: r3)
-    for other in [r0, r1] { try testCluster.fire(other) }
+    for other in [r0, r1] { try testCluster.forceTimeout(at: other) }
     try testCluster.run(until: .view(View(1), .replica(r3)))
     #expect(testCluster.replica(r3).transfer?.sequence == SequenceNumber(2))
     for text in ["c", "d"] { try testCluster.request(alice, text) }
@@ -157,7 +158,7 @@ import Testing
     try testCluster.heal()
     try testCluster.forge(r0, r3, .request(request(alice, 2)))
     try testCluster.run(until: .executed(2, by: r3))
-    #expect(testCluster.replica(r3).low == SequenceNumber(2))
+    #expect(testCluster.replica(r3).lowWatermark == SequenceNumber(2))
     #expect(testCluster.replica(r3).state == testCluster.replica(r1).state)
   }
 
@@ -173,13 +174,13 @@ import Testing
     #expect(
       testCluster.phase(r2) == "prepared alice/1" && testCluster.phase(r3) == "prepared alice/1")
     try testCluster.isolate(r0)
-    try testCluster.fire(r2)
-    try testCluster.fire(r3)
+    try testCluster.forceTimeout(at: r2)
+    try testCluster.forceTimeout(at: r3)
     try testCluster.run(until: .executed(1, by: r1))
 
-    #expect(testCluster.sent(.fetch, by: r1) > 0)
+    #expect(testCluster.sentCount(of: .fetch, by: r1) > 0)
     #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R2 R3"]])
-    #expect(testCluster.executed(by: r1) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -189,7 +190,7 @@ import Testing
     try testCluster.request(alice, "a")
     for backup in [r1, r2, r3] { try testCluster.forge(r0, backup, .prePrepare(v0, n1, .bogus)) }
     try testCluster.run(300)
-    for backup in [r1, r2, r3] { #expect(testCluster.sent(.prepare, by: backup) == 0) }
+    for backup in [r1, r2, r3] { #expect(testCluster.sentCount(of: .prepare, by: backup) == 0) }
     try testCluster.run(until: .accepted(alice))
     #expect(testCluster.reproposals(inView: 1) == [[]])
   }

@@ -7,7 +7,7 @@ import Testing
 /// order of votes in a log. So each set of delivered messages is visited once, and every path to it
 /// must reach the same phases.
 private struct DeliveryOrderExplorer {
-  let faulty: Set<ReplicaID>
+  let faultyReplicas: Set<ReplicaID>
   private(set) var deliveries: [(message: Message, to: ReplicaID)] = []
   private var deliveryIndices: [String: Int] = [:]
   private var summariesByDeliveredSet: [UInt64: [String]] = [:]
@@ -15,34 +15,34 @@ private struct DeliveryOrderExplorer {
   private(set) var problems: Set<String> = []
   var stateCount: Int { summariesByDeliveredSet.count }
 
-  init(faulty: Set<ReplicaID> = []) { self.faulty = faulty }
+  init(faultyReplicas: Set<ReplicaID> = []) { self.faultyReplicas = faultyReplicas }
 
   struct State {
     var replicas: [Replica]
     /// A bit set in which bit i means that `deliveries[i]` is in flight.
-    var pending: UInt64 = 0
+    var inFlightMask: UInt64 = 0
     /// A bit set in which bit i means that `deliveries[i]` has arrived.
-    var delivered: UInt64 = 0
+    var deliveredMask: UInt64 = 0
   }
 
   /// Marks a message as in flight.
   ///
   /// The same message to the same replica has the same index in every delivery order.
   mutating func send(_ message: Message, to replica: ReplicaID, in state: inout State) {
-    guard !faulty.contains(replica), message.isThreePhaseMessage else { return }
-    let name =
+    guard !faultyReplicas.contains(replica), message.isThreePhaseMessage else { return }
+    let deliveryKey =
       "\(message.kind.rawValue) \(message.author) \(replica) \(String(describing: message.digest))"
-    if deliveryIndices[name] == nil {
-      deliveryIndices[name] = deliveries.count
+    if deliveryIndices[deliveryKey] == nil {
+      deliveryIndices[deliveryKey] = deliveries.count
       deliveries.append((message, replica))
     }
-    guard let index = deliveryIndices[name] else { return }
+    guard let index = deliveryIndices[deliveryKey] else { return }
     let bit = UInt64(1) << UInt64(index)
-    if state.delivered & bit == 0 { state.pending |= bit }
+    if state.deliveredMask & bit == 0 { state.inFlightMask |= bit }
   }
 
   mutating func apply(_ effects: [Effect], of replica: ReplicaID, in state: inout State) {
-    guard !faulty.contains(replica) else { return }
+    guard !faultyReplicas.contains(replica) else { return }
     for effect in effects {
       switch effect {
       case .broadcast(let message):
@@ -60,48 +60,51 @@ private struct DeliveryOrderExplorer {
     var stack = [start]
     while let state = stack.popLast() {
       let summary = summary(of: state)
-      if let previousSummary = summariesByDeliveredSet[state.delivered] {
+      if let previousSummary = summariesByDeliveredSet[state.deliveredMask] {
         if previousSummary != summary { problems.insert("\(previousSummary) or \(summary)") }
         continue
       }
-      summariesByDeliveredSet[state.delivered] = summary
-      check(state)
-      if state.pending == 0 { finalSummaries.insert(summary) }
-      for index in deliveries.indices where state.pending & (1 << UInt64(index)) != 0 {
-        var next = state
-        next.pending &= ~(1 << UInt64(index))
-        next.delivered |= 1 << UInt64(index)
-        let (message, to) = deliveries[index]
-        let effects = next.replicas[to.index].step(.receive(message, link: message.author))
-        apply(effects, of: to, in: &next)
-        stack.append(next)
+      summariesByDeliveredSet[state.deliveredMask] = summary
+      checkInvariants(state)
+      if state.inFlightMask == 0 { finalSummaries.insert(summary) }
+      for index in deliveries.indices where state.inFlightMask & (1 << UInt64(index)) != 0 {
+        var nextState = state
+        nextState.inFlightMask &= ~(1 << UInt64(index))
+        nextState.deliveredMask |= 1 << UInt64(index)
+        let (message, recipient) = deliveries[index]
+        let effects = nextState.replicas[recipient.index].step(
+          .receive(message, link: message.author))
+        apply(effects, of: recipient, in: &nextState)
+        stack.append(nextState)
       }
     }
   }
 
   private func summary(of state: State) -> [String] {
-    state.replicas.filter { !faulty.contains($0.id) }.map {
-      "\($0.id) \($0.phase(of: SequenceNumber(1)).word) x\($0.lastExecuted.number) "
+    state.replicas.filter { !faultyReplicas.contains($0.id) }.map {
+      "\($0.id) \($0.phase(of: SequenceNumber(1)).name) x\($0.lastExecuted.number) "
         + "\($0.state.store["x"] ?? "-")"
     }
   }
 
   /// Checks the prepared-unique, committed-means-prepared and agreement invariants against the
   /// replicas' logs.
-  private mutating func check(_ state: State) {
-    let correct = state.replicas.filter { !faulty.contains($0.id) }
+  private mutating func checkInvariants(_ state: State) {
+    let correctReplicas = state.replicas.filter { !faultyReplicas.contains($0.id) }
     let cluster = state.replicas[0].cluster
     func digests(_ phase: Phase) -> [Digest] {
-      correct.filter { $0.phase(of: SequenceNumber(1)) >= phase }
+      correctReplicas.filter { $0.phase(of: SequenceNumber(1)) >= phase }
         .compactMap { $0.log[SequenceNumber(1)]?.prePrepare?.digest }
     }
-    let prepared = digests(.prepared)
-    if Set(prepared).count > 1 { problems.insert("prepared-unique") }
+    let preparedDigests = digests(.prepared)
+    if Set(preparedDigests).count > 1 { problems.insert("prepared-unique") }
     for digest in digests(.committed)
-    where prepared.count(where: { $0 == digest }) < cluster.weakQuorum {
+    where preparedDigests.count(where: { $0 == digest }) < cluster.weakQuorum {
       problems.insert("committed-means-prepared")
     }
-    if Set(correct.compactMap { $0.state.store["x"] }).count > 1 { problems.insert("agreement") }
+    if Set(correctReplicas.compactMap { $0.state.store["x"] }).count > 1 {
+      problems.insert("agreement")
+    }
   }
 }
 
@@ -136,7 +139,7 @@ extension Message {
 
   @Test func `three of four replicas execute a request in every delivery order`() {
     // R3 is silent, so every remaining vote is needed.
-    var explorer = DeliveryOrderExplorer(faulty: [r3])
+    var explorer = DeliveryOrderExplorer(faultyReplicas: [r3])
     var state = initialState
     let effects = state.replicas[0].step(
       .receive(.request(request(alice, "a")), link: .client(alice)))
@@ -151,7 +154,7 @@ extension Message {
   }
 
   @Test func `a backup executes the request in every order of its incoming messages`() {
-    var explorer = DeliveryOrderExplorer(faulty: [r0, r1, r2])
+    var explorer = DeliveryOrderExplorer(faultyReplicas: [r0, r1, r2])
     var state = initialState
     let batch = Batch([request(alice, "a")])
     let (view, n) = (View(0), SequenceNumber(1))
@@ -180,7 +183,7 @@ extension Message {
   }
 
   @Test func `an equivocating primary cannot break agreement in any delivery order`() {
-    var explorer = DeliveryOrderExplorer(faulty: [r0])
+    var explorer = DeliveryOrderExplorer(faultyReplicas: [r0])
     var state = initialState
     for (batch, backups) in [
       (Batch([request(alice, "a")]), [r1, r2]), (Batch([request(bob, "b")]), [r3]),

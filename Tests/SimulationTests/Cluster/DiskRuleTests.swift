@@ -18,8 +18,8 @@ import Testing
     return testCluster
   }
 
-  private func drop(_ testCluster: inout TestCluster, where unwanted: (Envelope) -> Bool) throws {
-    for message in testCluster.world.inFlight where unwanted(message) {
+  private func drop(_ testCluster: inout TestCluster, where shouldDrop: (Envelope) -> Bool) throws {
+    for message in testCluster.world.inFlight where shouldDrop(message) {
       try testCluster.perform(.drop(.number(message.id)))
     }
   }
@@ -40,7 +40,7 @@ import Testing
     var testCluster = TestCluster(rulesOff: rules)
     for text in ["a", "b", "c"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .executed(3))
-    for backup in [r1, r2, r3] { try testCluster.fire(backup) }
+    for backup in [r1, r2, r3] { try testCluster.forceTimeout(at: backup) }
     try testCluster.run(until: .view(View(1), .allCorrect))
     for text in ["d", "e"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .and(.executed(5), .stable(SequenceNumber(4), .replica(r2))))
@@ -54,19 +54,21 @@ import Testing
   func `a restart that loses a NEW-VIEW, checkpoint or executed request is still safe`(rule: Rule)
     throws
   {
-    var withoutRule = try clusterAfterRestart(without: [rule])
-    #expect(withoutRule.storageRulesBroken(by: r2) == [rule])
-    #expect(withoutRule.replica(r2).isActive == (rule != .durableNewView))
-    #expect(withoutRule.replica(r2).lastExecuted.number == (rule == .durableExecuted ? 4 : 5))
-    try withoutRule.request(alice, "f")
-    try withoutRule.run(until: .executed(6, by: r2))
-    #expect(withoutRule.replica(r2).state == withoutRule.replica(r0).state)
-    #expect(withoutRule.world.violations.isEmpty)
+    var clusterWithoutRule = try clusterAfterRestart(without: [rule])
+    #expect(clusterWithoutRule.storageRulesBroken(by: r2) == [rule])
+    #expect(clusterWithoutRule.replica(r2).isActive == (rule != .durableNewView))
+    #expect(
+      clusterWithoutRule.replica(r2).lastExecuted.number == (rule == .durableExecuted ? 4 : 5))
+    try clusterWithoutRule.request(alice, "f")
+    try clusterWithoutRule.run(until: .executed(6, by: r2))
+    #expect(clusterWithoutRule.replica(r2).state == clusterWithoutRule.replica(r0).state)
+    #expect(clusterWithoutRule.world.violations.isEmpty)
 
-    let withRule = try clusterAfterRestart(without: [])
-    #expect(withRule.storageRulesBroken(by: r2) == [])
-    #expect(withRule.replica(r2).isActive && withRule.replica(r2).lastExecuted.number == 5)
-    #expect(withRule.world.violations.isEmpty)
+    let clusterWithRule = try clusterAfterRestart(without: [])
+    #expect(clusterWithRule.storageRulesBroken(by: r2) == [])
+    #expect(
+      clusterWithRule.replica(r2).isActive && clusterWithRule.replica(r2).lastExecuted.number == 5)
+    #expect(clusterWithRule.world.violations.isEmpty)
   }
 
   // MARK: Forgetting an accepted PRE-PREPARE
@@ -75,7 +77,8 @@ import Testing
   ///
   /// R0 proposes A to R1 and R2, and R1 executes A. After R2 restarts, R0 proposes B to R2 and R3
   /// and sends R3 a COMMIT for B.
-  private func runForgottenVote(without rules: RuleSet, amnesia: Bool = false) throws -> TestCluster
+  private func runForgottenVote(without rules: RuleSet, losingDisk: Bool = false) throws
+    -> TestCluster
   {
     var testCluster = try clusterWithByzantinePrimary(without: rules)
     for backup in [r1, r2] {
@@ -89,14 +92,14 @@ import Testing
     try testCluster.forge(r0, r1, .commit(v0, n1, digestName(alice)))
     try drop(&testCluster) { $0.from == .replica(r1) && $0.to == .replica(r2) }
     try testCluster.run(130)
-    #expect(testCluster.executed(by: r1) == ["1:alice/1"])
-    #expect(testCluster.executed(by: r2) == [])
+    #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r2) == [])
 
     // Isolate R1, so that no other replica learns that it executed request A.
     try testCluster.isolate(r1)
     try testCluster.perform(.heal(LinkPattern(from: .replica(r2), to: .replica(r3))))
     try testCluster.perform(.crash(r2))
-    try testCluster.perform(amnesia ? .restartEmpty(r2) : .restart(r2))
+    try testCluster.perform(losingDisk ? .restartEmpty(r2) : .restart(r2))
     for backup in [r2, r3] {
       try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(bob)))
     }
@@ -107,29 +110,30 @@ import Testing
   }
 
   @Test func `a replica that does not persist its vote votes twice and breaks agreement`() throws {
-    let withoutRule = try runForgottenVote(without: [.durablePrePrepared, .durablePrepared])
-    #expect(withoutRule.executed(by: r1) == ["1:alice/1"])
-    #expect(withoutRule.executed(by: r3) == ["1:bob/1"])
-    let violated = withoutRule.world.violations.map(\.invariant)
-    #expect(violated.contains(.agreement))
-    #expect(violated.contains(.restartConsistent))
-    #expect(withoutRule.storageRulesBroken(by: r2) == [.durablePrePrepared, .durablePrepared])
+    let clusterWithoutRule = try runForgottenVote(without: [.durablePrePrepared, .durablePrepared])
+    #expect(clusterWithoutRule.executedBatches(at: r1) == ["1:alice/1"])
+    #expect(clusterWithoutRule.executedBatches(at: r3) == ["1:bob/1"])
+    let violatedInvariants = clusterWithoutRule.world.violations.map(\.invariant)
+    #expect(violatedInvariants.contains(.agreement))
+    #expect(violatedInvariants.contains(.restartConsistent))
+    #expect(
+      clusterWithoutRule.storageRulesBroken(by: r2) == [.durablePrePrepared, .durablePrepared])
 
-    let withRule = try runForgottenVote(without: [])
-    #expect(withRule.executed(by: r1) == ["1:alice/1"])
-    #expect(withRule.executed(by: r3) == [])
-    #expect(withRule.discardCount(.onePrePrepare, by: r2) == 1)
-    #expect(withRule.storageRulesBroken(by: r2) == [])
-    #expect(withRule.world.violations.isEmpty)
+    let clusterWithRule = try runForgottenVote(without: [])
+    #expect(clusterWithRule.executedBatches(at: r1) == ["1:alice/1"])
+    #expect(clusterWithRule.executedBatches(at: r3) == [])
+    #expect(clusterWithRule.discardCount(.onePrePrepare, by: r2) == 1)
+    #expect(clusterWithRule.storageRulesBroken(by: r2) == [])
+    #expect(clusterWithRule.world.violations.isEmpty)
   }
 
   @Test func `a lost disk plus a Byzantine primary exceeds f faults and breaks agreement`()
     throws
   {
-    let testCluster = try runForgottenVote(without: [], amnesia: true)
+    let testCluster = try runForgottenVote(without: [], losingDisk: true)
     #expect(testCluster.world.faultCount == 2 && testCluster.world.isFaulty(r2))
-    #expect(testCluster.executed(by: r1) == ["1:alice/1"])
-    #expect(testCluster.executed(by: r3) == ["1:bob/1"])
+    #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r3) == ["1:bob/1"])
     #expect(testCluster.world.violations.map(\.invariant).contains(.agreement))
     #expect(!testCluster.world.violations.map(\.invariant).contains(.restartConsistent))
     #expect(testCluster.storageRulesBroken(by: r2) == [.durablePrePrepared, .durablePrepared])
@@ -167,9 +171,9 @@ import Testing
     try testCluster.perform(.cut(LinkPattern(from: .replica(r1), to: .replica(r3))))
     try testCluster.run(70)
     // R2's PREPARE is on its way to R3; R1 and R2 ask for view 1.
-    try testCluster.fire(r1)
-    try testCluster.fire(r2)
-    #expect(testCluster.proofs(of: r2, for: 1) == [])
+    try testCluster.forceTimeout(at: r1)
+    try testCluster.forceTimeout(at: r2)
+    #expect(testCluster.preparedProofs(of: r2, for: 1) == [])
     try drop(&testCluster) { $0.message.kind == .viewChange && $0.to == .replica(r3) }
     try testCluster.run(70)
     try testCluster.perform(.crash(r2))
@@ -189,21 +193,22 @@ import Testing
   @Test func `a replica that does not persist its view votes in the old one and breaks agreement`()
     throws
   {
-    let withoutRule = try runForgottenView(without: [.durableView])
-    #expect(withoutRule.storageRulesBroken(by: r2) == [.durableView])
-    #expect(withoutRule.phase(r2) == "prepared alice/1")
-    #expect(withoutRule.executed(by: r3) == ["1:alice/1"])
-    #expect(withoutRule.reproposals(inView: 1) == [[]])
-    #expect(withoutRule.executed(by: r1).first == "1:bob/1")
-    let violated = withoutRule.world.violations.map(\.invariant)
-    #expect(violated.contains(.agreement) && violated.contains(.restartConsistent))
+    let clusterWithoutRule = try runForgottenView(without: [.durableView])
+    #expect(clusterWithoutRule.storageRulesBroken(by: r2) == [.durableView])
+    #expect(clusterWithoutRule.phase(r2) == "prepared alice/1")
+    #expect(clusterWithoutRule.executedBatches(at: r3) == ["1:alice/1"])
+    #expect(clusterWithoutRule.reproposals(inView: 1) == [[]])
+    #expect(clusterWithoutRule.executedBatches(at: r1).first == "1:bob/1")
+    let violatedInvariants = clusterWithoutRule.world.violations.map(\.invariant)
+    #expect(
+      violatedInvariants.contains(.agreement) && violatedInvariants.contains(.restartConsistent))
 
-    let withRule = try runForgottenView(without: [])
-    #expect(withRule.storageRulesBroken(by: r2) == [])
-    #expect(withRule.phase(r2) == "pre-prepared alice/1")
-    #expect(withRule.executed(by: r3) == [])
-    #expect(withRule.executed(by: r1).first == "1:bob/1")
-    #expect(withRule.world.violations.isEmpty)
+    let clusterWithRule = try runForgottenView(without: [])
+    #expect(clusterWithRule.storageRulesBroken(by: r2) == [])
+    #expect(clusterWithRule.phase(r2) == "pre-prepared alice/1")
+    #expect(clusterWithRule.executedBatches(at: r3) == [])
+    #expect(clusterWithRule.executedBatches(at: r1).first == "1:bob/1")
+    #expect(clusterWithRule.world.violations.isEmpty)
   }
 
   // MARK: Forgetting a prepared certificate
@@ -222,14 +227,14 @@ import Testing
     try testCluster.forge(r0, r3, .commit(v0, n1, digestName(alice)))
     try drop(&testCluster) { $0.from == .replica(r3) && $0.to == .replica(r2) }
     try testCluster.run(70)
-    #expect(testCluster.executed(by: r3) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r3) == ["1:alice/1"])
     try testCluster.isolate(r3)
     try testCluster.perform(.crash(r2))
     try testCluster.perform(.restart(r2))
     try testCluster.perform(
       .heal(LinkPattern(from: .replica(r2), to: .replica(r1), bothWays: true)))
-    try testCluster.fire(r1)
-    try testCluster.fire(r2)
+    try testCluster.forceTimeout(at: r1)
+    try testCluster.forceTimeout(at: r2)
     try testCluster.run(70)
     try enterViewOne(&testCluster)
     return testCluster
@@ -238,18 +243,19 @@ import Testing
   @Test func `a prepared certificate lost in a restart breaks agreement in the next view`()
     throws
   {
-    let withoutRule = try runForgottenCertificate(without: [.durablePrepared])
-    #expect(withoutRule.storageRulesBroken(by: r2) == [.durablePrepared])
-    #expect(withoutRule.reproposals(inView: 1) == [[]])
-    #expect(withoutRule.executed(by: r1).first == "1:bob/1")
-    let violated = withoutRule.world.violations.map(\.invariant)
-    #expect(violated.contains(.agreement) && violated.contains(.restartConsistent))
+    let clusterWithoutRule = try runForgottenCertificate(without: [.durablePrepared])
+    #expect(clusterWithoutRule.storageRulesBroken(by: r2) == [.durablePrepared])
+    #expect(clusterWithoutRule.reproposals(inView: 1) == [[]])
+    #expect(clusterWithoutRule.executedBatches(at: r1).first == "1:bob/1")
+    let violatedInvariants = clusterWithoutRule.world.violations.map(\.invariant)
+    #expect(
+      violatedInvariants.contains(.agreement) && violatedInvariants.contains(.restartConsistent))
 
-    let withRule = try runForgottenCertificate(without: [])
-    #expect(withRule.storageRulesBroken(by: r2) == [])
-    #expect(withRule.reproposals(inView: 1) == [["1:alice/1 v0 R2"]])
-    #expect(withRule.executed(by: r1).first == "1:alice/1")
-    #expect(withRule.world.violations.isEmpty)
+    let clusterWithRule = try runForgottenCertificate(without: [])
+    #expect(clusterWithRule.storageRulesBroken(by: r2) == [])
+    #expect(clusterWithRule.reproposals(inView: 1) == [["1:alice/1 v0 R2"]])
+    #expect(clusterWithRule.executedBatches(at: r1).first == "1:alice/1")
+    #expect(clusterWithRule.world.violations.isEmpty)
   }
 }
 

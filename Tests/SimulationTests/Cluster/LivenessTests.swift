@@ -18,7 +18,7 @@ import Testing
     try testCluster.run(5_000)
 
     #expect(testCluster.discardCount(.requestFresh, by: r3) == 1)
-    #expect(testCluster.replica(r3).waiting.isEmpty)
+    #expect(testCluster.replica(r3).waitingRequests.isEmpty)
     #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
   }
 
@@ -29,14 +29,14 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.perform(.fire(.client(alice), .retry))
     try testCluster.run(100)
-    #expect(testCluster.replica(r3).waiting.map(\.request.description) == ["alice/1"])
+    #expect(testCluster.replica(r3).waitingRequests.map(\.request.description) == ["alice/1"])
     try testCluster.run(until: .accepted(alice))
     try testCluster.request(bob, "b")
     try testCluster.run(until: .stable(SequenceNumber(2), .replica(r0)))
     try testCluster.heal()
     try testCluster.run(until: .executed(2, by: r3))
 
-    #expect(testCluster.replica(r3).waiting.isEmpty)
+    #expect(testCluster.replica(r3).waitingRequests.isEmpty)
     #expect(testCluster.replica(r3).viewChangeTimer == nil)
     try testCluster.run(until: .idle, within: 30)
     #expect(testCluster.replica(r3).isActive && testCluster.replica(r3).view == v0)
@@ -50,8 +50,8 @@ import Testing
     try testCluster.run(1_500)
     // R3's VIEW-CHANGE for view 1 is lost, and R3 goes on to view 2 alone.
     try testCluster.cut(from: r3)
-    try testCluster.fire(r3)
-    try testCluster.fire(r3)
+    try testCluster.forceTimeout(at: r3)
+    try testCluster.forceTimeout(at: r3)
     #expect(testCluster.replica(r3).view == View(2))
     try testCluster.run(until: .changing(View(1), .replica(r1)))
     try testCluster.run(until: .changing(View(1), .replica(r2)))
@@ -80,8 +80,8 @@ import Testing
     throws
   {
     var testCluster = TestCluster()
-    try testCluster.fire(r1)
-    try testCluster.fire(r2)
+    try testCluster.forceTimeout(at: r1)
+    try testCluster.forceTimeout(at: r2)
     try testCluster.run(until: .idle)
 
     for replica in [r0, r1, r2, r3] {
@@ -95,17 +95,17 @@ import Testing
     throws
   {
     var testCluster = TestCluster()
-    let base = testCluster.world.settings.viewChangeTimeout
+    let baseTimeout = testCluster.world.settings.viewChangeTimeout
     for _ in 1...3 {
-      try testCluster.fire(r1)
-      try testCluster.fire(r2)
+      try testCluster.forceTimeout(at: r1)
+      try testCluster.forceTimeout(at: r2)
       try testCluster.run(until: .idle)
     }
     #expect(testCluster.replica(r1).view == View(3))
-    #expect(testCluster.replica(r1).timeout == base.doubled(2))
+    #expect(testCluster.replica(r1).timeout == baseTimeout.doubled(2))
     try testCluster.request(alice, "a")
     try testCluster.run(until: .executed(1))
-    #expect(testCluster.replica(r1).timeout == base)
+    #expect(testCluster.replica(r1).timeout == baseTimeout)
   }
 
   @Test func `all requests execute after a period of 30 percent message loss`() throws {
@@ -125,7 +125,7 @@ import Testing
     try testCluster.run(until: .phase(.prepared, n1, nil, .anyCorrect))
     for replica in [r0, r1, r2, r3] { try testCluster.cut(from: replica) }
     try testCluster.run(400)
-    #expect(testCluster.executed(by: r0).isEmpty)
+    #expect(testCluster.executedBatches(at: r0).isEmpty)
     try testCluster.heal()
     try testCluster.run(until: .executed(1))
     #expect(testCluster.world.replicas.allSatisfy { $0.view == v0 })
@@ -144,9 +144,10 @@ import Testing
     }
     try testCluster.run(until: .executed(1, by: r2))
     try testCluster.perform(.silence(r3))
-    try testCluster.fire(r1)
+    try testCluster.forceTimeout(at: r1)
     try testCluster.run(1_000)
-    #expect(testCluster.executed(by: r0).isEmpty && testCluster.executed(by: r1).isEmpty)
+    #expect(
+      testCluster.executedBatches(at: r0).isEmpty && testCluster.executedBatches(at: r1).isEmpty)
 
     // R1 is alone in view 1 and R3 is silent, so only R2 can forward their earlier COMMITs to R0.
     try testCluster.run(until: .accepted(alice), within: 120)
@@ -170,10 +171,10 @@ import Testing
     try testCluster.run(until: .executed(1, by: r2))
     // R3 misses view 1 and asks for view 2. R0 helps to start view 1 and then stays silent.
     try testCluster.isolate(r3)
-    try testCluster.fire(r3)
-    try testCluster.fire(r3)
-    try testCluster.fire(r1)
-    try testCluster.fire(r2)
+    try testCluster.forceTimeout(at: r3)
+    try testCluster.forceTimeout(at: r3)
+    try testCluster.forceTimeout(at: r1)
+    try testCluster.forceTimeout(at: r2)
     try testCluster.run(until: .view(View(1), .replica(r1)))
     try testCluster.perform(.silence(r0))
     try testCluster.run(until: .view(View(1), .replica(r2)))

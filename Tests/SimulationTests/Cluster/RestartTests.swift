@@ -13,14 +13,16 @@ import Testing
     try testCluster.run(until: .accepted(alice, 3))
     try testCluster.request(bob, "d")
     try testCluster.run(until: .phase(.prepared, SequenceNumber(4), nil, .replica(r2)))
-    let before = testCluster.world.replicas
+    let replicasBeforeCrash = testCluster.world.replicas
     for replica in [r0, r1, r2, r3] { try testCluster.perform(.crash(replica)) }
     try testCluster.run(200)
     for replica in [r0, r1, r2, r3] { try testCluster.perform(.restart(replica)) }
 
-    for (original, restored) in zip(before, testCluster.world.replicas) {
+    for (original, restored) in zip(replicasBeforeCrash, testCluster.world.replicas) {
       #expect(original.state == restored.state && original.lastExecuted == restored.lastExecuted)
-      #expect(original.low == restored.low && original.stable == restored.stable)
+      #expect(
+        original.lowWatermark == restored.lowWatermark
+          && original.stableProof == restored.stableProof)
       #expect(original.view == restored.view && original.isActive == restored.isActive)
       #expect(original.ownCheckpoints == restored.ownCheckpoints)
       for slot in original.log.slots {
@@ -51,13 +53,13 @@ import Testing
   {
     var testCluster = TestCluster()
     try testCluster.isolate(r3)
-    try testCluster.fire(r3)
+    try testCluster.forceTimeout(at: r3)
     try testCluster.perform(.crash(r3))
     try testCluster.perform(.restart(r3))
     #expect(testCluster.replica(r3).view == View(1) && !testCluster.replica(r3).isActive)
-    #expect(testCluster.sent(.viewChange, by: r3) == 6)
+    #expect(testCluster.sentCount(of: .viewChange, by: r3) == 6)
     try testCluster.heal()
-    try testCluster.fire(r2)
+    try testCluster.forceTimeout(at: r2)
     try testCluster.run(until: .view(View(1), .allCorrect))
     #expect(testCluster.world.violations.isEmpty)
   }
@@ -66,7 +68,7 @@ import Testing
     var testCluster = TestCluster()
     for text in ["a", "b"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .executed(2))
-    for backup in [r1, r2, r3] { try testCluster.fire(backup) }
+    for backup in [r1, r2, r3] { try testCluster.forceTimeout(at: backup) }
     try testCluster.run(until: .view(View(1), .allCorrect))
     try testCluster.request(bob, "c")
     try testCluster.run(until: .executed(3))
@@ -84,14 +86,14 @@ import Testing
       checkedCount += 1
       switch message {
       case .prePrepare(let prePrepare, let batch):
-        #expect(disk[prePrepare.sequence]?.accepted == prePrepare)
+        #expect(disk[prePrepare.sequence]?.acceptedPrePrepare == prePrepare)
         #expect(batch.map { disk[prePrepare.sequence]?.batches.contains($0) == true } ?? true)
       case .prepare(let prepare):
-        #expect(disk[prepare.sequence]?.accepted?.digest == prepare.digest)
-        #expect(disk[prepare.sequence]?.accepted?.view == prepare.view)
+        #expect(disk[prepare.sequence]?.acceptedPrePrepare?.digest == prepare.digest)
+        #expect(disk[prepare.sequence]?.acceptedPrePrepare?.view == prepare.view)
       case .commit(let commit):
-        #expect(disk[commit.sequence]?.prepared?.digest == commit.digest)
-        #expect(disk[commit.sequence]?.prepared?.view == commit.view)
+        #expect(disk[commit.sequence]?.preparedProof?.digest == commit.digest)
+        #expect(disk[commit.sequence]?.preparedProof?.view == commit.view)
       case .viewChange(let viewChange): #expect(disk.viewChange == viewChange && !disk.isActive)
       case .newView(let newView): #expect(disk.newView == newView && disk.isActive)
       case .checkpoint(let checkpoint):
@@ -101,7 +103,7 @@ import Testing
           ($0.snapshot.replies[reply.client]?.timestamp ?? Timestamp(0)) >= reply.timestamp
         }
         let isInLog = disk.entries.contains {
-          $0.committed?.batch.requests.contains {
+          $0.committedBatch?.batch.requests.contains {
             $0.client == reply.client && $0.timestamp == reply.timestamp
           } ?? false
         }
@@ -114,7 +116,9 @@ import Testing
       #expect(disks[replica.index] == testCluster.world.disk(of: replica))
       // A stable checkpoint discards older entries from the disk as well as from the log.
       #expect(
-        disks[replica.index].entries.allSatisfy { $0.sequence > testCluster.replica(replica).low })
+        disks[replica.index].entries.allSatisfy {
+          $0.sequence > testCluster.replica(replica).lowWatermark
+        })
     }
   }
 
@@ -161,12 +165,12 @@ import Testing
 
   @Test(arguments: 0..<4)
   func `a replica never contradicts its earlier messages after a random restart`(part: Int) {
-    var restarts = 0
+    var restartCount = 0
     var repeatedVoteCount = 0
     for seed in Seeds.part(part, of: 4, outOf: 200) {
       var randomRun = RandomRestartRun(seed: seed)
       randomRun.run(rounds: 160)
-      restarts += randomRun.restarts
+      restartCount += randomRun.restartCount
       repeatedVoteCount += randomRun.repeatedVoteCount
       if let problem = randomRun.problem { fail(problem, seed) }
       if !randomRun.world.violations.isEmpty {
@@ -174,7 +178,7 @@ import Testing
       }
     }
     guard Seeds.fromEnvironment == nil else { return }
-    #expect(restarts > 200 && repeatedVoteCount > 2_000)
+    #expect(restartCount > 200 && repeatedVoteCount > 2_000)
   }
 }
 
@@ -190,22 +194,22 @@ private struct RandomRestartRun {
   }
 
   private(set) var world: World
-  private(set) var restarts = 0
+  private(set) var restartCount = 0
   /// The number of times that a restarted replica repeated an earlier vote.
   private(set) var repeatedVoteCount = 0
   private(set) var problem: String?
   private var randomSource: RandomSource
   private var votedDigests: [VoteKey: Digest] = [:]
   private var highestViews: [ReplicaID: View] = [:]
-  private var restarted: Set<ReplicaID> = []
+  private var restartedReplicas: Set<ReplicaID> = []
 
   init(seed: UInt64) {
     randomSource = RandomSource(seed &+ 77)
-    let interval = randomSource.element(of: [1, 2, 3])
+    let checkpointInterval = randomSource.element(of: [1, 2, 3])
     world = World(
       Configuration(
         settings: Settings(
-          checkpointInterval: interval, logSize: 2 * interval, assignAhead: 2,
+          checkpointInterval: checkpointInterval, logSize: 2 * checkpointInterval, assignAhead: 2,
           batchSize: randomSource.element(of: [1, 2])),
         seed: seed, clientCount: 3, leastLatency: .milliseconds(1), scheme: .ideal))
   }
@@ -214,7 +218,7 @@ private struct RandomRestartRun {
     for _ in 0..<rounds where problem == nil {
       attempt(.run(.milliseconds(randomSource.number(0...60))))
       let replica = randomSource.element(of: world.cluster.replicas)
-      switch randomSource.below(20) {
+      switch randomSource.integerBelow(20) {
       case 0..<6:
         let client = randomSource.element(of: world.clients).id
         if world.clients[client.index].queue.isEmpty {
@@ -233,15 +237,17 @@ private struct RandomRestartRun {
   }
 
   private mutating func attempt(_ command: Command) {
-    let before = world.replicas
+    let replicasBefore = world.replicas
     guard let traceEvents = try? world.perform(command) else { return }
     if case .restart(let replica) = command {
-      restarts += 1
-      restarted.insert(replica)
-      let (old, new) = (before[replica.index], world.replicas[replica.index])
-      if old.view != new.view || old.lastExecuted != new.lastExecuted || old.state != new.state
-        || old.low != new.low || old.ownCheckpoints != new.ownCheckpoints
-        || old.isActive != new.isActive
+      restartCount += 1
+      restartedReplicas.insert(replica)
+      let (original, restored) = (replicasBefore[replica.index], world.replicas[replica.index])
+      if original.view != restored.view || original.lastExecuted != restored.lastExecuted
+        || original.state != restored.state
+        || original.lowWatermark != restored.lowWatermark
+        || original.ownCheckpoints != restored.ownCheckpoints
+        || original.isActive != restored.isActive
       {
         problem = "\(replica) restarts as another: \(world)"
       }
@@ -285,7 +291,7 @@ private struct RandomRestartRun {
     recordView(of: sender, as: view)
     let key = VoteKey(kind: message.kind, replica: sender, view: view, sequence: n)
     if let earlierDigest = votedDigests[key] {
-      if restarted.contains(sender) { repeatedVoteCount += 1 }
+      if restartedReplicas.contains(sender) { repeatedVoteCount += 1 }
       if earlierDigest != digest { problem = "\(sender) says two things: \(key)" }
     }
     votedDigests[key] = digest

@@ -21,14 +21,15 @@ import Testing
     try testCluster.run(1_000)
     #expect(testCluster.replicas(thatTriggered: .stateTransfer) == [r2])
     #expect(testCluster.replica(r2).state == testCluster.replica(r0).state)
-    #expect(testCluster.replica(r2).low == SequenceNumber(2))
+    #expect(testCluster.replica(r2).lowWatermark == SequenceNumber(2))
     try testCluster.request(alice, "c")
     try testCluster.run(until: .executed(3, by: r2))
     #expect(testCluster.replica(r2).state.store["x"] == "abc")
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a corrupted replica fetches a newer checkpoint if the others discarded the older one`()
+  @Test
+  func `a corrupted replica fetches a newer checkpoint if the others discarded the older one`()
     throws
   {
     var testCluster = TestCluster()
@@ -53,7 +54,7 @@ import Testing
       #expect(testCluster.replica(r2).transfer?.sequence == SequenceNumber(2))
     }
     // All other replicas have discarded checkpoint 2.
-    #expect([r0, r1, r3].allSatisfy { testCluster.replica($0).low == SequenceNumber(4) })
+    #expect([r0, r1, r3].allSatisfy { testCluster.replica($0).lowWatermark == SequenceNumber(4) })
     try testCluster.heal()
     try testCluster.run(10_000)
     #expect(testCluster.replica(r2).state == testCluster.replica(r0).state)
@@ -96,20 +97,20 @@ import Testing
     throws
   {
     var testCluster = try clusterWithLaggingR3()
-    let (byzantine, n) = try runUntilTransferStarts(&testCluster)
-    try testCluster.perform(.silence(byzantine))
-    try testCluster.forge(byzantine, r3, .dataState(n))
+    let (byzantineReplica, n) = try runUntilTransferStarts(&testCluster)
+    try testCluster.perform(.silence(byzantineReplica))
+    try testCluster.forge(byzantineReplica, r3, .dataState(n))
     try testCluster.run(100)
     #expect(testCluster.discardCount(.dataDigest, by: r3) == 1)
     #expect(testCluster.replica(r3).lastExecuted == .zero)
 
     try testCluster.run(until: .executed(n.number, by: r3))
-    let honest = try #require([r0, r1, r2].first { $0 != byzantine })
-    #expect(testCluster.replica(r3).state == testCluster.replica(honest).state)
+    let honestReplica = try #require([r0, r1, r2].first { $0 != byzantineReplica })
+    #expect(testCluster.replica(r3).state == testCluster.replica(honestReplica).state)
     #expect(testCluster.stateTransferSources(of: r3).count >= 2)
     #expect(
-      testCluster.stateTransferSources(of: r3)[0] == byzantine
-        && testCluster.stateTransferSources(of: r3)[1] != byzantine)
+      testCluster.stateTransferSources(of: r3)[0] == byzantineReplica
+        && testCluster.stateTransferSources(of: r3)[1] != byzantineReplica)
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -139,8 +140,8 @@ import Testing
     for text in ["i", "j", "k", "l", "m", "n"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .accepted(alice, 14))
     try testCluster.run(until: .executed(12, by: r3))
-    let requested = testCluster.checkpointsRequested(by: r3)
-    #expect(requested.first == n && (requested.last ?? .zero) > n)
+    let requestedCheckpoints = testCluster.checkpointsRequested(by: r3)
+    #expect(requestedCheckpoints.first == n && (requestedCheckpoints.last ?? .zero) > n)
     #expect(testCluster.replica(r3).state.store["x"]?.hasPrefix("abcdefghijkl") == true)
     // The old FETCH finally arrives, after its checkpoint has been discarded.
     try testCluster.perform(.release(.number(heldFetch.id)))

@@ -11,46 +11,46 @@ import Testing
     try testCluster.request(alice, "a")
     // The client broadcasts its request after one second.
     try testCluster.run(1_200)
-    #expect(testCluster.timers.count == cluster.replicaCount - 1)
+    #expect(testCluster.viewChangeTimers.count == cluster.replicaCount - 1)
     return testCluster
   }
 
   @Test(arguments: [4, 7])
   func `synchronised view-change timers all fire at the latest of their deadlines`(
-    replicas: Int
+    replicaCount: Int
   ) throws {
-    let cluster = try #require(Cluster(replicaCount: replicas))
+    let cluster = try #require(Cluster(replicaCount: replicaCount))
     var testCluster = try clusterWithRunningTimers(cluster)
-    let before = testCluster.timers
-    #expect(Set(before.map(\.due)).count > 1)
+    let timersBefore = testCluster.viewChangeTimers
+    #expect(Set(timersBefore.map(\.due)).count > 1)
     try testCluster.perform(.spreadTimers(by: .seconds(0)))
-    let latestDeadline = try #require(before.map(\.due).max())
-    #expect(testCluster.timers.map(\.due) == before.map { _ in latestDeadline })
+    let latestDeadline = try #require(timersBefore.map(\.due).max())
+    #expect(testCluster.viewChangeTimers.map(\.due) == timersBefore.map { _ in latestDeadline })
     #expect(testCluster.world.areTimersSpread(by: .seconds(0)))
 
     try testCluster.run(until: .accepted(alice))
     try testCluster.run(1_000)
-    let fired = testCluster.firedTimers.prefix(cluster.replicaCount - 1)
-    #expect(fired.map(\.time) == fired.map { _ in latestDeadline })
-    #expect(fired.map(\.replica) == cluster.replicas.dropFirst().map { $0 })
+    let firedTimers = testCluster.firedTimers.prefix(cluster.replicaCount - 1)
+    #expect(firedTimers.map(\.time) == firedTimers.map { _ in latestDeadline })
+    #expect(firedTimers.map(\.replica) == cluster.replicas.dropFirst().map { $0 })
     try testCluster.expectViewOne(cluster)
   }
 
   @Test(arguments: [4, 7])
   func `with staggered timers, the first f + 1 timeouts make the other backups change view`(
-    replicas: Int
+    replicaCount: Int
   ) throws {
-    let cluster = try #require(Cluster(replicaCount: replicas))
+    let cluster = try #require(Cluster(replicaCount: replicaCount))
     var testCluster = try clusterWithRunningTimers(cluster)
-    let before = testCluster.timers
+    let timersBefore = testCluster.viewChangeTimers
     try testCluster.perform(.spreadTimers(by: .milliseconds(300)))
-    let after = testCluster.timers
-    for (earlier, later) in zip(after, after.dropFirst()) {
+    let timersAfter = testCluster.viewChangeTimers
+    for (earlier, later) in zip(timersAfter, timersAfter.dropFirst()) {
       #expect(later.due.microseconds - earlier.due.microseconds == 300_000)
     }
     // No deadline moves earlier, and at least one stays unchanged.
-    #expect(zip(before, after).allSatisfy { $0.due <= $1.due })
-    #expect(zip(before, after).contains { $0.due == $1.due })
+    #expect(zip(timersBefore, timersAfter).allSatisfy { $0.due <= $1.due })
+    #expect(zip(timersBefore, timersAfter).contains { $0.due == $1.due })
 
     try testCluster.run(until: .accepted(alice))
     try testCluster.run(1_000)
@@ -70,33 +70,35 @@ import Testing
   {
     var testCluster = try clusterWithRunningTimers()
     try testCluster.perform(.spreadTimers(by: .milliseconds(300)))
-    let (timers, eventCount) = (testCluster.timers, testCluster.traceEvents.count)
+    let (timers, eventCount) = (testCluster.viewChangeTimers, testCluster.traceEvents.count)
     try testCluster.perform(.spreadTimers(by: .milliseconds(300)))
-    #expect(testCluster.timers == timers)
+    #expect(testCluster.viewChangeTimers == timers)
     #expect(
       testCluster.traceEvents.dropFirst(eventCount).map(\.kind) == [
         .command(.spreadTimers(by: .milliseconds(300))),
         .fault(.spreadTimers(by: .milliseconds(300))),
       ])
     try testCluster.perform(.spreadTimers(by: .seconds(0)))
-    #expect(Set(testCluster.timers.map(\.due)) == [timers[2].due])
+    #expect(Set(testCluster.viewChangeTimers.map(\.due)) == [timers[2].due])
     let timerEvents = testCluster.traceEvents.suffix(2).map(\.kind)
     #expect(
       timerEvents == [r1, r2].map { .timerSet(.replica($0), .viewChange, for: timers[2].due) })
   }
 
-  @Test func `staggering the timers gives both copies of a duplicated replica the same deadline`() throws {
+  @Test func `staggering the timers gives both copies of a duplicated replica the same deadline`()
+    throws
+  {
     var testCluster = try clusterWithRunningTimers()
     try testCluster.perform(.twin(r3, []))
     try testCluster.perform(.spreadTimers(by: .milliseconds(300)))
-    let timers = testCluster.timers
+    let timers = testCluster.viewChangeTimers
     #expect(timers.map(\.owner) == [r1, r2, r3, r3].map { .replica($0) })
     #expect(timers.map(\.isTwin) == [false, false, false, true])
     #expect(timers[2].due == timers[3].due)
-    let last = testCluster.traceEvents.last?.kind
-    if case .ofTwin(.timerSet(.replica(r3), .viewChange, _)) = last {
+    let lastEvent = testCluster.traceEvents.last?.kind
+    if case .ofTwin(.timerSet(.replica(r3), .viewChange, _)) = lastEvent {
     } else {
-      Issue.record("nothing about the second copy: \(String(describing: last))")
+      Issue.record("nothing about the second copy: \(String(describing: lastEvent))")
     }
   }
 
@@ -108,10 +110,10 @@ import Testing
     try testCluster.perform(.misbehaveClient(alice, .onlyTo(r2)))
     try testCluster.request(alice, "a")
     try testCluster.run(30)
-    while testCluster.timers.isEmpty { try testCluster.perform(.step) }
+    while testCluster.viewChangeTimers.isEmpty { try testCluster.perform(.step) }
     #expect(
       testCluster.rejection(of: .spreadTimers(by: .seconds(1)))?.reason
-        == "only \(testCluster.timers[0].owner)'s view-change timer is running")
+        == "only \(testCluster.viewChangeTimers[0].owner)'s view-change timer is running")
     var waitingCluster = try clusterWithRunningTimers()
     #expect(waitingCluster.rejection(of: .spreadTimers(by: .seconds(3_601))) != nil)
     try waitingCluster.perform(.crash(r1))
@@ -121,27 +123,29 @@ import Testing
         == "only R3's view-change timer is running")
   }
 
-  @Test func `synchronising the timers is deterministic, and rewinding the history undoes it`() throws {
-    var first = try clusterWithRunningTimers()
-    let step = first.history.step
-    let before = first.world
-    try first.perform(.spreadTimers(by: .seconds(0)))
-    try first.run(until: .accepted(alice))
-    var second = try clusterWithRunningTimers()
-    try second.perform(.spreadTimers(by: .seconds(0)))
-    try second.run(until: .accepted(alice))
-    #expect(first.world == second.world)
-    var history = first.history
+  @Test func `synchronising the timers is deterministic, and rewinding the history undoes it`()
+    throws
+  {
+    var firstCluster = try clusterWithRunningTimers()
+    let step = firstCluster.history.step
+    let worldBefore = firstCluster.world
+    try firstCluster.perform(.spreadTimers(by: .seconds(0)))
+    try firstCluster.run(until: .accepted(alice))
+    var secondCluster = try clusterWithRunningTimers()
+    try secondCluster.perform(.spreadTimers(by: .seconds(0)))
+    try secondCluster.run(until: .accepted(alice))
+    #expect(firstCluster.world == secondCluster.world)
+    var history = firstCluster.history
     history.seek(step)
-    #expect(history.world == before)
-    history.seek(first.history.step)
-    #expect(history.world == first.world)
+    #expect(history.world == worldBefore)
+    history.seek(firstCluster.history.step)
+    #expect(history.world == firstCluster.world)
   }
 }
 
 extension TestCluster {
   /// The running view-change timers, sorted by replica.
-  fileprivate var timers: [PendingTimer] {
+  fileprivate var viewChangeTimers: [PendingTimer] {
     world.pendingTimers.filter { $0.name == .viewChange }.sorted {
       ("\($0.owner)", $0.isTwin ? 1 : 0) < ("\($1.owner)", $1.isTwin ? 1 : 0)
     }
@@ -170,7 +174,9 @@ extension TestCluster {
   /// Checks that every backup has entered view 1 and executed alice's request.
   fileprivate func expectViewOne(_ cluster: Cluster) throws {
     #expect(replicas(thatEnteredView: 1).count == cluster.replicaCount - 1)
-    for replica in cluster.replicas.dropFirst() { #expect(executed(by: replica) == ["1:alice/1"]) }
+    for replica in cluster.replicas.dropFirst() {
+      #expect(executedBatches(at: replica) == ["1:alice/1"])
+    }
     #expect(world.violations.isEmpty)
   }
 }

@@ -10,26 +10,26 @@ import Testing
     throws
   {
     var seenCategories: Set<DeliveryStatus.Category> = []
-    var laterVerdicts = 0
+    var deferredVerdictCount = 0
     for seed: UInt64 in 1...12 {
       var walk = RandomWalk(seed: seed)
       walk.injectFaults(rounds: 80)
       var history = History(walk.world.configuration)
       for command in walk.trial.commands where history.step < 700 { try history.perform(command) }
       history.seek(min(history.step, 700))
-      var (ladder, export) = (SequenceDiagramChunk(from: 1), MessageLog.complete)
+      var (sequenceDiagram, exportLog) = (SequenceDiagramChunk(from: 1), MessageLog.complete)
       history.visit(1...history.step) {
-        ladder.append($0)
-        export.append($0, at: ladder.lastStep, in: .pbft)
+        sequenceDiagram.append($0)
+        exportLog.append($0, at: sequenceDiagram.lastStep, in: .pbft)
       }
-      for row in ladder.diagramRows {
+      for row in sequenceDiagram.diagramRows {
         for copy in row.copies {
           var outcome = DeliveryOutcome()
-          ladder.applyEvents(for: copy, of: row, upTo: history.step, to: &outcome)
+          sequenceDiagram.applyEvents(for: copy, of: row, upTo: history.step, to: &outcome)
           // Exported diagrams have no arrow for a message that its sender withheld.
           guard outcome.category.isFinal, outcome.category != .withheld else { continue }
           #expect(
-            export.states(of: copy.id).last?.arrow.status == outcome.state.latestStatus,
+            exportLog.states(of: copy.id).last?.arrow.status == outcome.state.latestStatus,
             "seed \(seed), #\(copy.id)")
           // Looking up a message replays the history, so check only a sample of the ordinary
           // deliveries.
@@ -40,10 +40,11 @@ import Testing
           #expect(
             history.sentMessage(of: copy.id)?.copy(copy.id)?.state == outcome.state,
             "seed \(seed), #\(copy.id)")
-          if outcome.state.laterVerdict != nil { laterVerdicts += 1 }
+          if outcome.state.laterVerdict != nil { deferredVerdictCount += 1 }
         }
       }
     }
-    #expect(seenCategories == [.counted, .kept, .rejected, .lost, .late] && laterVerdicts > 0)
+    #expect(
+      seenCategories == [.counted, .kept, .rejected, .lost, .late] && deferredVerdictCount > 0)
   }
 }

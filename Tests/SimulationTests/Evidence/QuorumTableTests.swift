@@ -29,7 +29,7 @@ import Testing
       var costTracker = MessageCostTracker()
       for round in 0..<12 {
         randomRun.injectFaults()
-        if round % 3 == 2 { randomRun.goBack() }
+        if round % 3 == 2 { randomRun.branchFromRandomStep() }
         strayVoteArchive.follow(randomRun.history)
         costTracker.follow(randomRun.history)
         let allEvents = Array(
@@ -40,62 +40,68 @@ import Testing
         for n in QuorumTable.sequenceNumbers(in: world).prefix(12) {
           let fromFullTrace = QuorumTable(n, in: world, strays: allEvents)
           let fromArchive = QuorumTable(
-            n, in: world, strays: strayVoteArchive.past(of: randomRun.history))
+            n, in: world, strays: strayVoteArchive.pastEvents(of: randomRun.history))
           if fromFullTrace != fromArchive { fail("the table of \(n) differs", seed) }
         }
-        checkCosts(costTracker, allEvents, randomRun.history, seed)
+        checkMessageCounts(costTracker, allEvents, randomRun.history, seed)
       }
     }
   }
 
   /// Checks the tracker's message counts for each request against a direct count of the send
   /// events.
-  private func checkCosts(
+  private func checkMessageCounts(
     _ costTracker: MessageCostTracker, _ allEvents: [TraceEvent], _ history: History, _ seed: UInt64
   ) {
-    let sent = allEvents.compactMap { traceEvent in
+    let sentMessages = allEvents.compactMap { traceEvent in
       if case .send(_, let message, _, _, _) = traceEvent.kind { message } else { nil }
     }
-    var names: [RequestName] = []
-    for message in sent {
-      if case .request(let request) = message, !names.contains(RequestName(request)) {
-        names.append(RequestName(request))
+    var requestNames: [RequestName] = []
+    for message in sentMessages {
+      if case .request(let request) = message, !requestNames.contains(RequestName(request)) {
+        requestNames.append(RequestName(request))
       }
     }
-    for name in names {
-      let digests = sent.compactMap { message -> Digest? in
+    for name in requestNames {
+      let digests = sentMessages.compactMap { message -> Digest? in
         guard case .prePrepare(let prePrepare, let batch?) = message,
           batch.requests.contains(where: { RequestName($0) == name }),
           batch.digest == prePrepare.digest
         else { return nil }
         return prePrepare.digest
       }
-      func votes(_ kind: Message.Kind) -> Int {
-        sent.count { $0.kind == kind && $0.digest.map(digests.contains) ?? false }
+      func voteCount(_ kind: Message.Kind) -> Int {
+        sentMessages.count { $0.kind == kind && $0.digest.map(digests.contains) ?? false }
       }
       let cost = costTracker.cost(of: name, upTo: history.step)
-      let requests = sent.count {
+      let requestCount = sentMessages.count {
         if case .request(let request) = $0 { RequestName(request) == name } else { false }
       }
-      let replies = sent.count {
+      let replyCount = sentMessages.count {
         if case .reply(let reply) = $0 {
           RequestName(reply.client, reply.timestamp) == name
         } else {
           false
         }
       }
-      let tracked = [cost.requests, cost.prePrepares, cost.prepares, cost.commits, cost.replies]
-      let expected = [requests, votes(.prePrepare), votes(.prepare), votes(.commit), replies]
-      if tracked != expected { fail("\(name) cost \(expected), and it says \(tracked)", seed) }
-      if cost.total != expected.reduce(0, +) { fail("\(name): \(cost.total) in all", seed) }
+      let trackedCounts = [
+        cost.requests, cost.prePrepares, cost.prepares, cost.commits, cost.replies,
+      ]
+      let expectedCounts = [
+        requestCount, voteCount(.prePrepare), voteCount(.prepare), voteCount(.commit), replyCount,
+      ]
+      if trackedCounts != expectedCounts {
+        fail("\(name) cost \(expectedCounts), and it says \(trackedCounts)", seed)
+      }
+      if cost.total != expectedCounts.reduce(0, +) { fail("\(name): \(cost.total) in all", seed) }
     }
   }
 
   @Test(arguments: [4, 7, 13])
   func `without faults, a request takes as many messages as the paper's protocol specifies`(
-    _ count: Int
+    _ replicaCount: Int
   ) throws {
-    let cluster = try #require(Cluster(replicaCount: count))
+    let cluster = try #require(Cluster(replicaCount: replicaCount))
     var testCluster = TestCluster(cluster: cluster)
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
@@ -104,7 +110,7 @@ import Testing
     costTracker.follow(testCluster.history)
     let cost = costTracker.cost(of: request(alice), upTo: testCluster.history.step)
     #expect(cost == Cost(ofOneRequestIn: cluster))
-    #expect(count != 4 || cost.total == 29)
+    #expect(replicaCount != 4 || cost.total == 29)
   }
 
   @Test func `the quorum table shows the conflicting votes under an equivocating primary`() throws {
@@ -120,8 +126,8 @@ import Testing
     try testCluster.run(400)
     let table = QuorumTable(n1, in: testCluster.world, strays: testCluster.traceEvents)
     #expect(table.digests.count == 2)
-    let (a, b) = (table.digests[0], table.digests[1])
-    #expect(table.columns.map(\.acceptedDigest) == [a, a, a, b])
+    let (digestA, digestB) = (table.digests[0], table.digests[1])
+    #expect(table.columns.map(\.acceptedDigest) == [digestA, digestA, digestA, digestB])
     func states(_ kind: VoteKind, _ sender: ReplicaID) -> [VoteStatus.State] {
       table.block(kind).rows.first { $0.sender == sender }?.statuses.map(\.state) ?? []
     }
@@ -143,8 +149,8 @@ import Testing
     let table = QuorumTable(n1, in: testCluster.world, strays: testCluster.traceEvents)
     #expect(table.isDiscarded && table.checkpoint == SequenceNumber(2))
     #expect(table.columns.allSatisfy { $0.isStable && $0.checkpoints.isReached })
-    let counted = table.checkpoints.rows.flatMap(\.statuses).filter(\.state.isCounted)
-    #expect(counted.count == 4 * 3)
+    let countedVotes = table.checkpoints.rows.flatMap(\.statuses).filter(\.state.isCounted)
+    #expect(countedVotes.count == 4 * 3)
   }
 }
 
@@ -152,59 +158,60 @@ import Testing
 struct RandomQuorumRun {
   private(set) var history: History
   private var randomSource: RandomSource
-  private var reference: ReferenceVoteTable
+  private var referenceTable: ReferenceVoteTable
 
   init(_ seed: UInt64) {
     randomSource = RandomSource(seed)
     let cluster = randomSource.chance(25) ? Cluster(replicaCount: 7) ?? .four : .four
-    let interval = randomSource.element(of: [2, 3, 5])
+    let checkpointInterval = randomSource.element(of: [2, 3, 5])
     let settings = Settings(
-      cluster: cluster, checkpointInterval: interval, logSize: interval * 2,
-      assignAhead: min(4, interval * 2), batchSize: randomSource.element(of: [1, 1, 3]),
+      cluster: cluster, checkpointInterval: checkpointInterval, logSize: checkpointInterval * 2,
+      assignAhead: min(4, checkpointInterval * 2), batchSize: randomSource.element(of: [1, 1, 3]),
       viewChangeTimeout: .milliseconds(randomSource.element(of: [400, 2_000])))
     history = History(
       Configuration(
         settings: settings, seed: seed, clientCount: 2, leastLatency: .milliseconds(10),
         mostLatency: .milliseconds(randomSource.element(of: [60, 200])), scheme: .ideal))
-    reference = ReferenceVoteTable(history.world)
-    let byzantine = ReplicaID(randomSource.below(cluster.replicaCount))
+    referenceTable = ReferenceVoteTable(history.world)
+    let byzantineReplica = ReplicaID(randomSource.integerBelow(cluster.replicaCount))
     let kinds: [FaultKind] = [
       .secondProposal, .wrongVotes, .repeatVotes, .withhold, .twoFaced, .wrongCheckpoints,
       .lieToClients, .usurp, .forgeSender, .wrongDigest,
     ]
-    switch randomSource.below(4) {
-    case 0: attempt(.misbehave(byzantine, FaultSpecification(randomSource.element(of: kinds))))
-    case 1: attempt(.equivocate(byzantine, Equivocation()))
-    case 2: attempt(.silence(byzantine))
+    switch randomSource.integerBelow(4) {
+    case 0:
+      attempt(.misbehave(byzantineReplica, FaultSpecification(randomSource.element(of: kinds))))
+    case 1: attempt(.equivocate(byzantineReplica, Equivocation()))
+    case 2: attempt(.silence(byzantineReplica))
     default: break
     }
   }
 
   private mutating func attempt(_ command: Command) {
-    if let traceEvents = try? history.perform(command) { reference.record(traceEvents) }
+    if let traceEvents = try? history.perform(command) { referenceTable.record(traceEvents) }
   }
 
   /// Injects a random fault and advances time.
   mutating func injectFaults() {
     let world = history.world
     let client = randomSource.element(of: world.clients).id
-    let replica = ReplicaID(randomSource.below(world.replicas.count))
-    let copies = world.inFlight
+    let replica = ReplicaID(randomSource.integerBelow(world.replicas.count))
+    let inFlightMessages = world.inFlight
     if randomSource.chance(50) {
-      attempt(.request(client, .append(key: "x", value: "\(randomSource.below(100))")))
+      attempt(.request(client, .append(key: "x", value: "\(randomSource.integerBelow(100))")))
     }
-    if !copies.isEmpty {
-      let copy = MessageReference.number(randomSource.element(of: copies).id)
-      switch randomSource.below(8) {
-      case 0, 1: attempt(.drop(copy))
-      case 2: attempt(.duplicate(copy))
-      case 3: attempt(.hold(copy))
-      case 4: attempt(.release(copy))
-      case 5: attempt(.alter(copy, .corrupt))
+    if !inFlightMessages.isEmpty {
+      let message = MessageReference.number(randomSource.element(of: inFlightMessages).id)
+      switch randomSource.integerBelow(8) {
+      case 0, 1: attempt(.drop(message))
+      case 2: attempt(.duplicate(message))
+      case 3: attempt(.hold(message))
+      case 4: attempt(.release(message))
+      case 5: attempt(.alter(message, .corrupt))
       default: break
       }
     }
-    switch randomSource.below(30) {
+    switch randomSource.integerBelow(30) {
     case 0: attempt(.cut(LinkPattern(from: .replica(replica), to: nil)))
     case 1, 2, 3: attempt(.heal(nil))
     case 4: attempt(.lose(LinkPattern(from: nil, to: .replica(replica)), percent: 30))
@@ -217,9 +224,9 @@ struct RandomQuorumRun {
   }
 
   /// Seeks back to a random step and starts a new branch there.
-  mutating func goBack() {
+  mutating func branchFromRandomStep() {
     history.seek(randomSource.number(0...history.step))
-    attempt(.request(ClientID(0), .append(key: "x", value: "b\(randomSource.below(1_000))")))
+    attempt(.request(ClientID(0), .append(key: "x", value: "b\(randomSource.integerBelow(1_000))")))
   }
 
   /// A description of the first error in the current quorum tables, or nil if they are correct.
@@ -252,13 +259,13 @@ struct RandomQuorumRun {
         }
       }
     }
-    let prepares = slot?.matchingPrepares(in: history.world.settings) ?? 0
-    if countedVotes(table.prepares) != prepares || column.prepares.have != prepares {
-      return "\(countedVotes(table.prepares)) PREPAREs lit of \(prepares)"
+    let prepareCount = slot?.matchingPrepares(in: history.world.settings) ?? 0
+    if countedVotes(table.prepares) != prepareCount || column.prepares.have != prepareCount {
+      return "\(countedVotes(table.prepares)) PREPAREs lit of \(prepareCount)"
     }
-    let commits = slot?.matchingCommits() ?? 0
-    if countedVotes(table.commits) != commits || column.commits.have != commits {
-      return "\(countedVotes(table.commits)) COMMITs lit of \(commits)"
+    let commitCount = slot?.matchingCommits() ?? 0
+    if countedVotes(table.commits) != commitCount || column.commits.have != commitCount {
+      return "\(countedVotes(table.commits)) COMMITs lit of \(commitCount)"
     }
     if !column.isDiscarded, column.prepares.isReached, column.hasRequests,
       replica.phase(of: table.sequence) < .prepared
@@ -267,13 +274,15 @@ struct RandomQuorumRun {
     }
     // Skip faulty replicas. A faulty replica's log holds the votes that it would have sent if it
     // were correct, not the votes that it really sent.
-    guard reference.isModelled(replica.id), !history.world.isFaulty(replica.id) else { return nil }
+    guard referenceTable.isModelled(replica.id), !history.world.isFaulty(replica.id) else {
+      return nil
+    }
     for block in blocks {
       for sender in history.world.cluster.replicas {
         guard let row = block.rows.first(where: { $0.sender == sender }) else { continue }
         let voteStatus = row.statuses[replica.id.index]
-        if let problem = reference.problem(with: voteStatus, table.sequence, at: replica.id) {
-          return "\(block.voteKind.message.rawValue) of \(sender): \(problem)"
+        if let problem = referenceTable.problem(with: voteStatus, table.sequence, at: replica.id) {
+          return "\(block.voteKind.messageKind.rawValue) of \(sender): \(problem)"
         }
       }
     }

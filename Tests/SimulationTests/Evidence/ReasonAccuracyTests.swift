@@ -18,7 +18,7 @@ import Testing
     for seed in Seeds.part(0, of: 1, outOf: 120) + [302] {
       var world = cluster.world(seed: seed)
       for _ in 0..<4 {
-        let requestReasons = world.progress().map { ($0.reason, Optional($0.request)) }
+        let requestReasons = world.waitingRequests().map { ($0.reason, Optional($0.request)) }
         let replicaReasons = world.summaries.compactMap {
           world.whyNot(.executed, $0.lastExecuted.next, at: $0.id)
         }
@@ -33,11 +33,11 @@ import Testing
         _ = try? world.perform(.run(.milliseconds(130)))
       }
     }
-    let expected: Set<Reason.Topic> =
+    let expectedTopics: Set<Reason.Topic> =
       cluster == .reconfigured
       ? [.epochUnknown, .epochEnds, .votes, .replyQuorum, .readWaits, .tentative, .decisions]
       : [.election, .votes, .replies]
-    #expect(expected.subtracting(topics) == [] || Seeds.fromEnvironment != nil)
+    #expect(expectedTopics.subtracting(topics) == [] || Seeds.fromEnvironment != nil)
   }
 
   private func facts(_ reason: Reason) -> [Reason.Fact] {
@@ -59,11 +59,11 @@ import Testing
     case .epochUnknown(.replica(let id), let epoch):
       return view(id).epoch < epoch && epoch <= world.members.epoch
     case .epochUnknown(.client(let id), let epoch):
-      return world.clients[id.index].epochs.count < epoch
+      return world.clients[id.index].memberships.count < epoch
     case .epochEnds(let id, let epoch, let n):
-      return view(id).epoch == epoch && world.replicas[id.index].low < n
+      return view(id).epoch == epoch && world.replicas[id.index].lowWatermark < n
         && world.replicas.contains {
-          $0.state.epochs.contains { $0.epoch == epoch + 1 && $0.since == n }
+          $0.state.memberships.contains { $0.epoch == epoch + 1 && $0.since == n }
         }
     case .hasLeft(let id, let epoch):
       return view(id).epoch == epoch && !world.replicas[id.index].isMember
@@ -71,18 +71,20 @@ import Testing
       return targetView.numberInEpoch > 0 && view(id).epoch == targetView.epoch
     case .viewChanges(_, let targetView, _, _, _), .notAsked(_, let targetView):
       return targetView.numberInEpoch > 0 || targetView.epoch == 0
-    case .fewActive(let targetView, let have, _):
-      return have
+    case .fewActive(let targetView, let actualCount, _):
+      return actualCount
         == world.members.replicas.count {
           !world.isCrashed($0) && world.viewStatus(of: $0) == ViewStatus(targetView, isActive: true)
         }
-    case .election(_, let targetView, let id, let have, let need):
-      return view(id) == targetView && !world.summary(of: id).isActive && have < need
-        && need == world.machines.count / 2 + 1
-    case .votes(_, _, _, let have, let need): return have < need
-    case .replies(let id, let have, let need):
+    case .election(_, let targetView, let id, let actualCount, let requiredCount):
+      return view(id) == targetView && !world.summary(of: id).isActive
+        && actualCount < requiredCount
+        && requiredCount == world.machines.count / 2 + 1
+    case .votes(_, _, _, let actualCount, let requiredCount): return actualCount < requiredCount
+    case .replies(let id, let actualCount, let requiredCount):
       let needsQuorum = world.settings.needsReplyQuorum
-      return have < need && (!needsQuorum || need == world.clients[id.index].settings.needs.quorum)
+      return actualCount < requiredCount
+        && (!needsQuorum || requiredCount == world.clients[id.index].settings.voteThresholds.quorum)
     case .timer(let owner, let name, let due):
       if case .client(let client) = owner, let request, world.protocol != .pbft,
         client != request.client
@@ -92,14 +94,14 @@ import Testing
       return world.pendingTimers.contains { $0.owner == owner && $0.name == name && $0.due == due }
     case .noTimer(let owner, let name, _): return !world.holds(.timer(owner, name))
     case .message(let kind, _, let to, .copy(.onItsWay, let id)):
-      guard let copy = world.inFlight.first(where: { $0.id == id }) else { return false }
-      if case .reply(let reply) = copy.message, reply.timestamp != request?.timestamp {
+      guard let envelope = world.inFlight.first(where: { $0.id == id }) else { return false }
+      if case .reply(let reply) = envelope.message, reply.timestamp != request?.timestamp {
         return false
       }
       if case .replica(let receiver) = to, world.protocol != .pbft, world.isCrashed(receiver) {
         return false
       }
-      return copy.to == to && copy.message.kind == kind
+      return envelope.to == to && envelope.message.kind == kind
     case .message(.reply, .replica(let from), .client(let to), .copy(.gone, _)):
       return world.protocol != .pbft || view(from).epoch == world.clients[to.index].view.epoch
     case .message(let kind, _, _, _):
@@ -113,11 +115,14 @@ import Testing
       return world.settings.usesDigestReplies
         && world.clients[id.index].replies.contains { $0.replica == replier } == isWrong
     case .readWaits(let id, _): return !world.replicas[id.index].pendingReads.isEmpty
-    case .tentative(let id, let n): return world.replicas[id.index].tentative?.sequence == n
+    case .tentative(let id, let n):
+      return world.replicas[id.index].tentativeExecution?.sequence == n
     case .rolledBack(let id, let n, _): return world.replicas[id.index].lastExecuted < n
-    case .decisions(_, _, let have, let need), .unverifiedRequest(_, _, let have, let need),
-      .acknowledgements(_, _, let have, let need), .unconfirmed(_, _, _, let have, let need):
-      return have < need
+    case .decisions(_, _, let actualCount, let requiredCount),
+      .unverifiedRequest(_, _, let actualCount, let requiredCount),
+      .acknowledgements(_, _, let actualCount, let requiredCount),
+      .unconfirmed(_, _, _, let actualCount, let requiredCount):
+      return actualCount < requiredCount
     case .newViewWaits(let id, let targetView, _):
       return world.viewStatus(of: id) == ViewStatus(targetView, isActive: false)
     default: return true

@@ -10,13 +10,13 @@ import Testing
 /// Checks in random runs that the program can explain why each request is waiting, and that the
 /// commands which the explanation suggests (its remedies) let the request complete.
 @Suite struct `Explaining why requests wait in random runs` {
-  static let parts = 4
+  static let partCount = 4
   static let seedCount = 96
 
-  @Test(arguments: 0..<parts)
+  @Test(arguments: 0..<partCount)
   func `every pending request, and every phase not yet reached, has a stated cause`(part: Int) {
     var reasonCount = 0
-    for seed in Seeds.part(part, of: Self.parts, outOf: Self.seedCount) {
+    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.seedCount) {
       var walk = RandomWalk(seed: seed)
       for _ in 0..<4 {
         walk.injectFaults(rounds: 30)
@@ -27,22 +27,22 @@ import Testing
   }
 
   @Test func `with reconfiguration, the suggested commands unblock every waiting request`() {
-    var stalledRuns = 0
+    var stalledRunCount = 0
     for seed in Seeds.part(0, of: 1, outOf: 60) {
       var world = FaultyCluster.reconfigured.world(seed: seed)
       _ = checkAllReasons(world, seed)
-      let pendingRequests = world.clients.compactMap(\.outstanding).filter {
+      let pendingRequests = world.clients.compactMap(\.outstandingRequest).filter {
         !world.isFaulty($0.client)
       }
-      if !pendingRequests.isEmpty { stalledRuns += 1 }
+      if !pendingRequests.isEmpty { stalledRunCount += 1 }
       let commands = applyRemedies(&world, untilAnswered: pendingRequests)
       if !isAnswered(pendingRequests, world) {
         fail(
-          "\(pendingRequests) after \(commands.map(\.text)): \(world) \(world.progress().map(world.formatter.sentence))",
+          "\(pendingRequests) after \(commands.map(\.text)): \(world) \(world.waitingRequests().map(world.formatter.sentence))",
           seed)
       }
     }
-    #expect(stalledRuns > 20 || Seeds.fromEnvironment != nil)
+    #expect(stalledRunCount > 20 || Seeds.fromEnvironment != nil)
   }
 
   /// Checks the explanations of why each request is pending, and of why each replica has not
@@ -51,15 +51,17 @@ import Testing
   /// Returns the number of explanations checked.
   private func checkAllReasons(_ world: World, _ seed: UInt64) -> Int {
     var reasonCount = 0
-    let waiting = world.progress()
-    let outstanding = world.clients.compactMap(\.outstanding)
-    if waiting.map(\.request) != outstanding { fail("not every request has a reason", seed) }
-    for entry in waiting {
+    let waitingRequests = world.waitingRequests()
+    let outstandingRequests = world.clients.compactMap(\.outstandingRequest)
+    if waitingRequests.map(\.request) != outstandingRequests {
+      fail("not every request has a reason", seed)
+    }
+    for entry in waitingRequests {
       reasonCount += 1
       checkReason(entry.reason, "\(entry.request)", seed)
     }
     for replica in world.replicas {
-      for n in replica.low.number...replica.high.number + 1 where n > 0 {
+      for n in replica.lowWatermark.number...replica.highWatermark.number + 1 where n > 0 {
         for milestone in Milestone.all(in: .pbft) {
           let n = SequenceNumber(n)
           let reason = world.whyNot(milestone, n, at: replica.id)
@@ -79,7 +81,7 @@ import Testing
   private func hasReached(
     _ milestone: Milestone, _ n: SequenceNumber, _ replica: Replica
   ) -> Bool {
-    if n <= replica.lastExecuted || n <= replica.low { return true }
+    if n <= replica.lastExecuted || n <= replica.lowWatermark { return true }
     let phase = replica.phase(of: n)
     return switch milestone {
     case .prePrepared: phase >= .prePrepared
@@ -93,15 +95,17 @@ import Testing
   func `in VR and Multi-Paxos, the suggested commands unblock every waiting request`(
     replicationProtocol: ReplicationProtocol
   ) {
-    var stalledRuns = 0
+    var stalledRunCount = 0
     for seed in UInt64(1)...120 {
       var walk = CrashTolerantWalk(seed: seed, of: replicationProtocol)
       walk.injectFaults()
       var world = walk.world
-      let pendingRequests = world.clients.compactMap(\.outstanding)
-      let waiting = world.progress()
-      if waiting.map(\.request) != pendingRequests { fail("not every request has a reason", seed) }
-      for entry in waiting { checkReason(entry.reason, "\(entry.request)", seed) }
+      let pendingRequests = world.clients.compactMap(\.outstandingRequest)
+      let waitingRequests = world.waitingRequests()
+      if waitingRequests.map(\.request) != pendingRequests {
+        fail("not every request has a reason", seed)
+      }
+      for entry in waitingRequests { checkReason(entry.reason, "\(entry.request)", seed) }
       for replica in world.machines {
         for n in world.queryableSequences(at: replica).map({ SequenceNumber($0) }) {
           for milestone in Milestone.all(in: replicationProtocol) {
@@ -114,42 +118,42 @@ import Testing
         }
       }
       guard !pendingRequests.isEmpty else { continue }
-      stalledRuns += 1
+      stalledRunCount += 1
       let commands = applyRemedies(&world, untilAnswered: pendingRequests)
       if !isAnswered(pendingRequests, world) {
-        fail("\(pendingRequests) after \(commands): \(world) \(world.progress())", seed)
+        fail("\(pendingRequests) after \(commands): \(world) \(world.waitingRequests())", seed)
       }
     }
-    #expect(stalledRuns > 40)
+    #expect(stalledRunCount > 40)
   }
 
   private func checkReason(_ reason: Reason, _ context: String, _ seed: UInt64) {
     if reason.remedies.isEmpty { fail("\(context): nothing can be done about \(reason)", seed) }
-    let size = size(reason)
-    if size > 300 { fail("\(context): a chain of \(size)", seed) }
+    let totalFactCount = factCount(in: reason)
+    if totalFactCount > 300 { fail("\(context): a chain of \(totalFactCount)", seed) }
   }
 
-  private func size(_ reason: Reason) -> Int { 1 + reason.causes.map(size).reduce(0, +) }
+  private func factCount(in reason: Reason) -> Int { 1 + reason.causes.map(factCount).reduce(0, +) }
 
-  @Test(arguments: 0..<parts)
+  @Test(arguments: 0..<partCount)
   func `the commands suggested for a waiting request let every correct client finish`(part: Int) {
-    var stalledRuns = 0
-    for seed in Seeds.part(part, of: Self.parts, outOf: Self.seedCount) {
+    var stalledRunCount = 0
+    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.seedCount) {
       var walk = RandomWalk(seed: seed)
       walk.injectFaults(rounds: 120)
       var world = walk.world
       // A faulty client's request may never be answered.
-      let pendingRequests = world.clients.compactMap(\.outstanding).filter {
+      let pendingRequests = world.clients.compactMap(\.outstandingRequest).filter {
         !world.isFaulty($0.client)
       }
       guard !pendingRequests.isEmpty else { continue }
-      stalledRuns += 1
+      stalledRunCount += 1
       let commands = applyRemedies(&world, untilAnswered: pendingRequests)
       if !isAnswered(pendingRequests, world) {
-        fail("\(pendingRequests) after \(commands): \(world) \(world.progress())", seed)
+        fail("\(pendingRequests) after \(commands): \(world) \(world.waitingRequests())", seed)
       }
     }
-    #expect(stalledRuns > 0 || Seeds.fromEnvironment != nil)
+    #expect(stalledRunCount > 0 || Seeds.fromEnvironment != nil)
   }
 
   /// Performs the commands that are suggested for unblocking the pending requests, advancing time
@@ -161,28 +165,29 @@ import Testing
   private func applyRemedies(_ world: inout World, untilAnswered pendingRequests: [Request])
     -> [Command]
   {
-    var applied: [Command] = []
-    var rounds = 0
+    var appliedCommands: [Command] = []
+    var roundCount = 0
     let maxCommands = 12 * world.cluster.replicaCount
-    while applied.count < maxCommands, rounds < 60, !isAnswered(pendingRequests, world) {
-      rounds += 1
-      let countBefore = applied.count
-      let remedies = world.progress().flatMap(\.reason.remedies)
+    while appliedCommands.count < maxCommands, roundCount < 60, !isAnswered(pendingRequests, world)
+    {
+      roundCount += 1
+      let countBefore = appliedCommands.count
+      let remedies = world.waitingRequests().flatMap(\.reason.remedies)
       for (index, remedy) in remedies.enumerated()
-      where applied.count < maxCommands && !remedies[..<index].contains(remedy) {
+      where appliedCommands.count < maxCommands && !remedies[..<index].contains(remedy) {
         switch remedy {
         // Skip the `honest` command, which repairs a Byzantine replica, because the cluster must
         // tolerate up to f such replicas. Time and timers are handled below.
         case .run, .honest, .fire: continue
-        default: if (try? world.perform(remedy)) != nil { applied.append(remedy) }
+        default: if (try? world.perform(remedy)) != nil { appliedCommands.append(remedy) }
         }
       }
-      if applied.count == countBefore, rounds % 8 == 0 {
+      if appliedCommands.count == countBefore, roundCount % 8 == 0 {
         // Waiting has not helped, so force a timer to fire.
-        for case .fire(let owner, let name) in world.progress().flatMap(\.reason.remedies)
-        where applied.count < maxCommands {
+        for case .fire(let owner, let name) in world.waitingRequests().flatMap(\.reason.remedies)
+        where appliedCommands.count < maxCommands {
           if (try? world.perform(.fire(owner, name))) != nil {
-            applied.append(.fire(owner, name))
+            appliedCommands.append(.fire(owner, name))
             break
           }
         }
@@ -193,10 +198,10 @@ import Testing
     for _ in 0..<10 where !isAnswered(pendingRequests, world) {
       _ = try? world.perform(.run(.seconds(400)))
     }
-    return applied
+    return appliedCommands
   }
 
   private func isAnswered(_ pendingRequests: [Request], _ world: World) -> Bool {
-    pendingRequests.allSatisfy { world.clients[$0.client.index].outstanding != $0 }
+    pendingRequests.allSatisfy { world.clients[$0.client.index].outstandingRequest != $0 }
   }
 }

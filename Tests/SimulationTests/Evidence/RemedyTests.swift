@@ -11,13 +11,15 @@ import Testing
 ///
 /// Each command must end the wait or change its explanation.
 @Suite struct `Commands suggested for unblocking a request` {
-  static let parts = 4
+  static let partCount = 4
   static let seedCount = 64
 
-  @Test(arguments: 0..<parts)
-  func `each command suggested for a blocked request changes or removes the reason it waits`(part: Int) {
+  @Test(arguments: 0..<partCount)
+  func `each command suggested for a blocked request changes or removes the reason it waits`(
+    part: Int
+  ) {
     var remedyCount = 0
-    for seed in Seeds.part(part, of: Self.parts, outOf: Self.seedCount) {
+    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.seedCount) {
       var walk = RandomWalk(seed: seed)
       for _ in 0..<3 {
         walk.injectFaults(rounds: 40)
@@ -40,11 +42,12 @@ import Testing
 
   private func checkRemedies(_ world: World, _ seed: UInt64) -> Int {
     var remedyCount = 0
-    for waiting in world.progress() {
-      let name = RequestName(waiting.request)
-      remedyCount += checkRemedies(waiting.reason.remedies, in: world, "\(name) waits", seed) {
+    for waitingRequest in world.waitingRequests() {
+      let name = RequestName(waitingRequest.request)
+      remedyCount += checkRemedies(waitingRequest.reason.remedies, in: world, "\(name) waits", seed)
+      {
         world in
-        world.progress().first { RequestName($0.request) == name }?.reason
+        world.waitingRequests().first { RequestName($0.request) == name }?.reason
       }
     }
     for replica in world.summaries {
@@ -64,19 +67,21 @@ import Testing
   ///
   /// Returns the number of commands.
   private func checkRemedies(
-    _ remedies: [Command], in world: World, _ question: String, _ seed: UInt64,
+    _ remedies: [Command], in world: World, _ waitDescription: String, _ seed: UInt64,
     explain: (World) -> Reason?
   ) -> Int {
     let formatter = EventFormatter(world)
-    let before = explain(world).map(formatter.sentence)
+    let originalExplanation = explain(world).map(formatter.sentence)
     for remedy in remedies {
-      var copy = world
+      var worldCopy = world
       do {
-        _ = try copy.perform(remedy)
-        if explain(copy).map(formatter.sentence) == before {
-          fail("\(question): \(remedy.text) changes nothing of: \(before ?? "")", seed)
+        _ = try worldCopy.perform(remedy)
+        if explain(worldCopy).map(formatter.sentence) == originalExplanation {
+          fail(
+            "\(waitDescription): \(remedy.text) changes nothing of: \(originalExplanation ?? "")",
+            seed)
         }
-      } catch { fail("\(question): \(remedy.text) is refused: \(error)", seed) }
+      } catch { fail("\(waitDescription): \(remedy.text) is refused: \(error)", seed) }
     }
     return remedies.count
   }

@@ -24,40 +24,43 @@ import Testing
   ///
   /// Each recipient's copy of a multicast has its own ID.
   private func referenceEvents(_ id: Int, _ allEvents: [TraceEvent]) -> [TraceEvent] {
-    var found: [TraceEvent] = []
-    var buffered: (message: Message, to: Principal, isTwin: Bool)?
+    var matchingEvents: [TraceEvent] = []
+    var bufferedDelivery: (message: Message, to: Principal, isTwin: Bool)?
     for traceEvent in allEvents {
       let isTwin = if case .ofTwin = traceEvent.kind { true } else { false }
       switch traceEvent.kind.unwrappingTwin {
       case .send(id, _, _, _, _), .drop(id, _, _, _, _), .hold(id, _, _, _),
         .release(id, _, _, _, _), .alter(id, _, _, _, _), .duplicate(id, _, _, _, _, _),
         .duplicate(_, id, _, _, _, _):
-        found.append(traceEvent)
+        matchingEvents.append(traceEvent)
       case .receive(id, let message, _, let to, let result):
-        found.append(traceEvent)
+        matchingEvents.append(traceEvent)
         if result.rule == .higherViewKept, result.verdict == .kept {
-          buffered = (message, to, isTwin)
+          bufferedDelivery = (message, to, isTwin)
         }
       case .observed(.replica(let replica), .judgedLater(let message, _)):
-        if let waiting = buffered, waiting.message == message, waiting.to == .replica(replica),
-          waiting.isTwin == isTwin
+        if let delivery = bufferedDelivery, delivery.message == message,
+          delivery.to == .replica(replica),
+          delivery.isTwin == isTwin
         {
-          found.append(traceEvent)
-          buffered = nil
+          matchingEvents.append(traceEvent)
+          bufferedDelivery = nil
         }
       default: break
       }
     }
-    return found
+    return matchingEvents
   }
 
   @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
-  func `looking up a message by ID gives the same events as scanning the whole trace`(_ seed: UInt64) {
+  func `looking up a message by ID gives the same events as scanning the whole trace`(
+    _ seed: UInt64
+  ) {
     var (history, allEvents) = randomHistory(seed, rounds: 60)
-    let total = history.world.copiesSent
-    for id in stride(from: 1 + Int(seed % 3), through: total, by: max(total / 150, 1)) {
+    let sentCount = history.world.copiesSent
+    for id in stride(from: 1 + Int(seed % 3), through: sentCount, by: max(sentCount / 150, 1)) {
       guard let copy = history.sentMessage(of: id)?.copy(id) else {
-        fail("#\(id) of \(total) is not found", seed)
+        fail("#\(id) of \(sentCount) is not found", seed)
         continue
       }
       if copy.traceEvents != referenceEvents(id, allEvents) {
@@ -68,17 +71,19 @@ import Testing
     }
     // After seeking back, only events up to the current step are reported.
     history.seek(history.end / 2)
-    let past = allEvents.filter { $0.step <= history.step }
-    for id in stride(from: 1, through: history.world.copiesSent, by: max(total / 60, 1)) {
+    let pastEvents = allEvents.filter { $0.step <= history.step }
+    for id in stride(from: 1, through: history.world.copiesSent, by: max(sentCount / 60, 1)) {
       let copy = history.sentMessage(of: id)?.copy(id)
-      if copy?.traceEvents != referenceEvents(id, past) { fail("in the past #\(id) differs", seed) }
+      if copy?.traceEvents != referenceEvents(id, pastEvents) {
+        fail("in the past #\(id) differs", seed)
+      }
     }
-    let next = history.world.copiesSent + 1
-    if next <= total {
-      #expect(history.sentMessage(of: next) == nil)
-      #expect((history.stepOfSending(next) ?? 0) > history.step)
+    let nextID = history.world.copiesSent + 1
+    if nextID <= sentCount {
+      #expect(history.sentMessage(of: nextID) == nil)
+      #expect((history.stepOfSending(nextID) ?? 0) > history.step)
     }
-    #expect(history.sentMessage(of: 0) == nil && history.sentMessage(of: total + 1) == nil)
+    #expect(history.sentMessage(of: 0) == nil && history.sentMessage(of: sentCount + 1) == nil)
   }
 
   @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
@@ -94,20 +99,20 @@ import Testing
       if sentMessage.step != traceEvent.step || sentMessage.from != from {
         fail("#\(id): wrong step", seed)
       }
-      let originals = sentMessage.copies.filter { $0.original == nil }
-      if originals.contains(where: { $0.originalMessage.kind != message.kind }) {
+      let originalCopies = sentMessage.copies.filter { $0.original == nil }
+      if originalCopies.contains(where: { $0.originalMessage.kind != message.kind }) {
         fail("#\(id): other kinds", seed)
       }
       // The copies of a multicast are sent in the same step and have consecutive IDs.
-      var next = id + 1
+      var nextID = id + 1
       for other in allEvents where other.step == traceEvent.step {
-        guard case .send(next, message, from, let to, _) = other.kind,
-          !originals.contains(where: { $0.to == to && $0.id < next })
+        guard case .send(nextID, message, from, let to, _) = other.kind,
+          !originalCopies.contains(where: { $0.to == to && $0.id < nextID })
         else { continue }
-        if sentMessage.copy(next) == nil { fail("#\(next) belongs to #\(id)", seed) }
-        next += 1
+        if sentMessage.copy(nextID) == nil { fail("#\(nextID) belongs to #\(id)", seed) }
+        nextID += 1
       }
-      for copy in originals where history.sentMessage(of: copy.id) != sentMessage {
+      for copy in originalCopies where history.sentMessage(of: copy.id) != sentMessage {
         fail("#\(copy.id) and #\(id) are of one message", seed)
       }
     }
@@ -124,8 +129,8 @@ import Testing
     try perform(.hold(.number(id)))
     try perform(.load(every: .milliseconds(100)))
     while history.step < 9_000 { try perform(.run(.seconds(2))) }
-    let held = try #require(history.sentMessage(of: id)?.copy(id))
-    #expect(held.status == .held && held.traceEvents == referenceEvents(id, allEvents))
+    let heldCopy = try #require(history.sentMessage(of: id)?.copy(id))
+    #expect(heldCopy.status == .held && heldCopy.traceEvents == referenceEvents(id, allEvents))
     try perform(.duplicate(.number(id)))
     try perform(.release(.number(id)))
     while history.step < 14_000 { try perform(.run(.seconds(2))) }
@@ -140,9 +145,9 @@ import Testing
     }
     // Look up a message from the middle of the history, with later steps already recorded.
     history.seek(5_000)
-    let middle = history.world.copiesSent
-    #expect(history.stepOfSending(middle + 1).map { $0 > 5_000 } == true)
-    #expect(history.sentMessage(of: middle)?.copy(middle)?.traceEvents.isEmpty == false)
+    let middleID = history.world.copiesSent
+    #expect(history.stepOfSending(middleID + 1).map { $0 > 5_000 } == true)
+    #expect(history.sentMessage(of: middleID)?.copy(middleID)?.traceEvents.isEmpty == false)
     // On a new branch, the same IDs refer to different messages.
     try history.perform(.crash(ReplicaID(3)))
     while history.step < 9_000 { try history.perform(.run(.seconds(2))) }

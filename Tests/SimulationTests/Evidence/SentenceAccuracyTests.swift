@@ -10,15 +10,15 @@ import Testing
 /// Recomputes the numbers in explanatory sentences from the replicas' state, independently of the
 /// code that writes the sentences.
 @Suite struct `Numbers in explanatory sentences` {
-  static let parts = 4
+  static let partCount = 4
   static let seedCount = 64
 
   private let patterns = RegexCache()
 
-  @Test(arguments: 0..<parts)
+  @Test(arguments: 0..<partCount)
   func `the numbers in explanatory sentences match the replicas' state`(part: Int) {
     var checkedCount = 0
-    for seed in Seeds.part(part, of: Self.parts, outOf: Self.seedCount) {
+    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.seedCount) {
       var walk = RandomWalk(seed: seed)
       for _ in 0..<3 {
         walk.injectFaults(rounds: 30)
@@ -35,14 +35,15 @@ import Testing
   private func checkArrivalSentences(after start: World, _ seed: UInt64) -> Int {
     var (world, checkedCount) = (start, 0)
     for _ in 0..<80 {
-      let before = world
+      let worldBefore = world
       guard let traceEvents = try? world.perform(.step) else { break }
-      let formatter = EventFormatter(digests: world.requestLabels, cluster: world.cluster)
+      let formatter = EventFormatter(labelledDigests: world.requestLabels, cluster: world.cluster)
       for traceEvent in traceEvents {
         guard case .receive(_, let message, _, .replica(let id), let result) = traceEvent.kind
         else { continue }
-        let oracle = ArrivalOracle(message, at: before.replicas[id.index], before.settings)
-        checkedCount += checkSentence(formatter.sentence(result), oracle.checks, seed)
+        let arrivalChecks = ArrivalSentenceChecks(
+          message, at: worldBefore.replicas[id.index], worldBefore.settings)
+        checkedCount += checkSentence(formatter.sentence(result), arrivalChecks.checks, seed)
       }
     }
     return checkedCount
@@ -52,9 +53,9 @@ import Testing
   ///
   /// Returns the number of phrases checked.
   private func checkWaitSentences(in world: World, _ seed: UInt64) -> Int {
-    let formatter = EventFormatter(digests: world.requestLabels, cluster: world.cluster)
-    let checks = StateOracle(world).checks
-    var reasons = world.progress().map(\.reason)
+    let formatter = EventFormatter(labelledDigests: world.requestLabels, cluster: world.cluster)
+    let checks = StateSentenceChecks(world).checks
+    var reasons = world.waitingRequests().map(\.reason)
     for replica in world.replicas {
       for milestone in Milestone.all(in: .pbft) {
         if let reason = world.whyNot(milestone, replica.lastExecuted.next, at: replica.id) {
@@ -70,8 +71,8 @@ import Testing
     for check in checks {
       for match in sentence.matches(of: patterns[check.pattern]) {
         checkedCount += 1
-        let words = match.output.compactMap { $0.substring.map(String.init) }
-        if let problem = check.findProblem(Array(words.dropFirst())) {
+        let captures = match.output.compactMap { $0.substring.map(String.init) }
+        if let problem = check.findProblem(Array(captures.dropFirst())) {
           fail("“\(sentence)”: \(problem)", seed)
         }
       }
@@ -92,26 +93,26 @@ private struct PhraseCheck {
     (self.pattern, self.findProblem) = (pattern, findProblem)
   }
 
-  static func mismatch(_ stated: String, _ expected: Int, _ quantity: String) -> String? {
-    Int(stated) == expected ? nil : "\(quantity) is \(expected)"
+  static func mismatch(_ statedNumber: String, _ expected: Int, _ quantityName: String) -> String? {
+    Int(statedNumber) == expected ? nil : "\(quantityName) is \(expected)"
   }
 }
 
 /// A cache of compiled regular expressions, because compiling one takes longer than matching it.
 private final class RegexCache {
-  private var compiled: [String: Regex<AnyRegexOutput>] = [:]
+  private var regexesByPattern: [String: Regex<AnyRegexOutput>] = [:]
 
   /// Returns the compiled form of `pattern`, which must be a valid regular expression.
   subscript(pattern: String) -> Regex<AnyRegexOutput> {
-    if let regex = compiled[pattern] { return regex }
+    if let regex = regexesByPattern[pattern] { return regex }
     guard let regex = try? Regex(pattern) else { preconditionFailure("no pattern: \(pattern)") }
-    compiled[pattern] = regex
+    regexesByPattern[pattern] = regex
     return regex
   }
 }
 
 /// The checks for the numbers in the sentence that describes a message's arrival.
-private struct ArrivalOracle {
+private struct ArrivalSentenceChecks {
   let checks: [PhraseCheck]
 
   init(_ message: Message, at receiver: Replica, _ settings: Settings) {
@@ -119,7 +120,7 @@ private struct ArrivalOracle {
     let sender: ReplicaID? = if case .replica(let id) = message.author { id } else { nil }
     let slot = message.sequence.flatMap { receiver.log[$0] }
     let digest = slot?.prePrepare?.digest
-    func votes(_ kind: String) -> Int {
+    func voteCount(_ kind: String) -> Int {
       var voters: Set<ReplicaID> = []
       switch kind {
       case "PREPAREs":
@@ -142,30 +143,31 @@ private struct ArrivalOracle {
       PhraseCheck(
         #"(\d+) of (\d+) matching (PREPAREs|COMMITs|CHECKPOINTs)[^(]*\((?:2f \+ 1|2f) needed"#
       ) {
-        PhraseCheck.mismatch($0[0], votes($0[2]), "the number of its \($0[2])")
+        PhraseCheck.mismatch($0[0], voteCount($0[2]), "the number of its \($0[2])")
           ?? PhraseCheck.mismatch($0[1], thresholds[$0[2]] ?? 0, "what it takes")
       },
       PhraseCheck(
         #"(\d+) matching (PREPAREs|COMMITs|CHECKPOINTs)[^(]*\((?:2f \+ 1|2f) = (\d+) needed"#
       ) {
-        PhraseCheck.mismatch($0[0], votes($0[1]), "the number of its \($0[1])")
+        PhraseCheck.mismatch($0[0], voteCount($0[1]), "the number of its \($0[1])")
           ?? PhraseCheck.mismatch($0[2], thresholds[$0[1]] ?? 0, "what it takes")
       },
-      PhraseCheck(#"(\d+) of (\d+) VIEW-CHANGEs for view (\d+)[^(]*\(2f \+ 1 needed"#) { words in
+      PhraseCheck(#"(\d+) of (\d+) VIEW-CHANGEs for view (\d+)[^(]*\(2f \+ 1 needed"#) { captures in
         var senders = Set(
-          receiver.viewChanges.filter { "\($0.view.number)" == words[2] }.map(\.replica))
+          receiver.viewChanges.filter { "\($0.view.number)" == captures[2] }.map(\.replica))
         if let sender { senders.insert(sender) }
-        return PhraseCheck.mismatch(words[0], senders.count, "the number of VIEW-CHANGEs")
-          ?? PhraseCheck.mismatch(words[1], 2 * f + 1, "what it takes")
+        return PhraseCheck.mismatch(captures[0], senders.count, "the number of VIEW-CHANGEs")
+          ?? PhraseCheck.mismatch(captures[1], 2 * f + 1, "what it takes")
       },
       PhraseCheck(#"seq (-?\d+) is above the high watermark \(H = (\d+)\)"#) {
         PhraseCheck.mismatch($0[0], message.sequence?.number ?? -1, "n")
-          ?? PhraseCheck.mismatch($0[1], receiver.low.number + settings.logSize, "h + L")
+          ?? PhraseCheck.mismatch($0[1], receiver.lowWatermark.number + settings.logSize, "h + L")
           ?? ((Int($0[0]) ?? 0) > (Int($0[1]) ?? 0) ? nil : "it is not above")
       },
       PhraseCheck(#"seq (-?\d+) is not above the low watermark \(h = (\d+)\)"#) {
         PhraseCheck.mismatch($0[0], message.sequence?.number ?? -1, "n")
-          ?? PhraseCheck.mismatch($0[1], receiver.stable.sequence.number, "the stable checkpoint")
+          ?? PhraseCheck.mismatch(
+            $0[1], receiver.stableProof.sequence.number, "the stable checkpoint")
           ?? ((Int($0[0]) ?? 0) <= (Int($0[1]) ?? 0) ? nil : "it is above")
       },
       PhraseCheck(#"the receiver is (?:already|still) in view (\d+), not view (-?\d+)"#) {
@@ -177,7 +179,7 @@ private struct ArrivalOracle {
 }
 
 /// The checks for the numbers in sentences that describe the simulation's current state.
-private struct StateOracle {
+private struct StateSentenceChecks {
   let checks: [PhraseCheck]
 
   init(_ world: World) {
@@ -185,7 +187,7 @@ private struct StateOracle {
     func replica(_ name: String) -> Replica {
       world.replicas.first { $0.id.description == name } ?? world.replicas[0]
     }
-    func votes(_ name: String, _ kind: String, _ n: Int) -> Int {
+    func voteCount(_ name: String, _ kind: String, _ n: Int) -> Int {
       let receiver = replica(name)
       let slot = receiver.log[SequenceNumber(n)]
       let digest = slot?.prePrepare?.digest
@@ -212,41 +214,46 @@ private struct StateOracle {
       let blockedLinks = world.linkFaults.filter {
         $0.state.isCut || $0.state.isHeld || $0.state.lossPercent == 100
       }
-      let running = world.cluster.replicas.filter { !world.isCrashed($0) }
+      let runningReplicas = world.cluster.replicas.filter { !world.isCrashed($0) }
       func canReceive(_ to: ReplicaID, from: ReplicaID) -> Bool {
         from == to || !blockedLinks.contains { $0.from == .replica(from) && $0.to == .replica(to) }
       }
-      return running.flatMap { leader in
-        let backups = running.filter { $0 != leader && canReceive($0, from: leader) }
+      return runningReplicas.flatMap { leader in
+        let backups = runningReplicas.filter { $0 != leader && canReceive($0, from: leader) }
         let committers = (backups + [leader]).filter { receiver in
           backups.count { canReceive(receiver, from: $0) } >= 2 * f
         }
-        return running.map { receiver in committers.count { canReceive(receiver, from: $0) } }
+        return runningReplicas.map { receiver in committers.count { canReceive(receiver, from: $0) }
+        }
       }.max() ?? 0
     }
     checks = [
       PhraseCheck(#"(R\d+) has (\d+) of (\d+) required (PREPARE|COMMIT|CHECKPOINT)s for seq (\d+)"#)
       {
-        PhraseCheck.mismatch($0[1], votes($0[0], $0[3], Int($0[4]) ?? 0), "the number of \($0[3])s")
+        PhraseCheck.mismatch(
+          $0[1], voteCount($0[0], $0[3], Int($0[4]) ?? 0), "the number of \($0[3])s")
           ?? PhraseCheck.mismatch($0[2], $0[3] == "PREPARE" ? 2 * f : 2 * f + 1, "what it takes")
       },
       PhraseCheck(#"(R\d+), the primary of view (\d+), has (\d+) of (\d+) required VIEW-CHANGEs"#) {
-        words in
-        let viewChanges = replica(words[0]).viewChanges.filter { "\($0.view.number)" == words[1] }
-        return PhraseCheck.mismatch(
-          words[2], Set(viewChanges.map(\.replica)).count, "the number of VIEW-CHANGEs")
-          ?? PhraseCheck.mismatch(words[3], 2 * f + 1, "what it takes")
-      },
-      PhraseCheck(#"(\d+) of (\d+) required replicas (?:is|are) active in view (\d+)"#) { words in
-        let activeReplicas = world.replicas.filter {
-          $0.isActive && "\($0.view.number)" == words[2] && !world.isCrashed($0.id)
+        captures in
+        let viewChanges = replica(captures[0]).viewChanges.filter {
+          "\($0.view.number)" == captures[1]
         }
-        return PhraseCheck.mismatch(words[0], activeReplicas.count, "how many work there")
-          ?? PhraseCheck.mismatch(words[1], 2 * f + 1, "what it takes")
+        return PhraseCheck.mismatch(
+          captures[2], Set(viewChanges.map(\.replica)).count, "the number of VIEW-CHANGEs")
+          ?? PhraseCheck.mismatch(captures[3], 2 * f + 1, "what it takes")
+      },
+      PhraseCheck(#"(\d+) of (\d+) required replicas (?:is|are) active in view (\d+)"#) {
+        captures in
+        let activeReplicas = world.replicas.filter {
+          $0.isActive && "\($0.view.number)" == captures[2] && !world.isCrashed($0.id)
+        }
+        return PhraseCheck.mismatch(captures[0], activeReplicas.count, "how many work there")
+          ?? PhraseCheck.mismatch(captures[1], 2 * f + 1, "what it takes")
       },
       PhraseCheck(#"seq (\d+) is above (R\d+)'s high watermark \(H = (\d+)\)"#) {
         PhraseCheck.mismatch(
-          $0[2], replica($0[1]).stable.sequence.number + world.settings.logSize, "h + L")
+          $0[2], replica($0[1]).stableProof.sequence.number + world.settings.logSize, "h + L")
           ?? ((Int($0[0]) ?? 0) > (Int($0[2]) ?? 0) ? nil : "it is not above")
       },
       PhraseCheck(#"(R\d+) cannot propose .* its window \(W = (\d+)\) ends at seq (\d+)"#) {
@@ -265,17 +272,18 @@ private struct StateOracle {
       PhraseCheck(
         #"(R\d+) has discarded seq (\d+), so R\d+ needs the state of \1's stable checkpoint at seq (\d+)"#
       ) {
-        PhraseCheck.mismatch($0[2], replica($0[0]).stable.sequence.number, "its stable checkpoint")
+        PhraseCheck.mismatch(
+          $0[2], replica($0[0]).stableProof.sequence.number, "its stable checkpoint")
           ?? ((Int($0[1]) ?? 0) <= (Int($0[2]) ?? 0) ? nil : "that does not cover it")
       },
-      PhraseCheck(#"(R\d+)'s view-change timer is not running"#) { words in
+      PhraseCheck(#"(R\d+)'s view-change timer is not running"#) { captures in
         let isSet = world.pendingTimers.contains {
-          $0.owner.description == words[0] && $0.name == .viewChange && !$0.isTwin
+          $0.owner.description == captures[0] && $0.name == .viewChange && !$0.isTwin
         }
         return isSet ? "it runs" : nil
       },
       PhraseCheck(#"(R\d+)'s view-change timer is not running: no request is waiting"#) {
-        replica($0[0]).waiting.isEmpty ? nil : "one waits"
+        replica($0[0]).waitingRequests.isEmpty ? nil : "one waits"
       },
       PhraseCheck("has not been set since a rule was toggled") { _ in "none was" },
     ]

@@ -9,21 +9,21 @@ import Testing
     try testCluster.misbehave(r3, .wrongVotes, .word(field))
     try testCluster.request(alice, "a")
     try testCluster.run(600)
-    for other in [r0, r1, r2] {
-      let verdicts = testCluster.verdicts(other, on: .prepare, from: r3)
+    for correctReplica in [r0, r1, r2] {
+      let verdicts = testCluster.verdicts(correctReplica, on: .prepare, from: r3)
       switch field {
       case "digest": #expect(verdicts == ["kept vote-for-other-digest"])
       case "view": #expect(verdicts == ["kept higher-view-kept"])
       default: #expect(verdicts == ["kept vote-before-proposal"])
       }
       // The PREPAREs of R1 and R2 and the COMMITs of R0, R1 and R2 count. R3's votes do not.
-      #expect(testCluster.voteCount(other, .prepared) == 2)
-      #expect(testCluster.voteCount(other, .committed) == 3)
-      #expect(testCluster.executed(by: other) == ["1:alice/1"])
-      let slot = testCluster.replica(other).log[n1]
+      #expect(testCluster.voteCount(correctReplica, .prepared) == 2)
+      #expect(testCluster.voteCount(correctReplica, .committed) == 3)
+      #expect(testCluster.executedBatches(at: correctReplica) == ["1:alice/1"])
+      let slot = testCluster.replica(correctReplica).log[n1]
       #expect(slot?.matchingCommits() == 3)
     }
-    #expect(testCluster.answers(to: alice).count == 1)
+    #expect(testCluster.acceptedResults(of: alice).count == 1)
     #expect(
       testCluster.replicas(thatEnteredView: 1).isEmpty && testCluster.world.violations.isEmpty)
   }
@@ -41,7 +41,7 @@ import Testing
     #expect(testCluster.phase(r0) == "pre-prepared alice/1")
     try testCluster.perform(.restart(r1))
     try testCluster.run(until: .accepted(alice))
-    #expect(testCluster.executed(by: r0) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r0) == ["1:alice/1"])
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -57,9 +57,9 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(300)
     #expect(testCluster.world.clients[0].replies.map(\.result) == ["LIE"])
-    #expect(testCluster.answers(to: alice).isEmpty)
+    #expect(testCluster.acceptedResults(of: alice).isEmpty)
     try testCluster.run(600)
-    let answers = testCluster.answers(to: alice)
+    let answers = testCluster.acceptedResults(of: alice)
     #expect(answers.count == 1)
     #expect(answers.first?.hasPrefix("a from") == true && answers.first?.contains("R3") == false)
   }
@@ -72,29 +72,36 @@ import Testing
       try testCluster.run(1_000)
     }
     // R3 resends its VIEW-CHANGE to the three other replicas after each resend period.
-    #expect(testCluster.sent(.viewChange, by: r3) >= 9)
-    for other in [r0, r1, r2] {
+    #expect(testCluster.sentCount(of: .viewChange, by: r3) >= 9)
+    for correctReplica in [r0, r1, r2] {
       #expect(
-        testCluster.verdicts(other, on: .viewChange, from: r3)
+        testCluster.verdicts(correctReplica, on: .viewChange, from: r3)
           == [
             "accepted view-change-counts", "nothing new view-change-once",
             "refused view-change-once",
           ])
-      #expect(testCluster.replica(other).view == v0 && testCluster.replica(other).isActive)
+      #expect(
+        testCluster.replica(correctReplica).view == v0
+          && testCluster.replica(correctReplica).isActive)
     }
-    #expect(testCluster.answers(to: alice).count == 8)
+    #expect(testCluster.acceptedResults(of: alice).count == 8)
     #expect(testCluster.replicas(thatTriggered: .join).isEmpty)
   }
 
-  @Test func `when f + 1 replicas ask for later views, the others join the smallest of those views`() throws {
+  @Test
+  func `when f + 1 replicas ask for later views, the others join the smallest of those views`()
+    throws
+  {
     var testCluster = TestCluster()
     try testCluster.misbehave(r3, .askForView, .view(View(9)))
     try testCluster.run(100)
-    try testCluster.fire(r2)
+    try testCluster.forceTimeout(at: r2)
     try testCluster.run(1_000)
     // Two replicas (f + 1) ask for views above 0, so R0 and R1 join the smaller of those views.
     #expect(Set(testCluster.replicas(thatTriggered: .join)).subtracting([r3]) == [r0, r1])
-    for other in [r0, r1, r2] { #expect(testCluster.replica(other).view == View(1)) }
+    for correctReplica in [r0, r1, r2] {
+      #expect(testCluster.replica(correctReplica).view == View(1))
+    }
     #expect(testCluster.replicas(thatAskedForView: 9).isEmpty)
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
@@ -107,11 +114,11 @@ import Testing
     try testCluster.misbehave(r3, .forgeSender, .replica(r2))
     try testCluster.request(alice, "a")
     try testCluster.run(600)
-    for other in [r0, r1, r2] {
+    for correctReplica in [r0, r1, r2] {
       // R3 forged one PREPARE and one COMMIT in R2's name.
-      #expect(testCluster.discardCount(.authentic, by: other) == 2)
-      #expect(testCluster.executed(by: other) == ["1:alice/1"])
-      #expect(testCluster.replica(other).view == v0)
+      #expect(testCluster.discardCount(.authentic, by: correctReplica) == 2)
+      #expect(testCluster.executedBatches(at: correctReplica) == ["1:alice/1"])
+      #expect(testCluster.replica(correctReplica).view == v0)
     }
     let authors = testCluster.replica(r0).log[n1]?.prepares.map(\.replica).sorted()
     #expect(authors == [r1, r2, r3])

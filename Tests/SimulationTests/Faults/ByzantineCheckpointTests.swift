@@ -9,11 +9,12 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     try testCluster.run(800)
-    for other in [r0, r1, r2] {
-      #expect(testCluster.replica(other).low == SequenceNumber(2))
-      let voters = testCluster.replica(other).stable.checkpoints.map(\.replica).sorted()
+    for correctReplica in [r0, r1, r2] {
+      #expect(testCluster.replica(correctReplica).lowWatermark == SequenceNumber(2))
+      let voters = testCluster.replica(correctReplica).stableProof.checkpoints.map(\.replica)
+        .sorted()
       #expect(voters == [r0, r1, r2])
-      #expect(testCluster.replica(other).transfer == nil)
+      #expect(testCluster.replica(correctReplica).transfer == nil)
     }
     #expect(testCluster.world.violations.isEmpty)
   }
@@ -35,15 +36,17 @@ import Testing
         }
       }
     }
-    for other in [r0, r1] { #expect(testCluster.replica(other).low == SequenceNumber(4)) }
+    for correctReplica in [r0, r1] {
+      #expect(testCluster.replica(correctReplica).lowWatermark == SequenceNumber(4))
+    }
     // R2 has h = 0 and has executed up to H = 4, so the next sequence number is outside its
     // watermarks.
-    #expect(testCluster.replica(r2).low == .zero)
-    #expect(testCluster.replica(r2).lastExecuted == testCluster.replica(r2).high)
+    #expect(testCluster.replica(r2).lowWatermark == .zero)
+    #expect(testCluster.replica(r2).lastExecuted == testCluster.replica(r2).highWatermark)
     try testCluster.request(carol, "c")
     try testCluster.run(200)
     #expect(testCluster.discardCount(.withinWatermarks, by: r2) >= 1)
-    #expect(testCluster.executed(by: r2).count == 4)
+    #expect(testCluster.executedBatches(at: r2).count == 4)
 
     // R2 reports its progress in a STATUS message, and another replica answers with the certificate
     // of the stable checkpoint.
@@ -56,7 +59,7 @@ import Testing
   /// Returns a cluster in which R2 has missed sequence numbers 1 to 6 and needs a state transfer.
   ///
   /// If `faultVariant` is given, `byzantineReplica` offers a false state.
-  private func clusterWithLaggingR2(_ faultVariant: String?, at byzantine: ReplicaID) throws
+  private func clusterWithLaggingR2(_ faultVariant: String?, at byzantineReplica: ReplicaID) throws
     -> TestCluster
   {
     var testCluster = TestCluster(clientTimeout: .seconds(100))
@@ -66,7 +69,9 @@ import Testing
       try testCluster.request(bob, "b\(round)")
       try testCluster.run(800)
     }
-    if let faultVariant { try testCluster.misbehave(byzantine, .bogusState, .word(faultVariant)) }
+    if let faultVariant {
+      try testCluster.misbehave(byzantineReplica, .bogusState, .word(faultVariant))
+    }
     try testCluster.heal()
     try testCluster.request(alice, "z")
     try testCluster.request(bob, "z")
@@ -75,9 +80,9 @@ import Testing
 
   @Test func `bogus state fails the digest check, and another replica is asked`() throws {
     // Use a fault-free run to find the replica that R2 asks first.
-    var honest = try clusterWithLaggingR2(nil, at: r0)
-    try honest.run(until: .executed(8, by: r2))
-    let firstSource = try #require(honest.stateTransferSources(of: r2).first)
+    var faultFreeCluster = try clusterWithLaggingR2(nil, at: r0)
+    try faultFreeCluster.run(until: .executed(8, by: r2))
+    let firstSource = try #require(faultFreeCluster.stateTransferSources(of: r2).first)
 
     var testCluster = try clusterWithLaggingR2("data", at: firstSource)
     try testCluster.run(until: .executed(8, by: r2))

@@ -17,10 +17,10 @@ import Testing
       try testCluster.perform(.drop(.number(message.id)))
     }
     try testCluster.run(70)
-    #expect(testCluster.executed(by: r3) == ["1:alice/1"])
-    #expect([r0, r1, r2].allSatisfy { testCluster.executed(by: $0).isEmpty })
+    #expect(testCluster.executedBatches(at: r3) == ["1:alice/1"])
+    #expect([r0, r1, r2].allSatisfy { testCluster.executedBatches(at: $0).isEmpty })
     try testCluster.misbehave(r1, kind, parameter, to: to)
-    for replica in [r0, r2, r3] { try testCluster.fire(replica) }
+    for replica in [r0, r2, r3] { try testCluster.forceTimeout(at: replica) }
     return testCluster
   }
 
@@ -38,8 +38,8 @@ import Testing
     #expect(testCluster.replicas(thatTriggered: .timeout).count > 3)
     #expect(testCluster.reproposals(inView: 2).count == 1)
     #expect(testCluster.reproposals(inView: 2).first?.first?.hasPrefix("1:alice/1 v0") == true)
-    for replica in [r0, r2] { #expect(testCluster.executed(by: replica) == ["1:alice/1"]) }
-    #expect(testCluster.executed(by: r3) == ["1:alice/1"])
+    for replica in [r0, r2] { #expect(testCluster.executedBatches(at: replica) == ["1:alice/1"]) }
+    #expect(testCluster.executedBatches(at: r3) == ["1:alice/1"])
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -61,7 +61,7 @@ import Testing
     try testCluster.run(1_000)
     #expect(testCluster.replicas(thatEnteredView: 1) == [r1])
     try testCluster.run(until: .executed(1))
-    let backOffs = testCluster.traceEvents.compactMap {
+    let doubledTimeouts = testCluster.traceEvents.compactMap {
       if case .observed(_, .held(let result)) = $0.kind, result.rule == .backOff,
         result.verdict == .accepted
       {
@@ -70,7 +70,7 @@ import Testing
         nil
       }
     }
-    #expect(backOffs.first == 4_000_000)
+    #expect(doubledTimeouts.first == 4_000_000)
     #expect(Set(testCluster.replicas(thatEnteredView: 2)).isSuperset(of: [r0, r2, r3]))
     #expect(testCluster.reproposals(inView: 2).first?.first?.hasPrefix("1:alice/1 v0") == true)
     #expect(testCluster.world.violations.isEmpty)
@@ -79,14 +79,15 @@ import Testing
   @Test func `seven replicas make progress in view 2 after two faulty primaries`()
     throws
   {
-    let seven = try #require(Cluster(replicaCount: 7))
-    var testCluster = TestCluster(cluster: seven)
+    let sevenReplicas = try #require(Cluster(replicaCount: 7))
+    var testCluster = TestCluster(cluster: sevenReplicas)
     try testCluster.perform(.silence(r0))
     try testCluster.misbehave(r1, .withhold, .message(.newView))
     try testCluster.request(alice, "a")
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
-    #expect(testCluster.world.correct.allSatisfy { testCluster.replica($0).view == View(2) })
-    #expect(testCluster.sent(.newView, by: r2) >= 5)
+    #expect(
+      testCluster.world.correctReplicas.allSatisfy { testCluster.replica($0).view == View(2) })
+    #expect(testCluster.sentCount(of: .newView, by: r2) >= 5)
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -103,7 +104,9 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `the only backup to enter view 1 moves to view 2 when f + 1 replicas ask for view 2`() throws {
+  @Test func `the only backup to enter view 1 moves to view 2 when f + 1 replicas ask for view 2`()
+    throws
+  {
     var testCluster = try clusterInViewChange(.withhold, .message(.newView), to: [r0, r3])
     try testCluster.run(190)
     try testCluster.perform(.cut(LinkPattern(from: .replica(r2), to: nil)))
@@ -111,7 +114,7 @@ import Testing
     #expect(testCluster.replicas(thatEnteredView: 1).filter { $0 != r1 } == [r2])
     #expect(!testCluster.replica(r0).isActive && !testCluster.replica(r3).isActive)
     // R0 and R3 time out shortly before R2 would.
-    for replica in [r0, r3] { try testCluster.fire(replica) }
+    for replica in [r0, r3] { try testCluster.forceTimeout(at: replica) }
     try testCluster.heal()
     // R2 is the primary of view 2, so it enters that view once it has VIEW-CHANGEs from R0, R3 and
     // itself.
@@ -139,7 +142,7 @@ import Testing
     #expect(testCluster.phase(r1) == "prepared alice/1")
     #expect(testCluster.phase(r2) == "pre-prepared alice/1")
     try testCluster.misbehave(r1, .twoNewViews, to: recipients)
-    for replica in [r0, r2, r3] { try testCluster.fire(replica) }
+    for replica in [r0, r2, r3] { try testCluster.forceTimeout(at: replica) }
     try testCluster.run(500)
     return testCluster
   }
@@ -154,7 +157,9 @@ import Testing
     #expect(testCluster.phase(r3, 1, in: 1) == "empty")
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
     #expect(
-      testCluster.world.correct.allSatisfy { testCluster.replica($0).state.store["x"] == "a" })
+      testCluster.world.correctReplicas.allSatisfy {
+        testCluster.replica($0).state.store["x"] == "a"
+      })
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -165,18 +170,20 @@ import Testing
     #expect(testCluster.reproposals(inView: 1).count == 2)
     // Only R0 and R1 have alice's request in view 1, which is not a quorum.
     #expect(
-      testCluster.world.correct.allSatisfy {
+      testCluster.world.correctReplicas.allSatisfy {
         testCluster.phase($0, 1, in: 1) != "committed alice/1"
       })
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
     // R2 and R3 report that they have nothing at sequence number 1. R1 then proposes alice's
     // request to them, and only that request can gather a quorum.
     #expect(
-      testCluster.world.correct.allSatisfy {
+      testCluster.world.correctReplicas.allSatisfy {
         testCluster.phase($0, 1, in: 1) == "committed alice/1"
       })
     #expect(
-      testCluster.world.correct.allSatisfy { testCluster.replica($0).state.store["x"] == "a" })
+      testCluster.world.correctReplicas.allSatisfy {
+        testCluster.replica($0).state.store["x"] == "a"
+      })
     #expect(testCluster.world.violations.isEmpty)
   }
 }

@@ -37,7 +37,7 @@ import Testing
     try testCluster.run(1_500)
     for backup in [r1, r2, r3] {
       #expect(testCluster.verdicts(backup, on: .prePrepare, from: r0) == ["refused digest-matches"])
-      #expect(testCluster.sent(.prepare, by: backup) == 0)
+      #expect(testCluster.sentCount(of: .prepare, by: backup) == 0)
       #expect(testCluster.phase(backup) == "empty")
     }
 
@@ -57,7 +57,7 @@ import Testing
     for backup in [r1, r2, r3] {
       #expect(testCluster.phase(backup, 1) == "committed alice/1")
       #expect(testCluster.phase(backup, 2) == "committed alice/1")
-      #expect(testCluster.executed(by: backup) == ["1:alice/1", "2:(alice/1)"])
+      #expect(testCluster.executedBatches(at: backup) == ["1:alice/1", "2:(alice/1)"])
       #expect(testCluster.replica(backup).state.store["x"] == "a")
       #expect(testCluster.replica(backup).view == v0)
     }
@@ -78,13 +78,15 @@ import Testing
       #expect(
         testCluster.verdicts(backup, on: .prePrepare, from: r0) == ["refused requests-authentic"])
       #expect(testCluster.phase(backup) == "empty")
-      #expect(testCluster.sent(.prepare, by: backup) == 0)
+      #expect(testCluster.sentCount(of: .prepare, by: backup) == 0)
     }
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
     #expect(testCluster.reproposals(inView: 1) == [[]])
-    #expect(testCluster.allAnswers == ["alice/1 a"])
+    #expect(testCluster.allAcceptedResults == ["alice/1 a"])
     #expect(
-      testCluster.world.correct.allSatisfy { testCluster.replica($0).state.store["x"] == "a" })
+      testCluster.world.correctReplicas.allSatisfy {
+        testCluster.replica($0).state.store["x"] == "a"
+      })
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -101,7 +103,7 @@ import Testing
         testCluster.verdicts(backup, on: .prePrepare, from: r0)
           == ["kept higher-view-kept", "nothing new one-vote"])
       #expect(testCluster.phase(backup) == "empty")
-      #expect(testCluster.sent(.prepare, by: backup) == 0)
+      #expect(testCluster.sentCount(of: .prepare, by: backup) == 0)
     }
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
     // Once view 1 starts, the buffered PRE-PREPARE is rejected, because R0 is not that view's
@@ -118,11 +120,12 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.perform(.fire(.client(alice), .retry))
     try testCluster.run(1_000)
-    #expect(testCluster.sent(.prePrepare, by: r3) >= 3)
-    for other in [r0, r1, r2] {
-      #expect(testCluster.verdicts(other, on: .prePrepare, from: r3) == ["refused from-primary"])
-      #expect(testCluster.executed(by: other) == ["1:alice/1"])
-      #expect(testCluster.replica(other).view == v0)
+    #expect(testCluster.sentCount(of: .prePrepare, by: r3) >= 3)
+    for correctReplica in [r0, r1, r2] {
+      #expect(
+        testCluster.verdicts(correctReplica, on: .prePrepare, from: r3) == ["refused from-primary"])
+      #expect(testCluster.executedBatches(at: correctReplica) == ["1:alice/1"])
+      #expect(testCluster.replica(correctReplica).view == v0)
     }
     #expect(testCluster.world.violations.isEmpty)
   }

@@ -21,19 +21,19 @@ import Testing
 
   @Test func `a prepared request survives when one VIEW-CHANGE hides its certificate`() throws {
     var testCluster = try clusterExecutedOnlyAtR3()
-    #expect(testCluster.executed(by: r3) == ["1:alice/1"])
-    #expect([r0, r1, r2].allSatisfy { testCluster.executed(by: $0).isEmpty })
+    #expect(testCluster.executedBatches(at: r3) == ["1:alice/1"])
+    #expect([r0, r1, r2].allSatisfy { testCluster.executedBatches(at: $0).isEmpty })
     try testCluster.misbehave(r2, .hideProofs)
     try testCluster.isolate(r3)
-    for replica in [r0, r1, r2] { try testCluster.fire(replica) }
+    for replica in [r0, r1, r2] { try testCluster.forceTimeout(at: replica) }
     try testCluster.run(until: .view(View(1), .replica(r0)))
     // R2 sends no prepared certificate, but R0 and R1 each send one for alice's request.
-    #expect(testCluster.proofs(of: r2, for: 1) == [])
-    let row = try #require(testCluster.reproposals(inView: 1).first?.first)
-    #expect(row == "1:alice/1 v0 R0 R1")
+    #expect(testCluster.preparedProofs(of: r2, for: 1) == [])
+    let reproposal = try #require(testCluster.reproposals(inView: 1).first?.first)
+    #expect(reproposal == "1:alice/1 v0 R0 R1")
     try testCluster.run(1_000)
-    #expect(testCluster.executed(by: r0) == ["1:alice/1"])
-    #expect(testCluster.executed(by: r1) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r0) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -41,11 +41,11 @@ import Testing
     var testCluster = try clusterExecutedOnlyAtR3()
     try testCluster.misbehave(r2, .inventProofs)
     try testCluster.heal()
-    for replica in [r0, r1, r2, r3] { try testCluster.fire(replica) }
+    for replica in [r0, r1, r2, r3] { try testCluster.forceTimeout(at: replica) }
     try testCluster.run(until: .view(View(1), .replica(r0)))
-    for other in [r0, r1, r3] {
+    for correctReplica in [r0, r1, r3] {
       #expect(
-        testCluster.verdicts(other, on: .viewChange, from: r2, view: 1) == [
+        testCluster.verdicts(correctReplica, on: .viewChange, from: r2, view: 1) == [
           "refused prepared-proofs"
         ])
     }
@@ -55,7 +55,7 @@ import Testing
     #expect(newView.viewChanges.map(\.replica).sorted() == [r0, r1, r3])
     #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R0 R1 R3"]])
     try testCluster.run(1_000)
-    #expect(testCluster.executed(by: r0) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r0) == ["1:alice/1"])
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -63,29 +63,35 @@ import Testing
   ///
   /// Otherwise R2 gets a fault that adds a false checkpoint to each VIEW-CHANGE it sends.
   @Test(arguments: [true, false])
-  func `a VIEW-CHANGE with a forged checkpoint certificate is rejected`(isForged: Bool) throws {
+  func `a VIEW-CHANGE with a forged checkpoint certificate is rejected`(usesForgeCommand: Bool)
+    throws
+  {
     var testCluster = try clusterExecutedOnlyAtR3()
     try testCluster.heal()
-    try testCluster.fire(r0)
-    try testCluster.fire(r1)
-    if isForged {
+    try testCluster.forceTimeout(at: r0)
+    try testCluster.forceTimeout(at: r1)
+    if usesForgeCommand {
       try testCluster.perform(.silence(r2))
       // The certificate names the correct replicas R0 and R1, but R2 can sign only with its own
       // key.
-      let claim = Forgery.ClaimedCheckpoint(SequenceNumber(5), .bogus, from: [r0, r1, r2])
-      for other in [r0, r1, r3] {
-        try testCluster.forge(r2, other, .viewChange(View(1), stable: claim, prepared: []))
+      let falseCheckpoint = Forgery.ClaimedCheckpoint(
+        SequenceNumber(5), .bogus, from: [r0, r1, r2])
+      for correctReplica in [r0, r1, r3] {
+        try testCluster.forge(
+          r2, correctReplica, .viewChange(View(1), stable: falseCheckpoint, prepared: []))
       }
     } else {
       try testCluster.misbehave(r2, .inventCheckpoint)
-      try testCluster.fire(r2)
+      try testCluster.forceTimeout(at: r2)
     }
-    try testCluster.fire(r3)
+    try testCluster.forceTimeout(at: r3)
     try testCluster.run(until: .view(View(1), .replica(r0)))
-    for other in [r0, r1, r3] {
+    for correctReplica in [r0, r1, r3] {
       #expect(
-        testCluster.verdicts(other, on: .viewChange, from: r2, view: 1) == ["refused stable-proof"])
-      #expect(testCluster.replica(other).low == .zero)
+        testCluster.verdicts(correctReplica, on: .viewChange, from: r2, view: 1) == [
+          "refused stable-proof"
+        ])
+      #expect(testCluster.replica(correctReplica).lowWatermark == .zero)
     }
     #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R0 R1 R3"]])
   }
@@ -98,10 +104,10 @@ import Testing
     try testCluster.run(600)
     try testCluster.misbehave(r3, .inventCheckpoint)
     try testCluster.misbehave(r3, .bogusState)
-    for replica in [r0, r1, r3] { try testCluster.fire(replica) }
+    for replica in [r0, r1, r3] { try testCluster.forceTimeout(at: replica) }
     try testCluster.run(5_000)
     for replica in [r0, r1, r2] {
-      #expect(testCluster.replica(replica).low == SequenceNumber(2))
+      #expect(testCluster.replica(replica).lowWatermark == SequenceNumber(2))
       #expect(testCluster.replica(replica).state.store["x"] == "BOGUS")
     }
   }
@@ -114,17 +120,17 @@ import Testing
       // R2 claims to `recipients` that it has prepared nothing. R1 is the primary of view 1.
       try testCluster.misbehave(r2, .twoFaced, to: recipients)
       try testCluster.isolate(r3)
-      for replica in [r0, r1, r2] { try testCluster.fire(replica) }
+      for replica in [r0, r1, r2] { try testCluster.forceTimeout(at: replica) }
       try testCluster.run(until: .view(View(1), .replica(r0)))
-      for other in [r0, r1] {
+      for correctReplica in [r0, r1] {
         #expect(
-          testCluster.verdicts(other, on: .viewChange, from: r2, view: 1)
+          testCluster.verdicts(correctReplica, on: .viewChange, from: r2, view: 1)
             == ["accepted view-change-counts"])
       }
-      let holders = recipients == [r1] ? "R0 R1" : "R0 R1 R2"
-      #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 \(holders)"]])
+      let certificateHolders = recipients == [r1] ? "R0 R1" : "R0 R1 R2"
+      #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 \(certificateHolders)"]])
       try testCluster.run(1_000)
-      #expect(testCluster.executed(by: r0) == ["1:alice/1"])
+      #expect(testCluster.executedBatches(at: r0) == ["1:alice/1"])
       #expect(testCluster.world.violations.isEmpty)
     }
   }

@@ -4,8 +4,8 @@ import Simulation
 import Testing
 
 @Suite struct `Backups that collude with an equivocating primary` {
-  private func run(_ replicas: Int, accomplices: [Int]) throws -> TestCluster {
-    var cluster = TestCluster(cluster: try #require(Cluster(replicaCount: replicas)))
+  private func runWithCollusion(_ replicaCount: Int, accomplices: [Int]) throws -> TestCluster {
+    var cluster = TestCluster(cluster: try #require(Cluster(replicaCount: replicaCount)))
     try cluster.perform(.equivocate(r0, Equivocation()))
     for index in accomplices {
       try cluster.perform(.equivocate(ReplicaID(index), Equivocation(with: r0)))
@@ -17,19 +17,21 @@ import Testing
   }
 
   @Test(arguments: [(4, [1]), (4, [2]), (4, [3]), (7, [1, 5]), (10, [2, 3, 9])])
-  func `f + 1 colluding replicas break agreement`(replicas: Int, accomplices: [Int]) throws {
+  func `f + 1 colluding replicas break agreement`(replicaCount: Int, accomplices: [Int]) throws {
     #expect(
-      try run(replicas, accomplices: accomplices).world.violations.contains {
+      try runWithCollusion(replicaCount, accomplices: accomplices).world.violations.contains {
         $0.invariant == .agreement
       })
   }
 
   @Test(arguments: [(7, [1]), (7, [6]), (10, [2, 3])])
-  func `f colluding replicas break neither safety nor liveness`(replicas: Int, accomplices: [Int])
+  func `f colluding replicas break neither safety nor liveness`(
+    replicaCount: Int, accomplices: [Int]
+  )
     throws
   {
-    let world = try run(replicas, accomplices: accomplices).world
-    #expect(world.violations.isEmpty && world.clients.allSatisfy { $0.outstanding == nil })
+    let world = try runWithCollusion(replicaCount, accomplices: accomplices).world
+    #expect(world.violations.isEmpty && world.clients.allSatisfy { $0.outstandingRequest == nil })
   }
 
   @Test func `collusion that starts after the conflicting proposals still breaks agreement`() throws
@@ -45,26 +47,30 @@ import Testing
   }
 
   @Test(arguments: [Command.honest(ReplicaID(1)), .crash(ReplicaID(1))])
-  func `the primary equivocates alone once its accomplice crashes or turns honest`(_ stop: Command)
+  func `the primary equivocates alone once its accomplice crashes or turns honest`(
+    _ commandEndingCollusion: Command
+  )
     throws
   {
     var cluster = TestCluster()
     try cluster.perform(.equivocate(r0, Equivocation()))
     try cluster.perform(.equivocate(r1, Equivocation(with: r0)))
-    try cluster.perform(stop)
+    try cluster.perform(commandEndingCollusion)
     try cluster.request(alice, "a")
     try cluster.request(bob, "b")
     try cluster.run(500)
     // On its own, the primary sends one request to R1 and R2, the other to R3, and no COMMIT.
     let digests = [r2, r3].map { cluster.world.progress(of: SequenceNumber(1), at: $0).digest }
     #expect(digests[0] != digests[1])
-    let hasVoted = cluster.traceEvents.contains {
+    let primarySentCommit = cluster.traceEvents.contains {
       if case .send(_, .commit, .replica(r0), _, _) = $0.kind { true } else { false }
     }
-    #expect(!hasVoted)
+    #expect(!primarySentCommit)
   }
 
-  @Test func `collusion requires a partner that equivocates and is not itself an accomplice`() throws {
+  @Test func `collusion requires a partner that equivocates and is not itself an accomplice`()
+    throws
+  {
     var cluster = TestCluster()
     #expect(
       cluster.world.validationError(for: .equivocate(r1, Equivocation(with: r0)))?.help

@@ -4,7 +4,8 @@ import Testing
 
 /// Tests every fault that can be given to a Viewstamped Replication or Multi-Paxos replica.
 @Suite struct `Byzantine faults in VR and Multi-Paxos` {
-  private static let cases = [ReplicationProtocol.vr, .paxos].flatMap { replicationProtocol in
+  private static let protocolFaultPairs = [ReplicationProtocol.vr, .paxos].flatMap {
+    replicationProtocol in
     FaultKind.all(in: replicationProtocol).map { (replicationProtocol, $0) }
   }
 
@@ -13,44 +14,44 @@ import Testing
   ///
   /// If the Byzantine replica is not R0, then R0 is crashed to force a view change.
   private static func sentMessages(
-    in replicationProtocol: ReplicationProtocol, by byzantine: ReplicaID, _ kind: FaultKind?
+    in replicationProtocol: ReplicationProtocol, by byzantineReplica: ReplicaID, _ kind: FaultKind?
   ) throws -> [Message] {
     var world = World(
       Configuration(settings: Settings(of: replicationProtocol), clientCount: 2, scheme: .ideal))
-    var sent: [Message] = []
+    var messages: [Message] = []
     func perform(_ command: Command) throws {
       for traceEvent in try world.perform(command) {
-        if case .send(_, let message, .replica(byzantine), _, _) = traceEvent.kind {
-          sent.append(message)
+        if case .send(_, let message, .replica(byzantineReplica), _, _) = traceEvent.kind {
+          messages.append(message)
         }
       }
     }
     if let kind {
-      #expect(kind.validationError(for: byzantine, in: world) == nil)
-      try perform(kind.suggestion(for: byzantine, in: world))
-      #expect(world.activeFaults(of: byzantine).map(\.label) == [kind.keyword])
-      #expect(world.isFaulty(byzantine))
+      #expect(kind.validationError(for: byzantineReplica, in: world) == nil)
+      try perform(kind.suggestion(for: byzantineReplica, in: world))
+      #expect(world.activeFaults(of: byzantineReplica).map(\.label) == [kind.keyword])
+      #expect(world.isFaulty(byzantineReplica))
     }
     try perform(.request(ClientID(0), .append(key: "x", value: "a")))
     try perform(.run(.seconds(1)))
     try perform(.request(ClientID(1), .append(key: "x", value: "b")))
     try perform(.run(.milliseconds(70)))
-    if byzantine != ReplicaID(0) { try perform(.crash(ReplicaID(0))) }
+    if byzantineReplica != ReplicaID(0) { try perform(.crash(ReplicaID(0))) }
     try perform(.run(.seconds(10)))
-    return sent
+    return messages
   }
 
-  @Test(arguments: cases)
+  @Test(arguments: protocolFaultPairs)
   func `every fault changes the messages that a VR or Multi-Paxos replica sends`(
     replicationProtocol: ReplicationProtocol, kind: FaultKind
   ) throws {
     // The `byHand` fault only lets the user alter a replica's messages manually, so it changes
     // nothing by itself.
     guard kind != .byHand else { return }
-    let differs = try [0, 1, 2].map(ReplicaID.init).contains { byzantine in
-      try Self.sentMessages(in: replicationProtocol, by: byzantine, kind)
-        != Self.sentMessages(in: replicationProtocol, by: byzantine, nil)
+    let faultChangesMessages = try [0, 1, 2].map(ReplicaID.init).contains { byzantineReplica in
+      try Self.sentMessages(in: replicationProtocol, by: byzantineReplica, kind)
+        != Self.sentMessages(in: replicationProtocol, by: byzantineReplica, nil)
     }
-    #expect(differs)
+    #expect(faultChangesMessages)
   }
 }

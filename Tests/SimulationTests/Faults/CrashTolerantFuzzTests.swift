@@ -23,21 +23,22 @@ import Testing
       var fuzzer = Fuzzer(TestCluster().world, as: r1, RandomSource(seed))
       for _ in 0..<150 {
         let message = fuzzer.crashTolerantMessage()
-        let victim = Int(seed) % world.nodes.count
+        let victimIndex = Int(seed) % world.nodes.count
         var effects: [Effect] = []
-        let result = world.nodes[victim].node.receive(
+        let result = world.nodes[victimIndex].node.receive(
           .benign(message), over: .replica(message.replica), into: &effects)
         verdicts.insert(result.verdict)
         let events: [Event] =
           [TimerName.viewChange, .resend, .idle].map { .timer($0, token: Replica.forcedToken) }
           + [.restart]
         if fuzzer.randomSource.chance(20) {
-          world.nodes[victim].node.step(fuzzer.randomSource.element(of: events), into: &effects)
+          world.nodes[victimIndex].node.step(
+            fuzzer.randomSource.element(of: events), into: &effects)
         }
       }
       for replica in world.machines {
         let logEnd =
-          world.viewstamped(replica)?.logEnd ?? world.paxos(replica)?.accepted.last?.sequence
+          world.viewstamped(replica)?.logEnd ?? world.paxos(replica)?.acceptedEntries.last?.sequence
         #expect(
           world.lastExecuted(of: replica) <= logEnd ?? .zero, "seed \(seed), \(replicationProtocol)"
         )

@@ -30,13 +30,13 @@ import Testing
     #expect(testCluster.phase(r2) == "prepared alice/1")
     #expect(testCluster.phase(r3) == "pre-prepared bob/1")
     #expect(testCluster.voteCount(r1, .prepared) == 2)
-    #expect([r1, r2, r3].allSatisfy { testCluster.executed(by: $0).isEmpty })
+    #expect([r1, r2, r3].allSatisfy { testCluster.executedBatches(at: $0).isEmpty })
 
     try testCluster.run(until: .executed(2))
     #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R1 R2"]])
-    #expect(testCluster.proofs(of: r3, for: 1) == [])
+    #expect(testCluster.preparedProofs(of: r3, for: 1) == [])
     for replica in [r1, r2, r3] {
-      #expect(testCluster.executed(by: replica) == ["1:alice/1", "2:bob/1"])
+      #expect(testCluster.executedBatches(at: replica) == ["1:alice/1", "2:bob/1"])
       #expect(testCluster.replica(replica).view == View(1))
       #expect(testCluster.replica(replica).state.store["x"] == "ab")
     }
@@ -53,10 +53,10 @@ import Testing
           from: r0, to: .client(alice), content: .reply(v0, request(alice), result: "a"))))
     try testCluster.run(500)
 
-    #expect(testCluster.executed(by: r1) == ["1:alice/1"])
-    #expect(testCluster.executed(by: r2) == [])
-    #expect(testCluster.executed(by: r3) == [])
-    #expect(testCluster.answers(to: alice) == ["a from R0 R1"])
+    #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r2) == [])
+    #expect(testCluster.executedBatches(at: r3) == [])
+    #expect(testCluster.acceptedResults(of: alice) == ["a from R0 R1"])
 
     try testCluster.run(until: .executed(2))
     #expect(Set(testCluster.replicas(thatTriggered: .timeout)) == [r2, r3])
@@ -64,7 +64,7 @@ import Testing
     #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R1 R2"]])
     for replica in [r1, r2, r3] {
       // R1 went through the phases a second time and did not run the request again.
-      #expect(testCluster.executed(by: replica) == ["1:alice/1", "2:bob/1"])
+      #expect(testCluster.executedBatches(at: replica) == ["1:alice/1", "2:bob/1"])
       #expect(testCluster.phase(replica, 1, in: 1) == "committed alice/1")
     }
     #expect(testCluster.world.violations.isEmpty)
@@ -79,11 +79,12 @@ import Testing
     try testCluster.forge(r0, r2, .commit(v0, n1, digestName(alice)))
     try testCluster.run(9_000)
 
-    #expect(testCluster.executed(by: r1) == ["1:alice/1"])
-    #expect(testCluster.executed(by: r2) == ["1:alice/1"])
-    #expect(testCluster.answers(to: alice) == ["a from R1 R2"])
+    #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r2) == ["1:alice/1"])
+    #expect(testCluster.acceptedResults(of: alice) == ["a from R1 R2"])
     #expect(
-      testCluster.replicas(thatAskedForView: 1).filter(testCluster.world.correct.contains) == [r3])
+      testCluster.replicas(thatAskedForView: 1).filter(testCluster.world.correctReplicas.contains)
+        == [r3])
     #expect(!testCluster.replica(r3).isActive && testCluster.replica(r3).view == View(1))
     #expect(testCluster.replica(r1).isActive && testCluster.replica(r1).view == v0)
     #expect(testCluster.replica(r2).isActive && testCluster.replica(r2).view == v0)
@@ -93,7 +94,7 @@ import Testing
     try testCluster.run(until: .executed(2))
     #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R1 R2"]])
     for replica in [r1, r2, r3] {
-      #expect(testCluster.executed(by: replica) == ["1:alice/1", "2:bob/1"])
+      #expect(testCluster.executedBatches(at: replica) == ["1:alice/1", "2:bob/1"])
     }
     try testCluster.run(until: .accepted(bob))
     #expect(testCluster.world.violations.isEmpty)
@@ -120,8 +121,8 @@ import Testing
 
     try testCluster.run(until: .executed(3))
     for replica in [r1, r2, r3] {
-      #expect(testCluster.proofs(of: replica, for: 1) == [])
-      #expect(testCluster.executed(by: replica) == ["1:alice/1", "2:bob/1", "3:carol/1"])
+      #expect(testCluster.preparedProofs(of: replica, for: 1) == [])
+      #expect(testCluster.executedBatches(at: replica) == ["1:alice/1", "2:bob/1", "3:carol/1"])
       #expect(testCluster.replica(replica).state.store["x"] == "abd")
     }
     #expect(testCluster.reproposals(inView: 1) == [[]])

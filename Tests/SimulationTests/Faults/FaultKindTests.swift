@@ -26,14 +26,19 @@ import Testing
   func `grouping fault kinds by role lists each kind exactly once`(
     replicationProtocol: ReplicationProtocol
   ) {
-    let grouped = FaultKind.Role.allCases.flatMap { FaultKind.all($0, in: replicationProtocol) }
-    #expect(grouped.count == Set(grouped).count)
-    if replicationProtocol == .pbft { #expect(grouped == FaultKind.all(in: replicationProtocol)) }
-    #expect(Set(grouped) == Set(FaultKind.all(in: replicationProtocol)))
+    let kindsInRoleOrder = FaultKind.Role.allCases.flatMap {
+      FaultKind.all($0, in: replicationProtocol)
+    }
+    #expect(kindsInRoleOrder.count == Set(kindsInRoleOrder).count)
+    if replicationProtocol == .pbft {
+      #expect(kindsInRoleOrder == FaultKind.all(in: replicationProtocol))
+    }
+    #expect(Set(kindsInRoleOrder) == Set(FaultKind.all(in: replicationProtocol)))
     #expect(Set(FaultKind.allCases.map(\.title)).count == FaultKind.allCases.count)
   }
 
-  @Test func `a replica can have several faults, and the "honest" command clears them all`() throws {
+  @Test func `a replica can have several faults, and the "honest" command clears them all`() throws
+  {
     var testCluster = TestCluster()
     try testCluster.misbehave(r3, .lieToClients)
     try testCluster.misbehave(r3, .withhold, .message(.prepare), to: [r1])
@@ -46,14 +51,14 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(600)
     // R3 sends three PREPAREs each to R0 and R2, none to R1, no COMMIT, and a wrong reply to alice.
-    #expect(testCluster.sent(.prepare, by: r3) == 6)
-    #expect(testCluster.sent(.commit, by: r3) == 0)
-    #expect(testCluster.answers(to: alice).first?.contains("R3") == false)
+    #expect(testCluster.sentCount(of: .prepare, by: r3) == 6)
+    #expect(testCluster.sentCount(of: .commit, by: r3) == 0)
+    #expect(testCluster.acceptedResults(of: alice).first?.contains("R3") == false)
     try testCluster.perform(.honest(r3))
     #expect(testCluster.world.activeFaults(of: r3).isEmpty && testCluster.world.isFaulty(r3))
     try testCluster.request(alice, "b")
     try testCluster.run(600)
-    #expect(testCluster.sent(.commit, by: r3) == 3)
+    #expect(testCluster.sentCount(of: .commit, by: r3) == 3)
   }
 
   @Test func `a fault can be limited to given recipients, sequence numbers and views`() throws {
@@ -67,14 +72,14 @@ import Testing
             to: [.replica(r0)], numbers: SequenceNumber(2)...SequenceNumber(3), views: v0...v0))))
     for text in ["a", "b", "c", "d"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .accepted(alice, 4))
-    let withheld = testCluster.traceEvents.compactMap {
+    let withheldMessages = testCluster.traceEvents.compactMap {
       if case .drop(_, let message, _, let to, .withheld) = $0.kind {
         "\(message.kind.rawValue) \(message.view ?? v0) \(message.sequence?.number ?? 0) \(to)"
       } else {
         nil
       }
     }
-    #expect(Set(withheld) == ["PREPARE v0 2 R0", "PREPARE v0 3 R0"])
+    #expect(Set(withheldMessages) == ["PREPARE v0 2 R0", "PREPARE v0 3 R0"])
   }
 
   private static let invalidFaults:
@@ -134,11 +139,11 @@ import Testing
   func `an invalid fault command is rejected with a reason and a suggestion`(index: Int) throws {
     let (replica, kind, parameter, target, expectedMessage) = Self.invalidFaults[index]
     var testCluster = TestCluster()
-    let before = testCluster.world.step
+    let stepBefore = testCluster.world.step
     let command = Command.misbehave(replica, FaultSpecification(kind, parameter, target: target))
     let error = #expect(throws: CommandError.self) { try testCluster.perform(command) }
     #expect(error?.description.hasPrefix(expectedMessage) == true, "\(error?.description ?? "")")
-    #expect(testCluster.world.step == before && testCluster.world.faultCount == 0)
+    #expect(testCluster.world.step == stepBefore && testCluster.world.faultCount == 0)
   }
 
   @Test func `a fault is rejected for a crashed replica, a silent replica or a past view`() throws {
@@ -152,7 +157,7 @@ import Testing
       throws: CommandError(
         "R3 is silent and sends no messages", help: "run `honest R3` first")
     ) { try testCluster.misbehave(r3, .lieToClients) }
-    try testCluster.fire(r1)
+    try testCluster.forceTimeout(at: r1)
     #expect(
       throws: CommandError(
         "R1 is already in view 1 and cannot return to an earlier view", help: "use view 1 or higher"
@@ -175,7 +180,9 @@ import Testing
         == "the fault starts when R0 becomes the primary of a new view (view 4 at the earliest)")
   }
 
-  @Test func `conflicting proposals cannot be scripted for a backup or for an executed request`() throws {
+  @Test func `conflicting proposals cannot be scripted for a backup or for an executed request`()
+    throws
+  {
     var testCluster = TestCluster()
     let plan = Equivocation(shares: [.init(request(alice), [r1]), .init(request(bob), [r3])])
     #expect(
@@ -218,7 +225,9 @@ import Testing
     #expect(testCluster.discardCount(.knownSender, by: r2) == 1)
   }
 
-  @Test func `primary-only faults start in the right view when the order of primaries is shuffled`() throws {
+  @Test func `primary-only faults start in the right view when the order of primaries is shuffled`()
+    throws
+  {
     for seed in UInt64(1)...8 {
       let settings = Settings(primaries: .permuted(seed: seed))
       let world = World(
@@ -226,16 +235,16 @@ import Testing
       for backup in world.replicas where !backup.isPrimary {
         let firstViewAsPrimary = try #require(
           (1...4).first { settings.primary(of: View($0)) == backup.id })
-        let delay = FaultKind.wrongDigest.deferralReason(for: backup.id, in: world)
-        #expect(delay?.hasSuffix("in view \(firstViewAsPrimary)") == true, "seed \(seed)")
+        let deferralReason = FaultKind.wrongDigest.deferralReason(for: backup.id, in: world)
+        #expect(deferralReason?.hasSuffix("in view \(firstViewAsPrimary)") == true, "seed \(seed)")
         // Validating a huge view number must not iterate over the views before it.
         let distantView = View(9_000_000_000_000_000_000 + firstViewAsPrimary)
         for (views, isPrimary) in [
           (distantView...distantView, true), (distantView.next...distantView.next, false),
         ] {
           let fault = FaultSpecification(.wrongDigest, target: FaultTarget(views: views))
-          var copy = world
-          let traceEvents = try? copy.perform(.misbehave(backup.id, fault))
+          var worldCopy = world
+          let traceEvents = try? worldCopy.perform(.misbehave(backup.id, fault))
           #expect((traceEvents != nil) == isPrimary, "seed \(seed)")
         }
       }

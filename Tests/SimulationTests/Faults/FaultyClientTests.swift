@@ -25,7 +25,8 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(5_000)
     #expect(
-      testCluster.executed(by: r0).isEmpty && testCluster.replicas(thatTriggered: .timeout).isEmpty)
+      testCluster.executedBatches(at: r0).isEmpty
+        && testCluster.replicas(thatTriggered: .timeout).isEmpty)
     try expectHarmless(&testCluster)
     try testCluster.perform(.honestClient(alice))
     try testCluster.run(until: .accepted(alice))
@@ -36,7 +37,7 @@ import Testing
     var testCluster = try testCluster(.slow(.seconds(3)))
     try testCluster.request(alice, "a")
     try expectHarmless(&testCluster)
-    #expect(testCluster.answers(to: alice).isEmpty)
+    #expect(testCluster.acceptedResults(of: alice).isEmpty)
     try testCluster.run(until: .accepted(alice))
     #expect(testCluster.world.now.microseconds > 3_000_000)
     #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
@@ -46,7 +47,7 @@ import Testing
     var testCluster = try testCluster(.onlyTo(r2))
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
-    #expect(testCluster.sent(.request, by: r2) > 0)
+    #expect(testCluster.sentCount(of: .request, by: r2) > 0)
     #expect(
       testCluster.replicas(thatTriggered: .timeout).isEmpty
         && testCluster.replicas(thatTriggered: .rebroadcast).isEmpty)
@@ -59,7 +60,8 @@ import Testing
     var testCluster = try testCluster(.onlyTo(r2), rulesOff: [.relayRequest])
     try testCluster.request(alice, "a")
     try testCluster.run(20_000)
-    #expect(testCluster.executed(by: r0).isEmpty && testCluster.answers(to: alice).isEmpty)
+    #expect(
+      testCluster.executedBatches(at: r0).isEmpty && testCluster.acceptedResults(of: alice).isEmpty)
     #expect(
       !testCluster.replicas(thatTriggered: .timeout).isEmpty
         && Set(testCluster.replicas(thatTriggered: .timeout)) == [r2])
@@ -75,13 +77,13 @@ import Testing
     try testCluster.run(until: .accepted(alice, 2))
     try testCluster.run(300)
     try testCluster.perform(.misbehaveClient(alice, .oldTimestamps))
-    let replies = testCluster.sent(.reply, by: r0)
+    let replyCountBefore = testCluster.sentCount(of: .reply, by: r0)
     try testCluster.request(alice, "c")
     try testCluster.run(2_000)
     // The new operation is not executed. R0 resends the cached reply for the reused timestamp.
-    #expect(testCluster.sent(.reply, by: r0) > replies)
-    #expect(testCluster.executed(by: r0) == ["1:alice/1", "2:alice/2"])
-    #expect(testCluster.answers(to: alice).count == 2)
+    #expect(testCluster.sentCount(of: .reply, by: r0) > replyCountBefore)
+    #expect(testCluster.executedBatches(at: r0) == ["1:alice/1", "2:alice/2"])
+    #expect(testCluster.acceptedResults(of: alice).count == 2)
     try testCluster.perform(.honestClient(alice))
     try testCluster.run(until: .accepted(alice, 3))
     try testCluster.run(300)
@@ -138,7 +140,7 @@ import Testing
     try testCluster.request(bob, "z")
     try testCluster.run(until: .accepted(bob))
     for replica in [r1, r2, r3] {
-      #expect(testCluster.executed(by: replica) == ["1:alice/1", "2:bob/1"])
+      #expect(testCluster.executedBatches(at: replica) == ["1:alice/1", "2:bob/1"])
     }
   }
 
@@ -147,11 +149,11 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(until: .executed(1))
     try testCluster.run(2_000)
-    #expect(testCluster.answers(to: alice).isEmpty)
+    #expect(testCluster.acceptedResults(of: alice).isEmpty)
     try expectHarmless(&testCluster)
     try testCluster.perform(.honestClient(alice))
     try testCluster.run(10_000)
-    #expect(testCluster.answers(to: alice).isEmpty)
+    #expect(testCluster.acceptedResults(of: alice).isEmpty)
     #expect(testCluster.discardCount(.requestFresh, by: r0) > 0)
     #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
   }
@@ -161,11 +163,11 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
     try testCluster.run(1_000)
-    let requestsSent = testCluster.traceEvents.count {
+    let sentRequestCount = testCluster.traceEvents.count {
       if case .send(_, .request, .client(alice), _, _) = $0.kind { true } else { false }
     }
-    #expect(requestsSent >= 12)
-    #expect(testCluster.executed(by: r1) == ["1:alice/1"])
+    #expect(sentRequestCount >= 12)
+    #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
     #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
     try expectHarmless(&testCluster)
   }
@@ -176,7 +178,8 @@ import Testing
     try testCluster.run(3_000)
     #expect([r0, r1, r2, r3].allSatisfy { testCluster.discardCount(.authentic, by: $0) > 0 })
     #expect(
-      testCluster.executed(by: r0).isEmpty && testCluster.replicas(thatTriggered: .timeout).isEmpty)
+      testCluster.executedBatches(at: r0).isEmpty
+        && testCluster.replicas(thatTriggered: .timeout).isEmpty)
     try expectHarmless(&testCluster)
   }
 

@@ -10,18 +10,21 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(9_000)
 
-    #expect(testCluster.sent(.prepare, by: r1) >= 3)
+    #expect(testCluster.sentCount(of: .prepare, by: r1) >= 3)
     #expect(testCluster.phase(r1) == "pre-prepared alice/1")
     #expect(testCluster.phase(r2) == "empty")
     #expect(testCluster.phase(r3) == "empty")
     // Only R1 asks for view 1, fewer than the f + 1 that would make the others join.
     #expect(
-      testCluster.replicas(thatAskedForView: 1).filter(testCluster.world.correct.contains) == [r1])
+      testCluster.replicas(thatAskedForView: 1).filter(testCluster.world.correctReplicas.contains)
+        == [r1])
     #expect(testCluster.replica(r2).view == v0 && testCluster.replica(r3).view == v0)
 
     try testCluster.run(until: .executed(1))
     #expect(testCluster.reproposals(inView: 1) == [[]])
-    for replica in [r1, r2, r3] { #expect(testCluster.executed(by: replica) == ["1:alice/1"]) }
+    for replica in [r1, r2, r3] {
+      #expect(testCluster.executedBatches(at: replica) == ["1:alice/1"])
+    }
     try testCluster.run(until: .accepted(alice))
     #expect(testCluster.world.violations.isEmpty)
   }
@@ -39,7 +42,7 @@ import Testing
 
     for replica in [r1, r2, r3] {
       #expect(testCluster.phase(replica, 3) == "committed carol/1")
-      #expect(testCluster.executed(by: replica) == ["1:alice/1"])
+      #expect(testCluster.executedBatches(at: replica) == ["1:alice/1"])
     }
 
     try testCluster.run(until: .executed(3))
@@ -48,7 +51,7 @@ import Testing
         ["1:alice/1 v0 R1 R2 R3", "2:null", "3:carol/1 v0 R1 R2 R3"]
       ])
     for replica in [r1, r2, r3] {
-      #expect(testCluster.executed(by: replica) == ["1:alice/1", "2:null", "3:carol/1"])
+      #expect(testCluster.executedBatches(at: replica) == ["1:alice/1", "2:null", "3:carol/1"])
       #expect(testCluster.replica(replica).state.store["x"] == "ad")
     }
     #expect(testCluster.world.violations.isEmpty)
@@ -58,7 +61,7 @@ import Testing
     var testCluster = TestCluster()
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")
-    let before = testCluster.world.replicas
+    let replicasBefore = testCluster.world.replicas
     for backup in [r1, r2, r3] {
       try testCluster.forge(r0, backup, .prePrepare(v0, SequenceNumber(5), digestName(alice)))
     }
@@ -66,7 +69,7 @@ import Testing
 
     for backup in [r1, r2, r3] {
       #expect(testCluster.discardCount(.withinWatermarks, by: backup) == 1)
-      #expect(testCluster.replica(backup).log == before[backup.index].log)
+      #expect(testCluster.replica(backup).log == replicasBefore[backup.index].log)
     }
   }
 
@@ -83,7 +86,7 @@ import Testing
     #expect(Set(testCluster.replicas(thatAskedForView: 1)).isSuperset(of: [r1, r2, r3]))
     #expect(testCluster.reproposals(inView: 1) == [[]])
     #expect(testCluster.phase(r1, 1, in: 1) == "committed alice/1")
-    #expect(testCluster.sent(.prePrepare, by: r1) >= 3)
+    #expect(testCluster.sentCount(of: .prePrepare, by: r1) >= 3)
     try testCluster.run(until: .accepted(alice))
     #expect(testCluster.world.violations.isEmpty)
   }

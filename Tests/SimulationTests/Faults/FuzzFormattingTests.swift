@@ -17,20 +17,22 @@ import Testing
     var fuzzer = Fuzzer(world, as: sender, RandomSource(seed))
     var traceEvents: [TraceEvent] = []
     for index in 0..<200 {
-      let to = world.cluster.replicas[index % world.cluster.replicaCount]
-      guard !world.isCrashed(to) else { continue }
+      let recipient = world.cluster.replicas[index % world.cluster.replicaCount]
+      guard !world.isCrashed(recipient) else { continue }
       world.deliver(
         Envelope(
           message: fuzzer.message(), id: index,
-          sent: world.now, due: world.now, from: .replica(sender), to: .replica(to),
+          sent: world.now, due: world.now, from: .replica(sender), to: .replica(recipient),
           heldByLink: false),
         &traceEvents)
     }
-    let formatter = EventFormatter(digests: world.requestLabels, cluster: world.cluster)
+    let formatter = EventFormatter(labelledDigests: world.requestLabels, cluster: world.cluster)
     for traceEvent in traceEvents {
       let sentence = formatter.sentence(traceEvent)
       if sentence.isEmpty || sentence.contains("Optional") { fail("says \(sentence)", seed) }
-      if formatter.plain(traceEvent).contains(where: \.isNewline) { fail("breaks a line", seed) }
+      if formatter.traceLine(traceEvent).contains(where: \.isNewline) {
+        fail("breaks a line", seed)
+      }
       let line = Trace.line(traceEvent)
       if !line.hasPrefix("{") || line.contains(where: \.isNewline) { fail("writes \(line)", seed) }
       if case .receive(_, let message, _, _, _) = traceEvent.kind {

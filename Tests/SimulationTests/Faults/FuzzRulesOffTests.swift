@@ -6,15 +6,15 @@ import Testing
 
 /// A message that a rule would reject must not cause a trap when the user disables that rule.
 @Suite struct `Fuzzing replicas with rules disabled` {
-  private static let parts = 4
-  private static let runs = 160
-  private static let rounds = 60
+  private static let partCount = 4
+  private static let runCount = 160
+  private static let roundCount = 60
   private static let messagesPerRound = 4
   private static let optionalRules = Rule.allCases.filter { $0.reasonCannotBeDisabled == nil }
 
-  @Test(arguments: 0..<parts)
+  @Test(arguments: 0..<partCount)
   func `fuzzed messages cause no trap with random rules disabled`(part: Int) throws {
-    for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs) {
+    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.runCount) {
       var randomSource = RandomSource(seed ^ 0xF0F0)
       var rulesOff: RuleSet = []
       for _ in 0..<randomSource.number(1...4) {
@@ -25,12 +25,13 @@ import Testing
       var world = walk.world
       let victim = try world.silenceAllButOne(seed: seed)
       let processedCount = try world.fuzz(
-        victim, rounds: Self.rounds, messagesPerRound: Self.messagesPerRound, &walk.randomSource)
+        victim, rounds: Self.roundCount, messagesPerRound: Self.messagesPerRound, &walk.randomSource
+      )
       // Check that the victim can also restart from whatever the fuzzing left on its disk.
       _ = try world.perform(.crash(victim))
       _ = try world.perform(.restart(victim))
       #expect(
-        processedCount == Self.rounds * Self.messagesPerRound,
+        processedCount == Self.roundCount * Self.messagesPerRound,
         "seed \(seed), without \(rulesOff.rules.map(\.name))")
     }
   }
@@ -39,7 +40,7 @@ import Testing
   /// replicas.
   private func worldWithOnlyR0Correct(without rulesOff: RuleSet) throws -> (World, [Fuzzer]) {
     var testCluster = TestCluster(rulesOff: rulesOff)
-    for byzantine in [r1, r2, r3] { try testCluster.perform(.silence(byzantine)) }
+    for byzantineReplica in [r1, r2, r3] { try testCluster.perform(.silence(byzantineReplica)) }
     return (
       testCluster.world, [r1, r2, r3].map { Fuzzer(testCluster.world, as: $0, RandomSource(1)) }
     )
@@ -64,8 +65,8 @@ import Testing
       .state(n, state.digest), .state(state), replica: r1, by: fuzzers[0].key)
     fuzzers[0].deliver(.data(data), to: .replica(r0), in: &world)
     #expect(world.replicas[0].lastExecuted == n)
-    #expect(world.replicas[0].low == n)
-    #expect(world.replicas[0].high.number == .max - max(0, distanceFromMax - 4))
+    #expect(world.replicas[0].lowWatermark == n)
+    #expect(world.replicas[0].highWatermark.number == .max - max(0, distanceFromMax - 4))
     // As primary, R0 assigns sequence numbers only up to `Int.max`.
     for client in [alice, bob, carol] {
       _ = try world.perform(.request(client, .get(key: "x")))
@@ -75,14 +76,16 @@ import Testing
     for _ in 0..<3 { _ = try world.perform(.fire(.replica(r0), .resend)) }
     _ = try world.perform(.crash(r0))
     _ = try world.perform(.restart(r0))
-    #expect(world.replicas[0].low == n)
+    #expect(world.replicas[0].lowWatermark == n)
   }
 
   @Test(arguments: [
     [Rule.newViewQuorum], [.newViewQuorum, .withinWatermarks], [.newViewQuorum, .newViewComputed],
     [.newViewQuorum, .newViewComputed, .nullRequest, .highestView],
   ])
-  func `with NEW-VIEW checks off, extreme sequence numbers do not make the log unbounded`(rules: [Rule])
+  func `with NEW-VIEW checks off, extreme sequence numbers do not make the log unbounded`(
+    rules: [Rule]
+  )
     throws
   {
     var (world, fuzzers) = try worldWithOnlyR0Correct(
@@ -115,7 +118,7 @@ import Testing
       _ = try world.perform(.fire(.replica(r0), .resend))
       #expect(world.replicas[0].log.slots.count <= 4 + Selection.maxRows)
     }
-    #expect(world.replicas[0].low >= .zero)
+    #expect(world.replicas[0].lowWatermark >= .zero)
   }
 
   @Test func `a replica discards invalid extra CHECKPOINTs in a checkpoint certificate`() throws {
@@ -128,26 +131,27 @@ import Testing
     try testCluster.perform(.silence(r1))
     var world = testCluster.world
     let keys = world.replicas.map(\.signer)
-    let stable = world.replicas[0].stable
+    let stableProof = world.replicas[0].stableProof
     // R1 adds a thousand CHECKPOINTs, signed with its own key, that name either R0 or a nonexistent
     // replica.
     let padding = (0..<1_000).map {
       Checkpoint(
-        sequence: stable.sequence, digest: stable.checkpoints[0].digest,
+        sequence: stableProof.sequence, digest: stableProof.checkpoints[0].digest,
         replica: ReplicaID($0 % 2 == 0 ? 200 : 0), by: keys[1])
     }
-    let padded = StableProof(
-      sequence: stable.sequence, digest: stable.digest, checkpoints: padding + stable.checkpoints)
+    let paddedProof = StableProof(
+      sequence: stableProof.sequence, digest: stableProof.digest,
+      checkpoints: padding + stableProof.checkpoints)
     let viewChanges = [r1, r0, r2].map {
       ViewChange(
-        view: View(1), stable: $0 == r1 ? padded : stable, prepared: [], replica: $0,
+        view: View(1), stable: $0 == r1 ? paddedProof : stableProof, prepared: [], replica: $0,
         by: keys[$0.index])
     }
     let newView = NewView(
       view: View(1), viewChanges: viewChanges, prePrepares: [], replica: r1, by: keys[1])
     Fuzzer(world, as: r1, RandomSource(1)).deliver(.newView(newView), to: .replica(r3), in: &world)
     #expect(world.replicas[3].view == View(1))
-    #expect(world.replicas[3].stable.checkpoints.count == 3)
+    #expect(world.replicas[3].stableProof.checkpoints.count == 3)
     #expect(world.replicas[3].transfer?.sources.sorted() == [r0, r1, r2])
   }
 }

@@ -5,29 +5,30 @@ import SeedSupport
 import Testing
 
 @Suite struct `Fuzzing replicas with Byzantine messages` {
-  private static let parts = 4
-  private static let runs = 120
-  private static let rounds = 60
+  private static let partCount = 4
+  private static let runCount = 120
+  private static let roundCount = 60
   private static let messagesPerRound = 4
 
-  @Test(arguments: 0..<parts)
+  @Test(arguments: 0..<partCount)
   func `correct replicas keep every invariant under fuzzed messages`(part: Int) throws {
-    for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs) {
+    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.runCount) {
       var walk = RandomWalk(seed: seed)
       walk.injectFaults(rounds: walk.randomSource.number(5...60))
       var world = walk.world
-      let faulty =
+      let faultyReplicas =
         walk.byzantineReplicas.isEmpty
         ? [world.cluster.replicas[Int(seed % 4)]] : walk.byzantineReplicas
-      for replica in faulty where !world.isFaulty(replica) {
+      for replica in faultyReplicas where !world.isFaulty(replica) {
         if world.isCrashed(replica) { _ = try world.perform(.restart(replica)) }
         _ = try world.perform(.silence(replica))
         _ = try world.perform(.honest(replica))
       }
       var processedCount = 0
-      for _ in 0..<Self.rounds {
+      for _ in 0..<Self.roundCount {
         // Rebuild the fuzzer each round, so that it draws on the current state of the simulation.
-        var fuzzer = Fuzzer(world, as: walk.randomSource.element(of: faulty), walk.randomSource)
+        var fuzzer = Fuzzer(
+          world, as: walk.randomSource.element(of: faultyReplicas), walk.randomSource)
         for _ in 0..<Self.messagesPerRound where fuzzer.deliver(in: &world) { processedCount += 1 }
         walk.randomSource = fuzzer.randomSource
         for _ in 0..<4 { _ = try? world.perform(.step) }
@@ -36,48 +37,49 @@ import Testing
       if let violation = world.violations.first {
         fail("\(violation.invariant) at \(violation.sequence)", seed)
       }
-      for client in world.clients where client.accepted?.result == "LIE" {
+      for client in world.clients where client.lastAcceptedReply?.result == "LIE" {
         fail("\(client.id) accepted what only liars say", seed)
       }
     }
   }
 
-  @Test(arguments: 0..<parts)
+  @Test(arguments: 0..<partCount)
   func `fuzzed messages from more than f replicas cause no trap`(part: Int) throws {
-    for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs / 2) {
+    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.runCount / 2) {
       var walk = RandomWalk(seed: seed)
       walk.injectFaults(rounds: walk.randomSource.number(5...60))
       var world = walk.world
       let victim = try world.silenceAllButOne(seed: seed)
       let processedCount = try world.fuzz(
-        victim, rounds: Self.rounds, messagesPerRound: Self.messagesPerRound, &walk.randomSource)
-      #expect(processedCount == Self.rounds * Self.messagesPerRound, "seed \(seed)")
+        victim, rounds: Self.roundCount, messagesPerRound: Self.messagesPerRound, &walk.randomSource
+      )
+      #expect(processedCount == Self.roundCount * Self.messagesPerRound, "seed \(seed)")
     }
   }
 
   @Test func `joining the maximum view and timing out there causes no trap`() throws {
     var testCluster = TestCluster()
-    for byzantine in [r1, r2, r3] {
-      try testCluster.perform(.silence(byzantine))
-      try testCluster.perform(.honest(byzantine))
+    for byzantineReplica in [r1, r2, r3] {
+      try testCluster.perform(.silence(byzantineReplica))
+      try testCluster.perform(.honest(byzantineReplica))
     }
     var world = testCluster.world
     var traceEvents: [TraceEvent] = []
     // This is the highest view number that is possible before any membership change (in epoch 0).
-    let highest = View(1 << 40 - 1)
-    for byzantine in [r1, r2, r3] {
+    let highestView = View(1 << 40 - 1)
+    for byzantineReplica in [r1, r2, r3] {
       let viewChange = ViewChange(
-        view: highest, stable: .start, prepared: [], replica: byzantine,
-        by: world.replicas[byzantine.index].signer)
+        view: highestView, stable: .initial, prepared: [], replica: byzantineReplica,
+        by: world.replicas[byzantineReplica.index].signer)
       world.deliver(
         Envelope(
           message: .viewChange(viewChange), id: 0,
-          sent: world.now, due: world.now, from: .replica(byzantine), to: .replica(r0),
+          sent: world.now, due: world.now, from: .replica(byzantineReplica), to: .replica(r0),
           heldByLink: false
         ), &traceEvents)
     }
-    #expect(world.replicas[0].view == highest)
+    #expect(world.replicas[0].view == highestView)
     for _ in 0..<2 { traceEvents += try world.perform(.fire(.replica(r0), .viewChange)) }
-    #expect(world.replicas[0].view == highest)
+    #expect(world.replicas[0].view == highestView)
   }
 }

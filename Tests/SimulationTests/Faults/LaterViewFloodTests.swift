@@ -11,13 +11,13 @@ import Testing
     let world = World(Configuration(settings: settings, scheme: .ideal))
     let r0Keys = world.replicas[0].signer
     var replica = world.replicas[2]
-    for number in 1...200 {
-      let view = View(number)
-      let change = ViewChange(
+    for viewNumber in 1...200 {
+      let view = View(viewNumber)
+      let viewChange = ViewChange(
         view: view, claims: world.replicas[0].claims, replica: r0, by: r0Keys)
       let ack = ViewChangeAck(
-        view: view, subject: r3, digest: change.digest, replica: r0, by: r0Keys)
-      for message in [Message.viewChange(change), .viewChangeAck(ack)] {
+        view: view, subject: r3, digest: viewChange.digest, replica: r0, by: r0Keys)
+      for message in [Message.viewChange(viewChange), .viewChangeAck(ack)] {
         _ = replica.step(.receive(message, link: .replica(r0)))
       }
     }

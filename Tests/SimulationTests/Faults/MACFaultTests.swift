@@ -12,15 +12,15 @@ import Testing
   private func play(_ settings: String, _ lines: String, isSafe: Bool = true) throws -> [Message] {
     let text = "world latency=60ms scheme=ideal \(settings)\n\(lines)"
     var player = ScenarioPlayer(try Scenario(parsing: text.replacing("; ", with: "\n")))
-    var sent: [Message] = []
+    var sentMessages: [Message] = []
     try player.play { _, events in
       for event in events {
-        if case .send(_, let message, _, _, _) = event.kind { sent.append(message) }
+        if case .send(_, let message, _, _, _) = event.kind { sentMessages.append(message) }
       }
     }
     for outcome in player.outcomes { #expect(outcome.passed, "\(outcome.text) in \(text)") }
     #expect(player.history.world.violations.isEmpty == isSafe, "\(text)")
-    return sent
+    return sentMessages
   }
 
   private func world(_ settings: String) throws -> World {
@@ -28,7 +28,9 @@ import Testing
   }
 
   @Test(arguments: ["auth=macs", "auth=macs requests=signed \(optimisations)", optimisations])
-  func `writes, reads and view changes complete despite any fault at a single replica`(settings: String) throws {
+  func `writes, reads and view changes complete despite any fault at a single replica`(
+    settings: String
+  ) throws {
     let world = try world(settings)
     for kind in FaultKind.all(under: world.settings) {
       let fault = kind.suggestion(for: kind.role == .primary ? r0 : r1, in: world).text
@@ -50,12 +52,14 @@ import Testing
   func `a faulty client sends at most one READ per replica and does not block others`(fault: String)
     throws
   {
-    let start = "misbehave alice \(fault); request alice get y"
-    let reads = try play("auth=macs \(Self.optimisations)", start).count { $0.kind == .read }
-    #expect(reads == (fault == "mute" ? 0 : fault == "only-to R2" ? 1 : 4))
+    let setupCommands = "misbehave alice \(fault); request alice get y"
+    let readCount = try play("auth=macs \(Self.optimisations)", setupCommands).count {
+      $0.kind == .read
+    }
+    #expect(readCount == (fault == "mute" ? 0 : fault == "only-to R2" ? 1 : 4))
     try play(
       "auth=macs \(Self.optimisations)",
-      "\(start); request alice put y 1; run 2s; request bob put x b; run until bob/1 accepted within 9s"
+      "\(setupCommands); request alice put y 1; run 2s; request bob put x b; run until bob/1 accepted within 9s"
     )
   }
 
@@ -69,15 +73,17 @@ import Testing
   }
 
   @Test(arguments: ["ideal", "ed25519"])
-  func `every recipient of a multicast gets the same authenticator, including its bad MACs`(scheme: String) throws {
+  func `every recipient of a multicast gets the same authenticator, including its bad MACs`(
+    scheme: String
+  ) throws {
     var world = try world("auth=macs scheme=\(scheme) latency=60ms")
     let target = FaultTarget(to: [.replica(r2), .client(alice)])
     _ = try world.perform(.misbehave(r0, FaultSpecification(.badMAC, target: target)))
     _ = try world.perform(.request(alice, .put(key: "x", value: "1")))
     _ = try world.perform(.run(.milliseconds(60)))
     #expect(world.inFlight.count == 3)
-    for copy in world.inFlight {
-      #expect([r1, r2, r3].map(copy.message.isAuthentic) == [true, false, true])
+    for envelope in world.inFlight {
+      #expect([r1, r2, r3].map(envelope.message.isAuthentic) == [true, false, true])
     }
     _ = try world.perform(.run(.milliseconds(180)))
     let replies = world.inFlight.filter { $0.message.kind == .reply }
@@ -118,17 +124,18 @@ import Testing
     ("forge-sender R2", "refused authentic and view = 1"),
   ])
   func `each fault of a new primary is rejected or tolerated under MACs`(
-    fault: String, outcome: String
+    fault: String, expectedCondition: String
   ) throws {
     try play(
       "auth=macs",
       """
       request alice append x a; run 300ms; misbehave R1 \(fault); fire R0 view-change
-      fire R2 view-change; run 1s; expect \(outcome)
+      fire R2 view-change; run 1s; expect \(expectedCondition)
       """)
   }
 
-  @Test func `the alter command can change an entry of the prepared set P in a VIEW-CHANGE`() throws {
+  @Test func `the alter command can change an entry of the prepared set P in a VIEW-CHANGE`() throws
+  {
     try play(
       "auth=macs",
       """
@@ -142,25 +149,24 @@ import Testing
   func `a lagging replica ignores one peer's false report of what has committed`(
     fault: String
   ) throws {
-    let sent = try play(
+    let sentMessages = try play(
       "auth=macs",
       """
       cut R0>R3; request alice append x a; run 300ms; \(fault); run 1500ms
       expect not R3 executed 1; heal; run 2s; expect R3 executed 1 A
       """)
-    #expect(sent.contains { $0.kind == .decided && $0.digest == Batch.null.digest })
+    #expect(sentMessages.contains { $0.kind == .decided && $0.digest == Batch.null.digest })
   }
 
-  @Test func `a falsified reply has the same format and kind as the correct reply`() throws
-  {
-    let sent = try play(
+  @Test func `a falsified reply has the same format and kind as the correct reply`() throws {
+    let sentMessages = try play(
       Self.optimisations,
       """
       misbehave R3 lie-to-clients; request alice append x a; request alice get x; run 1s
       expect alice/1 accepted a and alice/2 accepted a
       """)
     var kinds: [Reply.Kind] = []
-    for case .reply(let reply) in sent where reply.replica == r3 {
+    for case .reply(let reply) in sentMessages where reply.replica == r3 {
       #expect(reply.isDigest && reply.result == Reply.digest(of: "LIE"))
       kinds.append(reply.kind)
     }
@@ -176,7 +182,8 @@ import Testing
       """)
   }
 
-  @Test func `seven replicas using MACs tolerate one duplicated replica and one that lies`() throws {
+  @Test func `seven replicas using MACs tolerate one duplicated replica and one that lies`() throws
+  {
     try play(
       "n=7 auth=macs key-refresh=1s \(Self.optimisations)",
       """

@@ -3,7 +3,8 @@ import Simulation
 import Testing
 
 @Suite struct `A primary that withholds, censors or delays (§4.2, §4.4)` {
-  @Test func `a backup that gets no PRE-PREPAREs catches up by state transfer, with no view change`()
+  @Test
+  func `a backup that gets no PRE-PREPAREs catches up by state transfer, with no view change`()
     throws
   {
     var testCluster = TestCluster(clientTimeout: .seconds(10))
@@ -11,10 +12,10 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(600)
     // R0 still sends COMMITs, so R0, R1 and R2 form a quorum of 2f + 1.
-    #expect(testCluster.executed(by: r1) == ["1:alice/1"])
-    #expect(testCluster.executed(by: r2) == ["1:alice/1"])
-    #expect(testCluster.answers(to: alice).count == 1)
-    #expect(testCluster.executed(by: r3).isEmpty)
+    #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r2) == ["1:alice/1"])
+    #expect(testCluster.acceptedResults(of: alice).count == 1)
+    #expect(testCluster.executedBatches(at: r3).isEmpty)
     #expect(testCluster.phase(r3) == "empty")
     #expect(testCluster.verdicts(r3, on: .commit, from: r1) == ["kept vote-before-proposal"])
 
@@ -22,12 +23,12 @@ import Testing
     try testCluster.run(600)
     // Checkpoint 2 is stable at the other replicas, which have discarded the log entries that R3
     // lacks.
-    #expect(testCluster.replica(r1).low == SequenceNumber(2))
-    #expect(testCluster.executed(by: r3).isEmpty)
+    #expect(testCluster.replica(r1).lowWatermark == SequenceNumber(2))
+    #expect(testCluster.executedBatches(at: r3).isEmpty)
     try testCluster.run(until: .executed(2, by: r3))
     #expect(testCluster.replica(r3).state.store["x"] == "ab")
     #expect(testCluster.replicas(thatTriggered: .stateTransfer).contains(r3))
-    #expect(testCluster.executed(by: r3).isEmpty)
+    #expect(testCluster.executedBatches(at: r3).isEmpty)
     #expect([r1, r2, r3].allSatisfy { testCluster.replica($0).view == v0 })
     #expect(testCluster.world.violations.isEmpty)
   }
@@ -42,8 +43,8 @@ import Testing
     try testCluster.run(600)
     #expect(testCluster.phase(r1) == "prepared alice/1")
     #expect(testCluster.phase(r2) == "prepared alice/1")
-    #expect(testCluster.executed(by: r1).isEmpty)
-    #expect(testCluster.executed(by: r2).isEmpty)
+    #expect(testCluster.executedBatches(at: r1).isEmpty)
+    #expect(testCluster.executedBatches(at: r2).isEmpty)
     try testCluster.run(until: .executed(1))
     #expect(testCluster.reproposals(inView: 1).first?.first?.hasPrefix("1:alice/1 v0") == true)
     #expect(testCluster.world.violations.isEmpty)
@@ -59,7 +60,7 @@ import Testing
     for backup in [r1, r2, r3] {
       #expect(testCluster.phase(backup, 2) == "empty")
       #expect(testCluster.phase(backup, 3) == "committed carol/1")
-      #expect(testCluster.executed(by: backup) == ["1:alice/1"])
+      #expect(testCluster.executedBatches(at: backup) == ["1:alice/1"])
     }
     try testCluster.run(until: .executed(3))
     let reproposals = try #require(testCluster.reproposals(inView: 1).first)
@@ -68,7 +69,7 @@ import Testing
         && reproposals[1] == "2:null")
     #expect(reproposals[2].hasPrefix("3:carol/1 v0"))
     for backup in [r1, r2, r3] {
-      #expect(testCluster.executed(by: backup) == ["1:alice/1", "2:null", "3:carol/1"])
+      #expect(testCluster.executedBatches(at: backup) == ["1:alice/1", "2:null", "3:carol/1"])
     }
     #expect(testCluster.world.violations.isEmpty)
   }
@@ -76,13 +77,13 @@ import Testing
   @Test func `a PRE-PREPARE just above the high watermark is rejected and not logged`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r0, .beyondWindow)
-    let before = testCluster.world.replicas
+    let replicasBefore = testCluster.world.replicas
     try testCluster.request(alice, "a")
     try testCluster.run(500)
     for backup in [r1, r2, r3] {
       #expect(
         testCluster.verdicts(backup, on: .prePrepare, from: r0) == ["refused within-watermarks"])
-      #expect(testCluster.replica(backup).log == before[backup.index].log)
+      #expect(testCluster.replica(backup).log == replicasBefore[backup.index].log)
     }
     try testCluster.run(until: .accepted(alice))
     #expect(testCluster.reproposals(inView: 1) == [[]])
@@ -95,11 +96,11 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(900)
     // Bob is served normally while alice is censored.
-    #expect(testCluster.allAnswers == ["bob/1 b"])
+    #expect(testCluster.allAcceptedResults == ["bob/1 b"])
     // Once alice broadcasts her request, the backups start their view-change timers.
     try testCluster.run(400)
     for backup in [r1, r2, r3] {
-      #expect(testCluster.replica(backup).waiting.map(\.request.client) == [alice])
+      #expect(testCluster.replica(backup).waitingRequests.map(\.request.client) == [alice])
       #expect(testCluster.replica(backup).viewChangeTimer != nil)
       #expect(testCluster.replica(backup).view == v0)
     }
@@ -107,8 +108,9 @@ import Testing
     #expect(
       Set(testCluster.replicas(thatTriggered: .timeout)).isSubset(of: [r1, r2, r3])
         && !testCluster.replicas(thatTriggered: .timeout).isEmpty)
-    #expect(testCluster.sent(.prePrepare, by: r1) >= 3)
-    #expect(testCluster.world.correct.allSatisfy { testCluster.replica($0).view == View(1) })
+    #expect(testCluster.sentCount(of: .prePrepare, by: r1) >= 3)
+    #expect(
+      testCluster.world.correctReplicas.allSatisfy { testCluster.replica($0).view == View(1) })
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -124,8 +126,10 @@ import Testing
     #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
     // Each request takes the primary's 1.8 s delay (the timeout is 2 s) plus five message delays of
     // 60 ms.
-    let times = [0] + testCluster.acceptTimes
-    #expect(zip(times, times.dropFirst()).map { $1 - $0 } == Array(repeating: 2_100, count: 8))
+    let completionTimes = [0] + testCluster.acceptTimes
+    #expect(
+      zip(completionTimes, completionTimes.dropFirst()).map { $1 - $0 }
+        == Array(repeating: 2_100, count: 8))
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -143,7 +147,8 @@ import Testing
     #expect(
       Set(testCluster.replicas(thatTriggered: .timeout)).isSubset(of: [r1, r2, r3])
         && !testCluster.replicas(thatTriggered: .timeout).isEmpty)
-    #expect(testCluster.world.correct.allSatisfy { testCluster.replica($0).view == View(1) })
+    #expect(
+      testCluster.world.correctReplicas.allSatisfy { testCluster.replica($0).view == View(1) })
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -152,6 +157,7 @@ import Testing
     try testCluster.misbehave(r0, .slow, .time(.milliseconds(4_000)))
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
-    #expect(testCluster.world.correct.allSatisfy { testCluster.replica($0).view == View(1) })
+    #expect(
+      testCluster.world.correctReplicas.allSatisfy { testCluster.replica($0).view == View(1) })
   }
 }

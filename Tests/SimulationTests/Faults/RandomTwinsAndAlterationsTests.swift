@@ -5,12 +5,12 @@ import Simulation
 import Testing
 
 @Suite struct `Random runs with a duplicated replica, a faulty client and altered messages` {
-  private static let parts = 4
-  private static let runs = 80
+  private static let partCount = 4
+  private static let runCount = 80
 
-  @Test(arguments: 0..<parts)
+  @Test(arguments: 0..<partCount)
   func `correct replicas agree, and correct clients are served in the end`(part: Int) throws {
-    for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs) {
+    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.runCount) {
       var randomSource = RandomSource(seed)
       let settings = Settings(
         checkpointInterval: 2, logSize: randomSource.element(of: [4, 6]), assignAhead: 3)
@@ -18,17 +18,17 @@ import Testing
         Configuration(
           settings: settings, seed: seed, clientCount: 3, leastLatency: .milliseconds(10),
           scheme: .ideal))
-      let faulty = randomSource.element(of: world.cluster.replicas)
-      try injectFaults(&world, faulty, &randomSource)
+      let faultyReplica = randomSource.element(of: world.cluster.replicas)
+      try injectFaults(&world, faultyReplica, &randomSource)
       _ = try world.perform(.heal(nil))
       _ = try? world.perform(.load(every: .milliseconds(700)))
       for _ in 0..<800
-      where [alice, bob].contains(where: { world.clients[$0.index].outstanding != nil }) {
+      where [alice, bob].contains(where: { world.clients[$0.index].outstandingRequest != nil }) {
         _ = try world.perform(.run(.milliseconds(500)))
       }
       _ = try world.perform(.load(every: nil))
       _ = try world.perform(.run(.seconds(60)))
-      for client in [alice, bob] where world.clients[client.index].outstanding != nil {
+      for client in [alice, bob] where world.clients[client.index].outstandingRequest != nil {
         fail("\(client) waits in vain: \(world)", seed)
       }
       if let violation = world.violations.first { fail("\(violation)", seed) }
@@ -37,21 +37,21 @@ import Testing
   }
 
   private func injectFaults(
-    _ world: inout World, _ faulty: ReplicaID, _ randomSource: inout RandomSource
+    _ world: inout World, _ faultyReplica: ReplicaID, _ randomSource: inout RandomSource
   ) throws {
     var groups: [[Principal]] = [[], []]
-    for other in world.cluster.replicas where other != faulty {
-      let groupIndex = randomSource.below(3)
+    for other in world.cluster.replicas where other != faultyReplica {
+      let groupIndex = randomSource.integerBelow(3)
       if groupIndex < 2 { groups[groupIndex].append(.replica(other)) }
     }
     for client in world.clients {
-      let groupIndex = randomSource.below(3)
+      let groupIndex = randomSource.integerBelow(3)
       if groupIndex < 2 { groups[groupIndex].append(.client(client.id)) }
     }
     // Each group lists the peers of one copy of the duplicated replica. If either group is empty,
     // use no groups, so that both copies reach every peer.
     if groups.contains([]) { groups = [] }
-    _ = try world.perform(.twin(faulty, groups))
+    _ = try world.perform(.twin(faultyReplica, groups))
     let clientFault = randomSource.element(of: [
       ClientFault.onlyTo(randomSource.element(of: world.cluster.replicas)), .mute,
       .slow(.seconds(2)),
@@ -64,28 +64,30 @@ import Testing
         _ = try world.perform(.request(client.id, .append(key: "x", value: "\(client.id.index)")))
       }
       if let message = world.inFlight.isEmpty ? nil : randomSource.element(of: world.inFlight) {
-        let change = randomSource.element(of: [
-          Alteration.view(View(randomSource.below(4))),
-          .sequence(SequenceNumber(randomSource.below(9))),
-          .digest(.bogus), .digest(.letter(randomSource.below(4))), .sender(r1), .result("LIE"),
+        let alteration = randomSource.element(of: [
+          Alteration.view(View(randomSource.integerBelow(4))),
+          .sequence(SequenceNumber(randomSource.integerBelow(9))),
+          .digest(.bogus), .digest(.letter(randomSource.integerBelow(4))), .sender(r1),
+          .result("LIE"),
           .withheld,
-          .repeated(after: .milliseconds(randomSource.below(900))), .stale, .corrupt,
+          .repeated(after: .milliseconds(randomSource.integerBelow(900))), .stale, .corrupt,
         ])
         // The command may be rejected, because a message signed by a correct sender cannot be
         // altered.
-        _ = try? world.perform(.alter(.number(message.id), change))
-        _ = try? world.perform(.duplicate(.number(max(1, message.id - randomSource.below(60)))))
+        _ = try? world.perform(.alter(.number(message.id), alteration))
+        _ = try? world.perform(
+          .duplicate(.number(max(1, message.id - randomSource.integerBelow(60)))))
       }
       if randomSource.chance(10) {
         _ = try world.perform(
-          .lose(LinkPattern(from: nil, to: nil), percent: randomSource.below(30)))
+          .lose(LinkPattern(from: nil, to: nil), percent: randomSource.integerBelow(30)))
       }
       if randomSource.chance(5) {
-        _ = try? world.perform(.honest(faulty))
+        _ = try? world.perform(.honest(faultyReplica))
       } else if randomSource.chance(5) {
-        _ = try? world.perform(.twin(faulty, groups))
+        _ = try? world.perform(.twin(faultyReplica, groups))
       }
-      _ = try world.perform(.run(.milliseconds(randomSource.below(250))))
+      _ = try world.perform(.run(.milliseconds(randomSource.integerBelow(250))))
     }
   }
 }

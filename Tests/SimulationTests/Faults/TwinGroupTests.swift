@@ -6,7 +6,8 @@ import Testing
 @Suite struct `Changing which peers each copy of a duplicated replica (a twin) can reach` {
   private let settings = "latency=60ms scheme=ideal clients=2"
 
-  @Test func `the two copies of a duplicated replica keep their state when they swap peers`() throws {
+  @Test func `the two copies of a duplicated replica keep their state when they swap peers`() throws
+  {
     var harness = try ScenarioHarness(
       settings,
       """
@@ -14,12 +15,13 @@ import Testing
       request alice append x a
       run 400ms
       """)
-    let (first, second) = (harness.world.replicas[3], harness.world.twin(of: ReplicaID(3)))
+    let (firstCopy, secondCopy) = (harness.world.replicas[3], harness.world.twin(of: ReplicaID(3)))
     let timers = harness.world.pendingTimers
-    #expect(first != second)
+    #expect(firstCopy != secondCopy)
     #expect(throws: CommandError.self) { try harness.play("twin R3 R1 alice | R0 R2 bob") }
     try harness.play("twin R3 R0 R2 bob | R1 alice")
-    #expect(harness.world.replicas[3] == first && harness.world.twin(of: ReplicaID(3)) == second)
+    #expect(
+      harness.world.replicas[3] == firstCopy && harness.world.twin(of: ReplicaID(3)) == secondCopy)
     #expect(harness.world.pendingTimers == timers && harness.world.faultCount == 1)
 
     // The two copies of R3 have swapped peers, so R0 and R2 reach the first copy.
@@ -30,7 +32,9 @@ import Testing
     #expect(harness.world.twin(of: ReplicaID(3)) != nil)
   }
 
-  @Test func `a link fault can target one copy of a duplicated replica, and ends with that copy`() throws {
+  @Test func `a link fault can target one copy of a duplicated replica, and ends with that copy`()
+    throws
+  {
     #expect(throws: CommandError.self) { _ = try ScenarioHarness(settings, "cut R0>R3'") }
     var harness = try ScenarioHarness(
       settings, "twin R3\ncut R0>R3'\nrequest alice append x a\nrun 200ms")
@@ -44,7 +48,7 @@ import Testing
     #expect(proposals.count == 1)
     #expect(harness.world.replicas[3].log[SequenceNumber(1)]?.prePrepare != nil)
     #expect(harness.world.twin(of: ReplicaID(3))?.log[SequenceNumber(1)]?.prePrepare == nil)
-    #expect(harness.faults == ["cut R0>R3'"] && harness.world.linkFaults.isEmpty)
+    #expect(harness.networkFaultCommands == ["cut R0>R3'"] && harness.world.linkFaults.isEmpty)
 
     // A link fault that names R3 applies to both of its copies.
     try harness.play("cut R1>R3\nheal R1>R3'")
@@ -54,7 +58,7 @@ import Testing
       ]
     )
     try harness.play("honest R3")
-    #expect(harness.faults == ["cut R1>R3"])
+    #expect(harness.networkFaultCommands == ["cut R1>R3"])
     try harness.play("twin R3")
     #expect(harness.world.networkFaults.last?.links.count == 2)
   }

@@ -3,16 +3,17 @@ import PBFT
 import Testing
 
 @Suite struct `Twins: one replica running as two honest copies with the same key` {
-  private func twin(
-    _ replica: ReplicaID, _ first: [Principal], _ second: [Principal]
-  ) -> Command { .twin(replica, [first, second]) }
+  private func twinCommand(
+    _ replica: ReplicaID, _ firstCopyPeers: [Principal], _ secondCopyPeers: [Principal]
+  ) -> Command { .twin(replica, [firstCopyPeers, secondCopyPeers]) }
 
   @Test func `two copies of the primary equivocate although each follows the protocol`() throws {
-    let seven = try #require(Cluster(replicaCount: 7))
-    var testCluster = TestCluster(cluster: seven)
+    let sevenReplicas = try #require(Cluster(replicaCount: 7))
+    var testCluster = TestCluster(cluster: sevenReplicas)
     let firstGroup = (1...3).map { Principal.replica(ReplicaID($0)) }
     let secondGroup = (4...6).map { Principal.replica(ReplicaID($0)) }
-    try testCluster.perform(twin(r0, [.client(alice)] + firstGroup, [.client(bob)] + secondGroup))
+    try testCluster.perform(
+      twinCommand(r0, [.client(alice)] + firstGroup, [.client(bob)] + secondGroup))
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     try testCluster.run(500)
@@ -31,17 +32,19 @@ import Testing
     #expect(testCluster.world.faultCount == 1)
   }
 
-  @Test func `when two copies of the primary split the backups, the larger group's order wins`() throws
+  @Test func `when two copies of the primary split the backups, the larger group's order wins`()
+    throws
   {
     var testCluster = TestCluster()
     try testCluster.perform(
-      twin(r0, [.client(alice), .replica(r1)], [.client(bob), .replica(r2), .replica(r3)]))
+      twinCommand(r0, [.client(alice), .replica(r1)], [.client(bob), .replica(r2), .replica(r3)]))
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     try testCluster.run(400)
     #expect(testCluster.phase(r1) == "pre-prepared alice/1")
     #expect(
-      testCluster.executed(by: r2) == ["1:bob/1"] && testCluster.executed(by: r3) == ["1:bob/1"])
+      testCluster.executedBatches(at: r2) == ["1:bob/1"]
+        && testCluster.executedBatches(at: r3) == ["1:bob/1"])
     try testCluster.run(until: .and(.accepted(alice), .accepted(bob)))
     try testCluster.run(until: .executed(2))
     #expect(Set([r1, r2, r3].map { testCluster.replica($0).state.store["x"] }) == ["ba"])
@@ -57,9 +60,9 @@ import Testing
     for text in ["a", "b", "c", "d", "e"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .accepted(alice, 5))
     try testCluster.run(1_000)
-    #expect(testCluster.answers(to: alice).last?.hasPrefix("abcde from") == true)
+    #expect(testCluster.acceptedResults(of: alice).last?.hasPrefix("abcde from") == true)
     #expect([r0, r1, r2].allSatisfy { testCluster.replica($0).view == v0 })
-    #expect([r0, r1, r2].allSatisfy { testCluster.replica($0).low == SequenceNumber(4) })
+    #expect([r0, r1, r2].allSatisfy { testCluster.replica($0).lowWatermark == SequenceNumber(4) })
     #expect(testCluster.world.violations.isEmpty)
     if !hasSeparateGroups {
       // When the peers are not divided into groups, both copies of R3 receive every message, so
@@ -77,10 +80,10 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.perform(.fire(.client(alice), .retry))
     try testCluster.run(5_000)
-    #expect(testCluster.answers(to: alice).count == 1)
+    #expect(testCluster.acceptedResults(of: alice).count == 1)
     #expect(testCluster.replica(r3).lastExecuted == .zero && !testCluster.replica(r3).isActive)
-    let second = try #require(testCluster.world.twin(of: r3))
-    #expect(second.lastExecuted == n1 && second.isActive && second.view == v0)
+    let secondCopy = try #require(testCluster.world.twin(of: r3))
+    #expect(secondCopy.lastExecuted == n1 && secondCopy.isActive && secondCopy.view == v0)
 
     try testCluster.perform(.honest(r3))
     #expect(testCluster.world.twin(of: r3) == nil)
@@ -111,7 +114,7 @@ import Testing
     var testCluster = TestCluster(clients: 2)
     for replica in [r0, r3] {
       try testCluster.perform(
-        twin(replica, [.client(alice), .replica(r1)], [.client(bob), .replica(r2)]))
+        twinCommand(replica, [.client(alice), .replica(r1)], [.client(bob), .replica(r2)]))
     }
     #expect(testCluster.world.faultCount == 2)
     try testCluster.request(alice, "a")
@@ -129,8 +132,8 @@ import Testing
       if testCluster.world.violations.contains(where: { $0.invariant == .agreement }) { break }
       try testCluster.perform(.step)
     }
-    #expect(testCluster.executed(by: r1) == ["1:alice/1"])
-    #expect(testCluster.executed(by: r2) == ["1:bob/1"])
+    #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r2) == ["1:bob/1"])
     #expect(testCluster.world.violations.contains { $0.invariant == .agreement })
   }
 

@@ -26,8 +26,8 @@ import Testing
     }
     let moments = Comparison.moments(history, branches: 0, 1, after: 0)
     #expect(moments.left.step == 20 && moments.right.step == 20)
-    let atFork = Comparison(history, moments.left, moments.right)
-    #expect(atFork.lastCommonStep == 20 && atFork.isEqual)
+    let comparisonAtFork = Comparison(history, moments.left, moments.right)
+    #expect(comparisonAtFork.lastCommonStep == 20 && comparisonAtFork.isEqual)
   }
 
   @Test func `comparing two branches just after they fork shows the crash that separates them`()
@@ -37,17 +37,22 @@ import Testing
     let moments = Comparison.moments(history, branches: 0, 1, after: 1)
     let comparison = Comparison(history, moments.left, moments.right)
     #expect(!comparison.isEqual)
-    let crashed = comparison.replicas[r2.index]
-    #expect(!crashed.left.isCrashed && crashed.right.isCrashed && crashed.differs(\.isCrashed))
+    let crashedReplicaPair = comparison.replicas[r2.index]
+    #expect(
+      !crashedReplicaPair.left.isCrashed && crashedReplicaPair.right.isCrashed
+        && crashedReplicaPair.differs(\.isCrashed))
     for pair in comparison.replicas {
-      #expect(!pair.differs(\.view) && !pair.differs(\.values) && !pair.differs(\.low))
+      #expect(
+        !pair.differs(\.view) && !pair.differs(\.storeEntries) && !pair.differs(\.lowWatermark))
     }
   }
 
   @Test(arguments: [nil, 5, 40, 10_000])
-  func `each side of a comparison matches the simulation at that step`(_ steps: Int?) throws {
+  func `each side of a comparison matches the simulation at that step`(_ stepsAfterFork: Int?)
+    throws
+  {
     let history = try Self.history()
-    let moments = Comparison.moments(history, branches: 1, 0, after: steps)
+    let moments = Comparison.moments(history, branches: 1, 0, after: stepsAfterFork)
     let comparison = Comparison(history, moments.left, moments.right)
     for (moment, isLeft) in [(moments.left, true), (moments.right, false)] {
       #expect(moment.step <= history.branches[moment.branch].end)
@@ -55,11 +60,13 @@ import Testing
       for (pair, replica) in zip(comparison.replicas, world.replicas) {
         let facts = isLeft ? pair.left : pair.right
         #expect(facts.id == replica.id && facts.view == replica.view)
-        #expect(facts.executed == replica.lastExecuted && facts.isActive == replica.isActive)
-        #expect(facts.low == replica.low && facts.high == replica.high)
+        #expect(facts.lastExecuted == replica.lastExecuted && facts.isActive == replica.isActive)
+        #expect(
+          facts.lowWatermark == replica.lowWatermark && facts.highWatermark == replica.highWatermark
+        )
         #expect(facts.isCrashed == world.isCrashed(replica.id))
-        #expect(facts.values.map(\.value) == replica.state.store.entries.map(\.value))
-        #expect(facts.state == replica.state.digest)
+        #expect(facts.storeEntries.map(\.value) == replica.state.store.entries.map(\.value))
+        #expect(facts.stateDigest == replica.state.digest)
         for slotFacts in facts.slots {
           let slot = try #require(replica.log[slotFacts.sequence])
           #expect(slotFacts.phase == slot.phase(in: world.settings))
@@ -69,11 +76,13 @@ import Testing
       }
       for (pair, client) in zip(comparison.clients, world.clients) {
         let facts = isLeft ? pair.left : pair.right
-        #expect(facts.outstanding == client.outstanding && facts.retries == client.retries)
-        #expect(facts.result == client.accepted?.result)
+        #expect(
+          facts.outstandingRequest == client.outstandingRequest
+            && facts.retryCount == client.retryCount)
+        #expect(facts.acceptedResult == client.lastAcceptedReply?.result)
       }
       let summary = isLeft ? comparison.summaries.left : comparison.summaries.right
-      #expect(summary.time == world.now && summary.violations == world.violations.count)
+      #expect(summary.time == world.now && summary.violationCount == world.violations.count)
     }
   }
 
@@ -93,14 +102,17 @@ import Testing
   {
     let history = try Self.history()
     for branch in history.branches.indices {
-      let line = history.path(of: branch)
-      var onBranch = history
-      onBranch.go(to: branch)
-      let end = onBranch.end
+      let branchPath = history.path(of: branch)
+      var historyOnBranch = history
+      historyOnBranch.go(to: branch)
+      let end = historyOnBranch.end
       for (first, last) in [(0, end), (1, 1), (15, 25), (60, 130), (63, 64), (end, end)] {
         let range = first...min(max(last, first), end)
-        let expected = range.reduce(into: StepMarks()) { $0.formUnion(onBranch.marks(of: $1)) }
-        #expect(history.marks(in: range, along: line) == expected, "\(range) of branch \(branch)")
+        let expected = range.reduce(into: StepMarks()) {
+          $0.formUnion(historyOnBranch.marks(of: $1))
+        }
+        #expect(
+          history.marks(in: range, along: branchPath) == expected, "\(range) of branch \(branch)")
       }
     }
     #expect(history.forks(along: history.path(of: 0)) == [20])

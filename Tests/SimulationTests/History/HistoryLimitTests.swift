@@ -14,9 +14,9 @@ import Testing
 
   @Test func `turning off step recording stores no steps and does not change the run`() throws {
     let fullHistory = try history(steps: 12_000)
-    let observations: [World.Records] = [.everything, .everything.subtracting(.memory)]
-    for observing in observations {
-      var history = History(withoutPast: fullHistory.world.configuration, observing: observing)
+    let recordingOptions: [World.Records] = [.everything, .everything.subtracting(.memory)]
+    for records in recordingOptions {
+      var history = History(withoutPast: fullHistory.world.configuration, observing: records)
       var eventCount = 0
       try history.perform(.load(every: .milliseconds(300))) { eventCount += $0.count }
       for _ in 1..<12_000 { try history.perform(.step) { eventCount += $0.count } }
@@ -25,7 +25,7 @@ import Testing
       fullHistory.visit(1...fullHistory.end) { expectedEventCount += $0.count }
       #expect(eventCount == expectedEventCount)
       #expect(history.recentEvents.isEmpty && history.branches.map(\.actions.count) == [0])
-      guard !observing.contains(.memory) else {
+      guard !records.contains(.memory) else {
         #expect(history.world == fullHistory.world)
         continue
       }
@@ -33,7 +33,8 @@ import Testing
       #expect(world.requestLabels.isEmpty)
       #expect(world.runRecord.requests.allSatisfy { $0.isEmpty })
       #expect(world.runRecord.acceptedResults.allSatisfy { $0.isEmpty })
-      #expect(world.invariantChecker.service.requestLogs.allSatisfy { $0.entries.count < 200 })
+      #expect(
+        world.invariantChecker.serviceChecker.requestLogs.allSatisfy { $0.entries.count < 200 })
       #expect(world.invariantChecker.phaseRecords.sequenceNumbers(above: 0).count < 200)
       #expect(fullHistory.world.invariantChecker.phaseRecords.sequenceNumbers(above: 0).count > 300)
     }
@@ -67,13 +68,13 @@ import Testing
 
   @Test func `short branches store no snapshots and count towards the history limit`() throws {
     // The branches fork just before a step at which a snapshot is taken.
-    let fork = 2 * History.snapshotInterval - 2
+    let forkStep = 2 * History.snapshotInterval - 2
     var history = try history(steps: 2_500, limit: 4_000)
     let snapshotCount = history.branches[0].snapshots.count
     var branchCount = 0
     let remainingSteps = history.limit - history.stepCount
     while true {
-      history.go(to: 0, step: fork)
+      history.go(to: 0, step: forkStep)
       do throws(CommandError) {
         try history.perform(
           .delay(LinkPattern(from: nil, to: nil), by: .milliseconds(branchCount + 1)))
@@ -91,27 +92,27 @@ import Testing
     #expect(
       history.branches[1...].map(\.name) == ["delay"] + (2...branchCount).map { "delay-\($0)" })
     #expect(history.index(named: "DELAY-77") == 77)
-    history.go(to: 0, step: fork)
+    history.go(to: 0, step: forkStep)
     try history.perform(.delay(LinkPattern(from: nil, to: nil), by: .milliseconds(77)))
     #expect(history.branch == 77)
     // Deleting a branch frees its name, and its steps no longer count towards the history limit.
     try history.perform(.goTo(step: nil, branch: "main"))
     for name in ["delay-5", "delay-9"] { try history.perform(.forget(name)) }
-    history.seek(fork)
+    history.seek(forkStep)
     try history.perform(.crash(r1))
-    history.go(to: 0, step: fork)
+    history.go(to: 0, step: forkStep)
     try history.perform(.delay(LinkPattern(from: nil, to: nil), by: .seconds(100)))
     #expect(history.branches[history.branch].name == "delay-5")
   }
 
   @Test func `a long branch stores snapshots and can reconstruct its steps`() throws {
     var history = try history(steps: 2_000)
-    for fork in [1_000, 1_500, 1_600] {
-      history.go(to: 0, step: fork)
+    for forkStep in [1_000, 1_500, 1_600] {
+      history.go(to: 0, step: forkStep)
       try history.perform(.crash(r1))
       let newBranch = history.branch
       var worlds: [World] = []
-      while history.step < fork + 2_200 {
+      while history.step < forkStep + 2_200 {
         try history.perform(.step)
         if history.step % 128 < 2 { worlds.append(history.world) }
       }
@@ -120,7 +121,7 @@ import Testing
         #expect(history.world(at: Moment(branch: newBranch, step: world.step)) == world)
       }
       let expectedSnapshotCount =
-        (fork + 2_200) / History.snapshotInterval - (fork + 511) / History.snapshotInterval
+        (forkStep + 2_200) / History.snapshotInterval - (forkStep + 511) / History.snapshotInterval
       #expect(history.branches[newBranch].snapshots.count == expectedSnapshotCount)
     }
   }

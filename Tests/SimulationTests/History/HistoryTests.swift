@@ -10,7 +10,7 @@ import Testing
     return history
   }
 
-  private func names(_ history: History) -> [String] { history.branches.map(\.name) }
+  private func branchNames(in history: History) -> [String] { history.branches.map(\.name) }
 
   // MARK: Branches
 
@@ -24,16 +24,17 @@ import Testing
     try history.perform(.misbehave(r0, FaultSpecification(.skipNumber)))
     try history.perform(.goTo(step: 5, branch: "main"))
     try history.perform(.drop(.number(9)))
-    #expect(names(history) == ["main", "crash-R2", "crash-R2-2", "skip-number-R0", "drop-9"])
+    #expect(
+      branchNames(in: history) == ["main", "crash-R2", "crash-R2-2", "skip-number-R0", "drop-9"])
     try history.perform(.name("lost"))
-    #expect(names(history).last == "lost" && history.branch == 4)
+    #expect(branchNames(in: history).last == "lost" && history.branch == 4)
     #expect(throws: CommandError("another branch is already called Crash-R2")) {
       try history.perform(.name("Crash-R2"))
     }
     #expect(
       throws: CommandError(
         "there is no branch drop-9",
-        help: "the branches include " + names(history).joined(separator: ", "))
+        help: "the branches include " + branchNames(in: history).joined(separator: ", "))
     ) { try history.perform(.goTo(step: nil, branch: "drop-9")) }
   }
 
@@ -45,7 +46,7 @@ import Testing
     let end = history.end
     history.go(to: 0, step: 4)
     try history.perform(.crash(r1))
-    #expect(names(history) == ["main", "crash-R0", "crash-R1"])
+    #expect(branchNames(in: history) == ["main", "crash-R0", "crash-R1"])
     // Repeat the crash command from the main branch, and from a sibling branch that forked at the
     // same step.
     for branch in [0, 2] {
@@ -57,7 +58,7 @@ import Testing
     // parent.
     history.go(to: 2, step: 2)
     try history.perform(.crash(r3))
-    #expect(history.branches[3].parent == 0 && history.branches[3].fork == 2)
+    #expect(history.branches[3].parent == 0 && history.branches[3].forkStep == 2)
     history.go(to: 2, step: 2)
     try history.perform(.step)
     #expect(history.branch == 2 && history.branches.count == 4)
@@ -90,13 +91,13 @@ import Testing
     throws
   {
     var history = try makeHistory()
-    #expect(history.summary(of: 0).view == View(0) && history.summary(of: 0).executed == n1)
+    #expect(history.summary(of: 0).view == View(0) && history.summary(of: 0).lastExecuted == n1)
     history.seek(1)
     try history.perform(.crash(r0))
     try history.perform(.runUntil(.executed(n1, nil, .anyCorrect), within: .seconds(30)))
     history.go(to: 0)
     let summary = history.summary(of: 1)
-    #expect(summary.view == View(1) && summary.executed == n1 && summary.violations == 0)
+    #expect(summary.view == View(1) && summary.lastExecuted == n1 && summary.violationCount == 0)
     #expect(summary.time > history.summary(of: 0).time)
   }
 
@@ -104,7 +105,7 @@ import Testing
     throws
   {
     var history = try makeHistory()
-    let count = history.stepCount
+    let originalStepCount = history.stepCount
     history.seek(4)
     try history.perform(.crash(r0))
     try history.perform(.run(.seconds(1)))
@@ -121,9 +122,9 @@ import Testing
     try history.perform(.run(.seconds(1)))
     let worldBefore = history.world
     try history.perform(.forget("crash-R0"))
-    #expect(names(history) == ["main", "crash-R3"] && history.branch == 1)
+    #expect(branchNames(in: history) == ["main", "crash-R3"] && history.branch == 1)
     #expect(history.world == worldBefore && history.world(at: history.end) == worldBefore)
-    #expect(history.stepCount == count + history.end - 6)
+    #expect(history.stepCount == originalStepCount + history.end - 6)
     #expect(
       throws: CommandError(
         "the first branch cannot be deleted because it contains the start of the run")
@@ -163,20 +164,22 @@ import Testing
     var history = try makeHistory()
     try history.perform(.load(every: .milliseconds(40)))
     let step = history.step
-    let tooMany = CommandError(
+    let eventLimitError = CommandError(
       "the condition did not become true within 100000 events",
       help: "use `within` to allow more time")
-    #expect(throws: tooMany) { try history.perform(.runUntil(.violated(nil), within: nil)) }
+    #expect(throws: eventLimitError) { try history.perform(.runUntil(.violated(nil), within: nil)) }
     #expect(history.step == step + World.defaultRunEventLimit)
   }
 
-  @Test func `the error for an exceeded time limit shows a limit under a second in milliseconds`() throws {
+  @Test func `the error for an exceeded time limit shows a limit under a second in milliseconds`()
+    throws
+  {
     var history = try makeHistory()
     try history.perform(.load(every: .milliseconds(40)))
-    let tooLate = CommandError(
+    let timeLimitError = CommandError(
       "the condition did not become true within 500 ms of simulated time",
       help: "use `within` to allow more time")
-    #expect(throws: tooLate) {
+    #expect(throws: timeLimitError) {
       try history.perform(.runUntil(.violated(nil), within: .milliseconds(500)))
     }
   }
@@ -211,25 +214,26 @@ import Testing
 
   @Test func `a breakpoint stops forward and backward runs at the same step`() throws {
     var history = try makeHistory()
-    let prepared = Condition.phase(.prepared, n1, nil, .replica(r1))
-    let executed = Condition.executed(n1, nil, .anyCorrect)
-    let steps = [prepared, executed].map { condition in
+    let preparedCondition = Condition.phase(.prepared, n1, nil, .replica(r1))
+    let executedCondition = Condition.executed(n1, nil, .anyCorrect)
+    let steps = [preparedCondition, executedCondition].map { condition in
       (0...history.end).first { history.world(at: $0).holds(condition) }
     }
-    let (first, second) = (try #require(steps[0]), try #require(steps[1]))
-    try #require(0 < first && first < second)
-    try history.perform(.breakAt(prepared))
-    try history.perform(.breakAt(executed))
-    try history.perform(.breakAt(prepared))
-    #expect(history.breakpoints == [prepared, executed])
+    let (preparedStep, executedStep) = (try #require(steps[0]), try #require(steps[1]))
+    try #require(0 < preparedStep && preparedStep < executedStep)
+    try history.perform(.breakAt(preparedCondition))
+    try history.perform(.breakAt(executedCondition))
+    try history.perform(.breakAt(preparedCondition))
+    #expect(history.breakpoints == [preparedCondition, executedCondition])
     history.seek(1)
-    for step in [first, second] {
+    for step in [preparedStep, executedStep] {
       try history.perform(.run(.seconds(1)))
       #expect(history.step == step && history.stoppedAt != nil)
     }
     try history.perform(.goTo(step: nil, branch: nil))
     #expect(history.stoppedAt == nil)
-    for (step, condition) in [(second, executed), (first, prepared)] {
+    for (step, condition) in [(executedStep, executedCondition), (preparedStep, preparedCondition)]
+    {
       try history.perform(.backFor(.seconds(9)))
       #expect(history.step == step && history.stoppedAt == condition)
     }
@@ -237,16 +241,16 @@ import Testing
     // Step 1 is the last step at time zero, because the request was made immediately.
     #expect(history.step == 1 && history.stoppedAt == nil)
     // Moving by a fixed number of steps ignores breakpoints.
-    try history.perform(.forward(second))
-    #expect(history.step == second + 1 && history.stoppedAt == nil)
-    try history.perform(.breakOff(executed))
+    try history.perform(.forward(executedStep))
+    #expect(history.step == executedStep + 1 && history.stoppedAt == nil)
+    try history.perform(.breakOff(executedCondition))
     try history.perform(.backFor(.seconds(9)))
-    #expect(history.step == first)
+    #expect(history.step == preparedStep)
     #expect(
       throws: CommandError(
         "there is no such breakpoint", help: "`break off` removes all breakpoints")
     ) {
-      try history.perform(.breakOff(executed))
+      try history.perform(.breakOff(executedCondition))
     }
     try history.perform(.breakOff(nil))
     #expect(history.breakpoints.isEmpty)

@@ -32,35 +32,37 @@ import Testing
   }
 
   @Test(arguments: [1, 2, 3, 4] as [UInt64])
-  func `jumping to the next significant event skips retransmissions and duplicates`(seed: UInt64) throws {
+  func `jumping to the next significant event skips retransmissions and duplicates`(seed: UInt64)
+    throws
+  {
     var history = try lossyHistory(seed)
     let end = history.end
-    var (skippedTimers, expected) = (0, [Int]())
+    var (skippedTimerCount, expectedSteps) = (0, [Int]())
     for step in 1...end {
       let traceEvents = history.traceEvents(of: step)
       if traceEvents.contains(where: isSignificant) {
-        expected.append(step)
+        expectedSteps.append(step)
       } else if case .timerFired? = traceEvents.first?.kind {
-        skippedTimers += 1
+        skippedTimerCount += 1
       }
     }
     history.seek(0)
-    var found: [Int] = []
+    var visitedSteps: [Int] = []
     while let _ = try? history.perform(.next(.event)), history.step <= end {
-      found.append(history.step)
+      visitedSteps.append(history.step)
     }
-    #expect(found == expected)
-    #expect(skippedTimers > 5 && !expected.isEmpty)
+    #expect(visitedSteps == expectedSteps)
+    #expect(skippedTimerCount > 5 && !expectedSteps.isEmpty)
   }
 
   @Test func `a failed forward search leaves the history unchanged`() throws {
     var history = try lossyHistory(5)
-    let before = history
-    let unreachable = Condition.time(Instant(microseconds: 900_000_000_000))
+    let historyBefore = history
+    let unreachableCondition = Condition.time(Instant(microseconds: 900_000_000_000))
     for search in [
       ResumableOperation(.next(.violation)),
       ResumableOperation(.next(.change(WatchExpression(r1, .value(key: "none"))))),
-      ResumableOperation(from: history, toOneOf: [unreachable]),
+      ResumableOperation(from: history, toOneOf: [unreachableCondition]),
     ] {
       var search = search
       #expect(
@@ -69,11 +71,11 @@ import Testing
       ) {
         try search.finish(in: &history)
       }
-      #expect(history.step == before.step && history.end == before.end)
-      #expect(history.stepCount == before.stepCount && history.world == before.world)
+      #expect(history.step == historyBefore.step && history.end == historyBefore.end)
+      #expect(history.stepCount == historyBefore.stepCount && history.world == historyBefore.world)
       #expect(
-        history.recentEvents == before.recentEvents
-          && history.branches.count == before.branches.count)
+        history.recentEvents == historyBefore.recentEvents
+          && history.branches.count == historyBefore.branches.count)
     }
   }
 
@@ -85,16 +87,17 @@ import Testing
       try history.perform(.crash(ReplicaID(Int((seed + 1) % 4))))
       for step in stride(from: 0, through: history.end, by: 37) + [history.end] {
         let world = history.world(at: step)
-        let faulty = world.guarantee.faults.map(\.replica)
-        let correct = world.cluster.replicas.filter { !faulty.contains($0) }
-        #expect(world.correct == correct && world.faultCount == faulty.count)
+        let faultyReplicas = world.guarantee.faults.map(\.replica)
+        let correctReplicas = world.cluster.replicas.filter { !faultyReplicas.contains($0) }
+        #expect(
+          world.correctReplicas == correctReplicas && world.faultCount == faultyReplicas.count)
         for replica in world.cluster.replicas {
-          #expect(world.holds(.faulty(replica)) == faulty.contains(replica))
+          #expect(world.holds(.faulty(replica)) == faultyReplicas.contains(replica))
         }
         for view in 0..<3 {
           let view = View(view)
-          let allInView = correct.allSatisfy { world.holds(.view(view, .replica($0))) }
-          #expect(world.holds(.view(view, .allCorrect)) == (allInView && !correct.isEmpty))
+          let allInView = correctReplicas.allSatisfy { world.holds(.view(view, .replica($0))) }
+          #expect(world.holds(.view(view, .allCorrect)) == (allInView && !correctReplicas.isEmpty))
         }
       }
     }

@@ -35,48 +35,50 @@ import Testing
     #expect(history.branches.count == 1 && history.end > end)
   }
 
-  @Test func `a breakpoint on a step that only advances the clock works forwards and backwards`() throws
+  @Test func `a breakpoint on a step that only advances the clock works forwards and backwards`()
+    throws
   {
     var history = try historyWithTwoRuns()
-    let pause = Condition.time(Instant(microseconds: 130_000))
-    let expectedStep = try #require((0...history.end).first { history.world(at: $0).holds(pause) })
+    let breakpoint = Condition.time(Instant(microseconds: 130_000))
+    let expectedStep = try #require(
+      (0...history.end).first { history.world(at: $0).holds(breakpoint) })
     #expect(history.world(at: expectedStep).now == Instant(microseconds: 130_000))
-    try history.perform(.breakAt(pause))
+    try history.perform(.breakAt(breakpoint))
     history.seek(1)
     try history.perform(.run(.milliseconds(260)))
-    #expect(history.step == expectedStep && history.stoppedAt == pause)
+    #expect(history.step == expectedStep && history.stoppedAt == breakpoint)
     try history.perform(.goTo(step: nil, branch: nil))
     try history.perform(.backFor(.milliseconds(260)))
-    #expect(history.step == expectedStep && history.stoppedAt == pause)
+    #expect(history.step == expectedStep && history.stoppedAt == breakpoint)
   }
 
   @Test func `a breakpoint interrupts both "run until" and "back until"`()
     throws
   {
     var history = try historyWithTwoRuns()
-    let unreachable = Condition.crashed(r3)
-    let prePrepared = Condition.phase(.prePrepared, n1, nil, .replica(r1))
+    let unreachableCondition = Condition.crashed(r3)
+    let prePreparedCondition = Condition.phase(.prePrepared, n1, nil, .replica(r1))
     let expectedStep = try #require(
-      (0...history.end).first { history.world(at: $0).holds(prePrepared) })
+      (0...history.end).first { history.world(at: $0).holds(prePreparedCondition) })
     try #require(1 < expectedStep && expectedStep < history.end)
-    try history.perform(.breakAt(prePrepared))
+    try history.perform(.breakAt(prePreparedCondition))
     history.seek(1)
-    try history.perform(.runUntil(unreachable, within: .seconds(1)))
-    #expect(history.step == expectedStep && history.stoppedAt == prePrepared)
+    try history.perform(.runUntil(unreachableCondition, within: .seconds(1)))
+    #expect(history.step == expectedStep && history.stoppedAt == prePreparedCondition)
     history.seek(history.end)
-    try history.perform(.backUntil(unreachable))
-    #expect(history.step == expectedStep && history.stoppedAt == prePrepared)
+    try history.perform(.backUntil(unreachableCondition))
+    #expect(history.step == expectedStep && history.stoppedAt == prePreparedCondition)
     // If the run's condition and a breakpoint become true at the same step, the breakpoint is
     // reported in both directions.
     history.seek(1)
-    try history.perform(.runUntil(prePrepared, within: .seconds(1)))
-    #expect(history.step == expectedStep && history.stoppedAt == prePrepared)
+    try history.perform(.runUntil(prePreparedCondition, within: .seconds(1)))
+    #expect(history.step == expectedStep && history.stoppedAt == prePreparedCondition)
     history.seek(history.end)
-    try history.perform(.backUntil(prePrepared))
-    #expect(history.step == expectedStep && history.stoppedAt == prePrepared)
+    try history.perform(.backUntil(prePreparedCondition))
+    #expect(history.step == expectedStep && history.stoppedAt == prePreparedCondition)
     // Neither the condition nor the breakpoint becomes true at any earlier step.
     #expect(throws: CommandError("the condition did not become true before step \(expectedStep)")) {
-      try history.perform(.backUntil(unreachable))
+      try history.perform(.backUntil(unreachableCondition))
     }
     #expect(history.step == expectedStep && history.stoppedAt == nil)
   }
@@ -113,11 +115,11 @@ import Testing
     let conditions = [1, 2].map { Condition.executed(SequenceNumber($0), nil, .anyCorrect) }
     let expectedStep = try #require(
       history.latestMoment(becoming: conditions, before: end)?.step)
-    for (earliest, expected) in [
+    for (earliestStep, expected) in [
       (0, expectedStep), (expectedStep, expectedStep), (expectedStep + 1, nil), (end, nil),
     ] {
-      let moment = history.latestMoment(becoming: conditions, before: end, from: earliest)
-      #expect(moment?.step == expected, "from \(earliest)")
+      let moment = history.latestMoment(becoming: conditions, before: end, from: earliestStep)
+      #expect(moment?.step == expected, "from \(earliestStep)")
     }
   }
 

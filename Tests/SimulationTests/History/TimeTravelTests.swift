@@ -7,16 +7,16 @@ import Testing
 /// Compares the time-travel commands with a naive reference history, which stores the state of
 /// every step and searches linearly.
 @Suite struct `Time travel matches a reference history` {
-  private static let parts = 4
-  private static let runs = 24
+  private static let partCount = 4
+  private static let runCount = 24
 
-  @Test(arguments: 0..<parts)
+  @Test(arguments: 0..<partCount)
   func `random moves forwards, backwards and across branches match the reference`(part: Int) throws
   {
-    for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs) {
+    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.runCount) {
       var walk = RandomHistoryWalk(seed)
-      walk.walk(commandCount: 50)
-      walk.checkEverything()
+      walk.performRandomCommands(count: 50)
+      walk.checkAllBranches()
     }
   }
 
@@ -27,43 +27,51 @@ import Testing
       walk.attempt(.load(every: .milliseconds(60)))
       walk.attempt(.run(.seconds(25)))
       try #require(walk.history.end > 2 * History.snapshotInterval)
-      walk.walk(commandCount: 25)
-      walk.checkEverything()
+      walk.performRandomCommands(count: 25)
+      walk.checkAllBranches()
     }
   }
 }
 
 @Suite struct `Searching backwards through a history with several snapshots` {
   /// Returns a history of 2,300 steps with a second branch that forks at `forkStep`.
-  private func history(forkingAt fork: Int) throws -> History {
+  private func history(forkingAt forkStep: Int) throws -> History {
     var history = History(Configuration(seed: 3, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(50)))
     try history.perform(.forward(2_300 - history.end))
-    history.seek(fork)
+    history.seek(forkStep)
     try history.perform(.crash(r1))
     try history.perform(.forward(1_200))
     return history
   }
 
   @Test(arguments: [1_023, 1_024, 1_025, 2_048])
-  func `a backward search by time finds the right step near snapshots and forks`(fork: Int) throws {
-    var history = try history(forkingAt: fork)
-    let stride = History.snapshotInterval
-    let steps = [1, stride - 1, stride, stride + 1, 2 * stride - 1, 2 * stride, 2 * stride + 1]
+  func `a backward search by time finds the right step near snapshots and forks`(forkStep: Int)
+    throws
+  {
+    var history = try history(forkingAt: forkStep)
+    let snapshotInterval = History.snapshotInterval
+    let steps = [
+      1, snapshotInterval - 1, snapshotInterval, snapshotInterval + 1, 2 * snapshotInterval - 1,
+      2 * snapshotInterval, 2 * snapshotInterval + 1,
+    ]
     for branch in [1, 0] {
       history.go(to: branch)
-      for step in steps + [fork, fork + 1] {
+      for step in steps + [forkStep, forkStep + 1] {
         let time = history.world(at: step).now
         // Find the first step that has this simulated time.
-        var first = step
-        while first > 0, history.world(at: first - 1).now == time { first -= 1 }
+        var firstStepAtTime = step
+        while firstStepAtTime > 0, history.world(at: firstStepAtTime - 1).now == time {
+          firstStepAtTime -= 1
+        }
         let condition = Condition.time(time)
         #expect(
-          history.latestMoment(becoming: [condition], before: history.end)?.step == first,
+          history.latestMoment(becoming: [condition], before: history.end)?.step == firstStepAtTime,
           "step \(step) of branch \(branch)")
-        #expect(history.latestMoment(becoming: [condition], before: first)?.step == nil)
+        #expect(history.latestMoment(becoming: [condition], before: firstStepAtTime)?.step == nil)
         #expect(
-          history.latestMoment(becoming: [condition], before: first + 1)?.step == first)
+          history.latestMoment(becoming: [condition], before: firstStepAtTime + 1)?.step
+            == firstStepAtTime)
       }
     }
   }
@@ -82,30 +90,33 @@ struct RandomHistoryWalk {
   init(_ seed: UInt64) {
     self.seed = seed
     randomSource = RandomSource(seed)
-    let interval = randomSource.element(of: [2, 3])
+    let checkpointInterval = randomSource.element(of: [2, 3])
     let configuration = Configuration(
       settings: Settings(
-        checkpointInterval: interval, logSize: 2 * interval, assignAhead: interval,
+        checkpointInterval: checkpointInterval, logSize: 2 * checkpointInterval,
+        assignAhead: checkpointInterval,
         viewChangeTimeout: .milliseconds(500), clientTimeout: .milliseconds(400)),
       seed: seed, clientCount: 2, scheme: seed % 10 == 0 ? .ed25519 : .ideal)
     history = History(configuration)
     reference = ReferenceHistory(configuration)
   }
 
-  mutating func walk(commandCount count: Int) {
+  mutating func performRandomCommands(count: Int) {
     for _ in 0..<count {
       // Move back in time often, because only a command issued in the past creates a branch.
-      switch randomSource.below(15) {
+      switch randomSource.integerBelow(15) {
       case 0...4: attempt(randomCommand)
       case 5: attempt(.step)
       case 6: attempt(.run(.milliseconds(randomSource.element(of: [40, 130, 700]))))
       case 7: attempt(.runUntil(randomCondition, within: .seconds(3)))
       case 8: goToRandomStep()
-      case 9: attempt(time: .back(1 + randomSource.below(max(1, history.step / 2 + 1))))
+      case 9: attempt(time: .back(1 + randomSource.integerBelow(max(1, history.step / 2 + 1))))
       case 10: attempt(time: .backUntil(randomCondition))
       case 11: attempt(time: .backFor(.milliseconds(randomSource.element(of: [30, 200, 900]))))
       case 12:
-        attempt(time: randomSource.chance(60) ? .previous(randomTarget) : .next(randomTarget))
+        attempt(
+          time: randomSource.chance(60)
+            ? .previous(randomNavigationTarget) : .next(randomNavigationTarget))
       case 13 where randomSource.chance(30): deleteRandomBranch()
       default: changeBreakpoints()
       }
@@ -116,14 +127,15 @@ struct RandomHistoryWalk {
 
   private var randomCommand: Command {
     mutating get {
-      let replica = ReplicaID(randomSource.below(4))
+      let replica = ReplicaID(randomSource.integerBelow(4))
       let inFlight = history.world.inFlight
       let message = MessageReference.number(
-        inFlight.isEmpty ? 1 : inFlight[randomSource.below(inFlight.count)].id)
+        inFlight.isEmpty ? 1 : inFlight[randomSource.integerBelow(inFlight.count)].id)
       let link = LinkPattern(
-        from: .replica(replica), to: .replica(ReplicaID(randomSource.below(4))))
-      switch randomSource.below(14) {
-      case 0...2: return .request(ClientID(randomSource.below(2)), .append(key: "x", value: "a"))
+        from: .replica(replica), to: .replica(ReplicaID(randomSource.integerBelow(4))))
+      switch randomSource.integerBelow(14) {
+      case 0...2:
+        return .request(ClientID(randomSource.integerBelow(2)), .append(key: "x", value: "a"))
       case 3: return .crash(replica)
       case 4: return .restart(replica)
       case 5: return .drop(message)
@@ -143,9 +155,9 @@ struct RandomHistoryWalk {
 
   private var randomCondition: Condition {
     mutating get {
-      let n = SequenceNumber(1 + randomSource.below(3))
-      let replica = ReplicaID(randomSource.below(4))
-      switch randomSource.below(9) {
+      let n = SequenceNumber(1 + randomSource.integerBelow(3))
+      let replica = ReplicaID(randomSource.integerBelow(4))
+      switch randomSource.integerBelow(9) {
       case 0: return .phase(.prepared, n, nil, .replica(replica))
       case 1: return .executed(n, nil, .anyCorrect)
       case 2: return .view(View(1), .replica(replica))
@@ -159,7 +171,7 @@ struct RandomHistoryWalk {
     }
   }
 
-  private var randomTarget: NavigationTarget {
+  private var randomNavigationTarget: NavigationTarget {
     mutating get {
       randomSource.element(of: [.phase, .view, .refusal, .violation, .checkpoint, .fault, .timeout])
     }
@@ -169,24 +181,24 @@ struct RandomHistoryWalk {
 
   mutating func attempt(_ command: Command) {
     commandLog.append("\(command)")
-    reference.isStopped = false
+    reference.isStoppedAtBreakpoint = false
     let actual = Result { () throws(CommandError) in try history.perform(command) }
     let expected = Result { () throws(CommandError) in
       switch command {
       case .run(let duration): try reference.run(duration)
       case .runUntil(let condition, let limit):
         try reference.run(until: condition, within: limit ?? .seconds(60))
-      case .step: try reference.act(.step)
-      default: try reference.act(.command(command))
+      case .step: try reference.perform(.step)
+      default: try reference.perform(.command(command))
       }
     }
-    compare(actual.isSuccess, expected.isSuccess)
-    compareStops()
+    compareWithReference(actual.isSuccess, expected.isSuccess)
+    compareBreakpointStops()
   }
 
   private mutating func attempt(time command: TimeCommand) {
     commandLog.append("\(command)")
-    reference.isStopped = false
+    reference.isStoppedAtBreakpoint = false
     let actual = Result { () throws(CommandError) in try history.perform(command) }
     let expected = Result { () throws(CommandError) in
       switch command {
@@ -199,31 +211,31 @@ struct RandomHistoryWalk {
         guard reference.step > 0 else { throw CommandError("there is no past") }
         reference.back(duration)
       case .backUntil(let condition): try reference.back(until: condition)
-      case .next(let target): try reference.next(target, farthest: TimeCommand.forwardSearchLimit)
+      case .next(let target): try reference.next(target, maxSteps: TimeCommand.forwardSearchLimit)
       case .previous(let target): try reference.previous(target)
       default: Issue.record("\(command) is not among the verbs")
       }
     }
-    compare(actual.isSuccess, expected.isSuccess)
-    compareStops()
+    compareWithReference(actual.isSuccess, expected.isSuccess)
+    compareBreakpointStops()
   }
 
   private mutating func deleteRandomBranch() {
-    let branch = randomSource.below(history.branches.count)
+    let branch = randomSource.integerBelow(history.branches.count)
     commandLog.append("forget \(branch)")
     let name = history.branches[branch].name
     let actual = Result { () throws(CommandError) in try history.perform(.forget(name)) }
-    let expected = Result { () throws(CommandError) in try reference.forget(branch) }
-    compare(actual.isSuccess, expected.isSuccess)
+    let expected = Result { () throws(CommandError) in try reference.deleteBranch(branch) }
+    compareWithReference(actual.isSuccess, expected.isSuccess)
   }
 
   private mutating func goToRandomStep() {
-    let branch = randomSource.below(history.branches.count)
-    let step = randomSource.below(history.branches[branch].end + 1)
+    let branch = randomSource.integerBelow(history.branches.count)
+    let step = randomSource.integerBelow(history.branches[branch].end + 1)
     commandLog.append("go to \(branch) \(step)")
     history.go(to: branch, step: step)
     reference.go(to: branch, step: step)
-    compare(true, true)
+    compareWithReference(true, true)
   }
 
   private mutating func changeBreakpoints() {
@@ -238,13 +250,15 @@ struct RandomHistoryWalk {
 
   /// Checks that the history and the reference agree on the command's success, their position and
   /// the simulation state.
-  private func compare(_ succeeded: Bool, _ referenceSucceeded: Bool) {
+  private func compareWithReference(_ succeeded: Bool, _ referenceSucceeded: Bool) {
     let position = (history.branch, history.step, history.end, history.branches.count)
     if succeeded != referenceSucceeded
-      || position != (reference.branch, reference.step, reference.end, reference.paths.count)
+      || position != (
+        reference.branch, reference.step, reference.lastStep, reference.nodeIndicesByBranch.count
+      )
     {
       let referencePosition = (
-        reference.branch, reference.step, reference.end, reference.paths.count
+        reference.branch, reference.step, reference.lastStep, reference.nodeIndicesByBranch.count
       )
       fail(
         "\(succeeded) \(position) and \(referenceSucceeded) \(referencePosition) after \(commandLog.suffix(6))",
@@ -256,8 +270,8 @@ struct RandomHistoryWalk {
   }
 
   /// Checks that the history and the reference agree on whether the run ended at a breakpoint.
-  private func compareStops() {
-    if (history.stoppedAt != nil) != reference.isStopped {
+  private func compareBreakpointStops() {
+    if (history.stoppedAt != nil) != reference.isStoppedAtBreakpoint {
       fail(
         "\(history.stoppedAt as Any) at step \(history.step) after \(commandLog.suffix(6))", seed)
     }
@@ -265,30 +279,32 @@ struct RandomHistoryWalk {
 
   /// Checks which branch owns each step, and the last common step of each pair of branches.
   private func checkTree() {
-    for branch in reference.paths.indices {
-      for (step, node) in reference.paths[branch].enumerated()
-      where history.owner(of: Moment(branch: branch, step: step)) != reference.nodes[node].owner {
+    for branch in reference.nodeIndicesByBranch.indices {
+      for (step, node) in reference.nodeIndicesByBranch[branch].enumerated()
+      where history.owner(of: Moment(branch: branch, step: step))
+        != reference.nodes[node].owningBranchIndex
+      {
         fail("another owner of step \(step) of branch \(branch)", seed)
       }
-      for other in reference.paths.indices
+      for other in reference.nodeIndicesByBranch.indices
       where history.lastCommonStep(branch, other) != reference.lastCommonStep(branch, other) {
         fail("branches \(branch) and \(other) part elsewhere", seed)
       }
     }
-    if history.stepCount != Set(reference.paths.joined()).count - 1 {
+    if history.stepCount != Set(reference.nodeIndicesByBranch.joined()).count - 1 {
       fail("\(history.stepCount) steps are counted", seed)
     }
   }
 
   /// Compares the tree structure, and the state and events at sampled steps of every branch, with
   /// the reference.
-  mutating func checkEverything() {
+  mutating func checkAllBranches() {
     checkTree()
-    for branch in reference.paths.indices {
+    for branch in reference.nodeIndicesByBranch.indices {
       history.go(to: branch)
-      reference.go(to: branch, step: reference.paths[branch].count - 1)
-      compare(true, true)
-      guard history.end == reference.end else { continue }
+      reference.go(to: branch, step: reference.nodeIndicesByBranch[branch].count - 1)
+      compareWithReference(true, true)
+      guard history.end == reference.lastStep else { continue }
       for step in stride(from: 0, through: history.end, by: max(1, history.end / 40)) {
         if history.world(at: step) != reference.world(at: step) {
           fail("another world at step \(step) of branch \(branch)", seed)

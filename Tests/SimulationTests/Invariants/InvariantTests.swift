@@ -7,7 +7,7 @@ import Testing
 @Suite struct `Invariants of the service` {
   private static let configuration = Configuration(scheme: .ideal)
 
-  private func names(_ violations: [Violation]) -> [String] {
+  private func invariantNames(of violations: [Violation]) -> [String] {
     violations.map(\.invariant.name)
   }
 
@@ -27,7 +27,7 @@ import Testing
 
   @Test func `without the last-reply table a request is executed twice`() throws {
     let unsafeRun = try clusterWithDuplicateProposal(without: [.exactlyOnce])
-    #expect(unsafeRun.executed(by: r1) == ["1:alice/1", "2:alice/1"])
+    #expect(unsafeRun.executedBatches(at: r1) == ["1:alice/1", "2:alice/1"])
     let violation = try #require(
       unsafeRun.world.violations.first { $0.invariant == .exactlyOnce })
     #expect(violation.request == RequestName(alice, Timestamp(1)))
@@ -36,7 +36,7 @@ import Testing
     #expect(unsafeRun.world.violations.contains { $0.invariant == .oneResult })
 
     let safeRun = try clusterWithDuplicateProposal(without: [])
-    #expect(safeRun.executed(by: r1) == ["1:alice/1", "2:(alice/1)"])
+    #expect(safeRun.executedBatches(at: r1) == ["1:alice/1", "2:(alice/1)"])
     #expect(safeRun.world.violations.isEmpty)
   }
 
@@ -45,11 +45,12 @@ import Testing
   private func clusterWithFalseReplies(from byzantineReplicas: [ReplicaID]) throws -> TestCluster {
     var testCluster = TestCluster(clients: 1)
     try testCluster.request(alice, "a")
-    for byzantine in byzantineReplicas {
+    for byzantineReplica in byzantineReplicas {
       try testCluster.perform(
         .forge(
           Forgery(
-            from: byzantine, to: .client(alice), content: .reply(v0, request(alice), result: "LIE"))
+            from: byzantineReplica, to: .client(alice),
+            content: .reply(v0, request(alice), result: "LIE"))
         ))
     }
     try testCluster.run(1_000)
@@ -59,14 +60,14 @@ import Testing
   @Test func `a client accepts a false result from two Byzantine replicas but not from one`() throws
   {
     let unsafeRun = try clusterWithFalseReplies(from: [r2, r3])
-    #expect(unsafeRun.answers(to: alice) == ["LIE from R2 R3"])
+    #expect(unsafeRun.acceptedResults(of: alice) == ["LIE from R2 R3"])
     let violation = try #require(
       unsafeRun.world.violations.first { $0.invariant == .clientAgrees })
-    #expect(violation.accepted == "LIE")
+    #expect(violation.acceptedResult == "LIE")
     #expect(violation.witnesses.isEmpty)
 
     let safeRun = try clusterWithFalseReplies(from: [r3])
-    #expect(safeRun.answers(to: alice) == ["a from R0 R1"])
+    #expect(safeRun.acceptedResults(of: alice) == ["a from R0 R1"])
     #expect(safeRun.world.violations.isEmpty)
   }
 
@@ -79,34 +80,34 @@ import Testing
         .append(key: "x", value: "a"), timestamp: Timestamp(timestamp), client: alice, by: signer)
     }
     let sentRequest = request(1, by: clientSigner)
-    checker.service.recordRequest(sentRequest)
-    #expect(checker.service.recordRequestExecution(n1, 0, sentRequest, "a", r1).isEmpty)
-    #expect(checker.service.recordRequestExecution(n1, 0, sentRequest, "a", r2).isEmpty)
-    let forged = checker.service.recordRequestExecution(
+    checker.serviceChecker.recordRequest(sentRequest)
+    #expect(checker.serviceChecker.recordRequestExecution(n1, 0, sentRequest, "a", r1).isEmpty)
+    #expect(checker.serviceChecker.recordRequestExecution(n1, 0, sentRequest, "a", r2).isEmpty)
+    let forgedRequestViolations = checker.serviceChecker.recordRequestExecution(
       SequenceNumber(2), 0, request(2, by: forger), "aa", r1)
-    #expect(names(forged) == ["only-requested"])
+    #expect(invariantNames(of: forgedRequestViolations) == ["only-requested"])
     // Executions at a faulty replica are not checked.
-    checker.service.markFaulty(r3, at: .start)
+    checker.serviceChecker.markFaulty(r3, at: .start)
     #expect(
-      checker.service.recordRequestExecution(
+      checker.serviceChecker.recordRequestExecution(
         SequenceNumber(3), 0, request(3, by: clientSigner), "aaa", r3
       ).isEmpty)
     #expect(
-      names(
-        checker.service.recordRequestExecution(
+      invariantNames(
+        of: checker.serviceChecker.recordRequestExecution(
           SequenceNumber(3), 0, request(3, by: clientSigner), "aaa", r2)) == [
           "only-requested"
         ])
     // A faulty client may sign requests that the checker never saw, so executing such a request is
     // allowed. A request with a forged signature is still a violation.
-    checker.service.markFaulty(alice)
+    checker.serviceChecker.markFaulty(alice)
     #expect(
-      checker.service.recordRequestExecution(
+      checker.serviceChecker.recordRequestExecution(
         SequenceNumber(4), 0, request(4, by: clientSigner), "b", r2
       ).isEmpty)
     #expect(
-      names(
-        checker.service.recordRequestExecution(
+      invariantNames(
+        of: checker.serviceChecker.recordRequestExecution(
           SequenceNumber(5), 0, request(5, by: forger), "b", r2)) == [
           "only-requested"
         ])
@@ -115,12 +116,12 @@ import Testing
   @Test func `different checkpoint digests at two correct replicas are a violation`() throws {
     var checker = InvariantChecker(settings: Settings(), clients: 1, discardsOldRecords: false)
     let (n, digest, otherDigest) = (SequenceNumber(5), Batch.null.digest, Digest.bogus)
-    checker.service.markFaulty(r3, at: .start)
-    #expect(checker.service.recordCheckpoint(n, otherDigest, r3).isEmpty)
-    #expect(checker.service.recordCheckpoint(n, digest, r0).isEmpty)
-    #expect(checker.service.recordCheckpoint(n, digest, r1).isEmpty)
-    #expect(checker.service.recordCheckpoint(SequenceNumber(10), otherDigest, r1).isEmpty)
-    let violation = try #require(checker.service.recordCheckpoint(n, otherDigest, r2).first)
+    checker.serviceChecker.markFaulty(r3, at: .start)
+    #expect(checker.serviceChecker.recordCheckpoint(n, otherDigest, r3).isEmpty)
+    #expect(checker.serviceChecker.recordCheckpoint(n, digest, r0).isEmpty)
+    #expect(checker.serviceChecker.recordCheckpoint(n, digest, r1).isEmpty)
+    #expect(checker.serviceChecker.recordCheckpoint(SequenceNumber(10), otherDigest, r1).isEmpty)
+    let violation = try #require(checker.serviceChecker.recordCheckpoint(n, otherDigest, r2).first)
     #expect(violation.invariant == .checkpointsEqual)
     #expect(violation.witnesses == [.init(r0, digest), .init(r2, otherDigest)])
   }
@@ -158,28 +159,28 @@ import Testing
         violation.window == Violation.Window(low: SequenceNumber(5), high: SequenceNumber(15)))
     }
     #expect(checker.checkWatermarks(SequenceNumber(4), v0, r1, discardsLog: false).isEmpty)
-    checker.service.markFaulty(r2, at: .start)
+    checker.serviceChecker.markFaulty(r2, at: .start)
     #expect(checker.checkWatermarks(SequenceNumber(99), v0, r2, discardsLog: true).isEmpty)
   }
 
   @Test func `a stable checkpoint must be held by f + 1 correct replicas`() throws {
     var checker = InvariantChecker(settings: Settings(), clients: 1, discardsOldRecords: false)
-    let stable = proof(5, of: [r0, r1, r2])
-    let digest = try #require(stable.digest)
-    #expect(checker.service.recordCheckpoint(stable.sequence, digest, r0).isEmpty)
-    var violations = checker.checkStableCheckpoint(stable, at: r3)
-    #expect(names(violations) == ["stable-held"])
+    let stableProof = proof(5, of: [r0, r1, r2])
+    let digest = try #require(stableProof.digest)
+    #expect(checker.serviceChecker.recordCheckpoint(stableProof.sequence, digest, r0).isEmpty)
+    var violations = checker.checkStableCheckpoint(stableProof, at: r3)
+    #expect(invariantNames(of: violations) == ["stable-held"])
     #expect(violations.first?.witnesses == [.init(r3, digest), .init(r0, digest)])
 
     checker = InvariantChecker(settings: Settings(), clients: 1, discardsOldRecords: false)
     for replica in [r0, r1] {
-      _ = checker.service.recordCheckpoint(stable.sequence, digest, replica)
+      _ = checker.serviceChecker.recordCheckpoint(stableProof.sequence, digest, replica)
     }
-    #expect(checker.checkStableCheckpoint(stable, at: r3).isEmpty)
+    #expect(checker.checkStableCheckpoint(stableProof, at: r3).isEmpty)
     // If R1 was faulty from the start, only one correct replica holds the checkpoint.
-    checker.service.markFaulty(r1, at: .start)
-    violations = checker.checkStableCheckpoint(stable, at: r2)
-    #expect(names(violations) == ["stable-held"])
+    checker.serviceChecker.markFaulty(r1, at: .start)
+    violations = checker.checkStableCheckpoint(stableProof, at: r2)
+    #expect(invariantNames(of: violations) == ["stable-held"])
   }
 
   @Test func `two checkpoints that become stable in one step each report their own watermarks`()
@@ -200,15 +201,15 @@ import Testing
         checkpointsByStep[traceEvent.step, default: []].append(n)
       }
     }
-    let texts: [(ClientID, String)] = [(alice, "e"), (bob, "a"), (bob, "d"), (bob, "f")]
-    for (client, text) in texts.prefix(2) {
+    let appendsByClient: [(ClientID, String)] = [(alice, "e"), (bob, "a"), (bob, "d"), (bob, "f")]
+    for (client, text) in appendsByClient.prefix(2) {
       record(try history.perform(.request(client, .append(key: "x", value: text))))
     }
     record(try history.perform(.crash(r2)))
     record(try history.perform(.run(.seconds(3))))
     record(try history.perform(.restart(r2)))
     record(try history.perform(.fire(.replica(r3), .viewChange)))
-    for (client, text) in texts.suffix(2) {
+    for (client, text) in appendsByClient.suffix(2) {
       record(try history.perform(.request(client, .append(key: "x", value: text))))
     }
     record(try history.perform(.run(.seconds(60))))
@@ -223,25 +224,30 @@ import Testing
       let request = Request(
         .get(key: "x"), timestamp: Timestamp(t), client: alice, by: signer)
       requests.append(request)
-      checker.service.recordRequest(request)
+      checker.serviceChecker.recordRequest(request)
       for replica in [r0, r1, r2] {
         #expect(
-          checker.service.recordRequestExecution(SequenceNumber(t), 0, request, "nil", replica)
-            .isEmpty)
+          checker.serviceChecker.recordRequestExecution(
+            SequenceNumber(t), 0, request, "nil", replica
+          )
+          .isEmpty)
         #expect(
-          checker.service.recordBatchExecution(SequenceNumber(t), request.digest, replica).isEmpty)
+          checker.serviceChecker.recordBatchExecution(SequenceNumber(t), request.digest, replica)
+            .isEmpty)
       }
       if t % 10 == 0 { checker.forget(upTo: t - 10) }
     }
-    #expect(checker.service.requestLogs[0].entries.count < 80)
+    #expect(checker.serviceChecker.requestLogs[0].entries.count < 80)
     #expect(
-      checker.service.recordRequestExecution(SequenceNumber(201), 0, requests[0], "nil", r0).isEmpty
+      checker.serviceChecker.recordRequestExecution(SequenceNumber(201), 0, requests[0], "nil", r0)
+        .isEmpty
     )
-    let violations = checker.service.recordRequestExecution(
+    let violations = checker.serviceChecker.recordRequestExecution(
       SequenceNumber(201), 0, requests[198], "nil", r0)
-    #expect(names(violations) == ["exactly-once"])
-    #expect(checker.service.recordAcceptedResult(Timestamp(1), "no", alice).isEmpty)
+    #expect(invariantNames(of: violations) == ["exactly-once"])
+    #expect(checker.serviceChecker.recordAcceptedResult(Timestamp(1), "no", alice).isEmpty)
     #expect(
-      names(checker.service.recordAcceptedResult(Timestamp(199), "no", alice)) == ["client-agrees"])
+      invariantNames(of: checker.serviceChecker.recordAcceptedResult(Timestamp(199), "no", alice))
+        == ["client-agrees"])
   }
 }

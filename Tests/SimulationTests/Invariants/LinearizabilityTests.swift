@@ -28,34 +28,37 @@ import Testing
     return calls.count - 1
   }
 
-  private mutating func execute(_ call: Int) {
-    if calls[call].serverResult == nil {
-      calls[call].serverResult = server.execute(calls[call].request.operation)
+  private mutating func execute(_ callIndex: Int) {
+    if calls[callIndex].serverResult == nil {
+      calls[callIndex].serverResult = server.execute(calls[callIndex].request.operation)
     }
   }
 
   /// Makes the client accept the server's result, or `falseResult` if given, and returns any
   /// violation.
-  private mutating func accept(_ call: Int, _ falseResult: String? = nil) -> Violation? {
-    execute(call)
+  private mutating func accept(_ callIndex: Int, _ falseResult: String? = nil) -> Violation? {
+    execute(callIndex)
     time += 1
-    calls[call].accepted = (time, falseResult ?? calls[call].serverResult ?? "")
-    return checker.recordResult(calls[call].accepted?.result, for: RequestName(calls[call].request))
+    calls[callIndex].accepted = (time, falseResult ?? calls[callIndex].serverResult ?? "")
+    return checker.recordResult(
+      calls[callIndex].accepted?.result, for: RequestName(calls[callIndex].request))
   }
 
   /// Returns whether any order of the calls explains their results.
   ///
   /// Unanswered calls may be left out.
-  private func hasLinearization(_ remaining: [Call], from store: KeyValueStore = KeyValueStore())
+  private func hasLinearization(
+    _ remainingCalls: [Call], from store: KeyValueStore = KeyValueStore()
+  )
     -> Bool
   {
-    guard let deadline = remaining.compactMap(\.accepted?.time).min() else { return true }
-    return remaining.indices.contains { index in
-      var (store, others) = (store, remaining)
-      let call = others.remove(at: index)
+    guard let deadline = remainingCalls.compactMap(\.accepted?.time).min() else { return true }
+    return remainingCalls.indices.contains { index in
+      var (store, otherCalls) = (store, remainingCalls)
+      let call = otherCalls.remove(at: index)
       let result = store.execute(call.request.operation)
       return call.sentAt < deadline && (call.accepted?.result ?? result) == result
-        && hasLinearization(others, from: store)
+        && hasLinearization(otherCalls, from: store)
     }
   }
 
@@ -65,37 +68,45 @@ import Testing
       .put(key: "x", value: "nil"), .append(key: "x", value: "a"), .add(key: "x", amount: 1),
       .delete(key: "x"), .put(key: "y", value: "a"), .get(key: "y"),
     ]
-    var (verdicts, deferrals) = ([true: 0, false: 0], 0)
+    var (countsByVerdict, deferralCount) = ([true: 0, false: 0], 0)
     for seed in Seeds.part(0, of: 1, outOf: 1_000) {
       var (run, random) = (Self(), SplitMix64(seed))
-      func below(_ bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
-      let clients = [2, 3, 4, 7][below(4)]
-      var (pending, isViolated, isLinearizable) = ([Int](), false, true)
-      while !isViolated, run.calls.count < 7 || !pending.isEmpty {
-        if run.calls.count < 7, pending.count < clients, clients == 7 || below(clients) > 0 {
-          let isFaulty = below(10) == 0
-          let call = run.send(operations[below(operations.count)], isFaulty: isFaulty)
-          if !isFaulty { pending.append(call) }
-        } else if !run.calls.isEmpty, below(2) == 0 {
-          run.execute(below(run.calls.count))
-        } else if !pending.isEmpty {
-          let falseResult = below(5) == 0 ? ["nil", "a", "1", "aa", "2"][below(5)] : nil
-          isViolated = run.accept(pending.remove(at: below(pending.count)), falseResult) != nil
+      func randomInteger(below bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
+      let clientCount = [2, 3, 4, 7][randomInteger(below: 4)]
+      var (pendingCalls, isViolated, isLinearizable) = ([Int](), false, true)
+      while !isViolated, run.calls.count < 7 || !pendingCalls.isEmpty {
+        if run.calls.count < 7, pendingCalls.count < clientCount,
+          clientCount == 7 || randomInteger(below: clientCount) > 0
+        {
+          let isFaulty = randomInteger(below: 10) == 0
+          let callIndex = run.send(
+            operations[randomInteger(below: operations.count)], isFaulty: isFaulty)
+          if !isFaulty { pendingCalls.append(callIndex) }
+        } else if !run.calls.isEmpty, randomInteger(below: 2) == 0 {
+          run.execute(randomInteger(below: run.calls.count))
+        } else if !pendingCalls.isEmpty {
+          let falseResult =
+            randomInteger(below: 5) == 0
+            ? ["nil", "a", "1", "aa", "2"][randomInteger(below: 5)] : nil
+          isViolated =
+            run.accept(
+              pendingCalls.remove(at: randomInteger(below: pendingCalls.count)), falseResult) != nil
           isLinearizable = hasLinearization(run.calls)
           // The checker may miss a violation only while it reports that it has postponed checking
           // some results.
-          if !isViolated, run.checker.backlog.deferredResults > 0, !pending.isEmpty {
-            deferrals += 1
+          if !isViolated, run.checker.backlog.uncheckedResultCount > 0, !pendingCalls.isEmpty {
+            deferralCount += 1
           } else if isViolated == isLinearizable {
             fail("linearizable: \(isLinearizable), but the checker disagrees", seed)
           }
         }
       }
-      verdicts[isLinearizable, default: 0] += 1
+      countsByVerdict[isLinearizable, default: 0] += 1
     }
     #expect(
-      Seeds.fromEnvironment != nil || verdicts.values.allSatisfy { $0 > 250 } && deferrals > 10,
-      "\(verdicts) \(deferrals)")
+      Seeds.fromEnvironment != nil
+        || countsByVerdict.values.allSatisfy { $0 > 250 } && deferralCount > 10,
+      "\(countsByVerdict) \(deferralCount)")
   }
 
   @Test
@@ -103,9 +114,9 @@ import Testing
     throws
   {
     #expect(accept(send(.put(key: "x", value: "a"))) == nil)
-    let found = accept(send(.get(key: "x")), "nil")
-    let violation = try #require(found)
-    #expect(violation.operation == .get(key: "x") && violation.accepted == "nil")
+    let reportedViolation = accept(send(.get(key: "x")), "nil")
+    let violation = try #require(reportedViolation)
+    #expect(violation.operation == .get(key: "x") && violation.acceptedResult == "nil")
     #expect(violation.predecessor?.operation == .put(key: "x", value: "a"))
   }
 
@@ -113,36 +124,45 @@ import Testing
   mutating func `the checker finds the one wrong result among many concurrent operations`(
     concurrency: Int
   ) {
-    var pending: [Int] = []
-    for number in 0..<3 * concurrency {
-      pending.append(
+    var pendingCalls: [Int] = []
+    for callIndex in 0..<3 * concurrency {
+      pendingCalls.append(
         send(
-          [.add(key: "x", amount: 1), .get(key: "x"), .add(key: "x", amount: number)][number % 3]))
-      execute(number)
-      if pending.count == concurrency { #expect(accept(pending.remove(at: number % 5)) == nil) }
+          [.add(key: "x", amount: 1), .get(key: "x"), .add(key: "x", amount: callIndex)][
+            callIndex % 3]))
+      execute(callIndex)
+      if pendingCalls.count == concurrency {
+        #expect(accept(pendingCalls.remove(at: callIndex % 5)) == nil)
+      }
     }
-    #expect(checker.backlog.deferredResults > 0)
-    let violations = pending.compactMap { accept($0, $0 == 3 * concurrency - 9 ? "-1" : nil) }
-    #expect(violations.map(\.accepted) == ["-1"] && checker.backlog.abandonedKeys.isEmpty)
+    #expect(checker.backlog.uncheckedResultCount > 0)
+    let violations = pendingCalls.compactMap { accept($0, $0 == 3 * concurrency - 9 ? "-1" : nil) }
+    #expect(violations.map(\.acceptedResult) == ["-1"] && checker.backlog.abandonedKeys.isEmpty)
   }
 
   @Test(arguments: [false, true])
   mutating func `with little concurrency, the linearizability checker keeps up with a long run`(
-    withStuckCalls: Bool
+    hasUnansweredCalls: Bool
   ) {
-    let stuck = withStuckCalls ? [send(.get(key: "x")), send(.append(key: "x", value: "!"))] : []
-    var last = send(.add(key: "x", amount: 1))
+    let unansweredCalls =
+      hasUnansweredCalls ? [send(.get(key: "x")), send(.append(key: "x", value: "!"))] : []
+    var previousCall = send(.add(key: "x", amount: 1))
     for _ in 0..<1_000 {
-      let next = send(.add(key: "x", amount: 1))
-      #expect(accept(last) == nil)
-      last = next
+      let nextCall = send(.add(key: "x", amount: 1))
+      #expect(accept(previousCall) == nil)
+      previousCall = nextCall
     }
-    #expect(checker.backlog.deferredResults == 0 && (withStuckCalls || checker.longestHistory < 16))
-    if let read = stuck.first { #expect(accept(read, "500") == nil) }
-    #expect(accept(last, "7")?.accepted == "7")
+    #expect(
+      checker.backlog.uncheckedResultCount == 0
+        && (hasUnansweredCalls || checker.longestHistoryLength < 16))
+    if let read = unansweredCalls.first { #expect(accept(read, "500") == nil) }
+    #expect(accept(previousCall, "7")?.acceptedResult == "7")
   }
 
-  @Test mutating func `the linearizability checker gives up only on the store key with too many orderings`() {
+  @Test
+  mutating func
+    `the linearizability checker gives up only on the store key with too many orderings`()
+  {
     for letter in "abcdefgh" { send(.append(key: "x", value: "\(letter)"), isFaulty: true) }
     #expect(accept(send(.get(key: "x")), "z") == nil)
     #expect(checker.backlog.abandonedKeys == ["x"])

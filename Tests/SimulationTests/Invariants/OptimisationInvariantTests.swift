@@ -12,13 +12,13 @@ import Testing
   private let signer = configuration.signer(of: .client(alice))
   private let n2 = SequenceNumber(2)
 
-  private func checker(_ change: (inout Settings) -> Void) -> InvariantChecker {
+  private func checker(_ configure: (inout Settings) -> Void) -> InvariantChecker {
     var settings = Settings()
-    change(&settings)
+    configure(&settings)
     return InvariantChecker(settings: settings, clients: 1, discardsOldRecords: false)
   }
 
-  private func append(by signer: Signer, _ value: String = "a") -> Request {
+  private func appendRequest(by signer: Signer, _ value: String = "a") -> Request {
     Request(.append(key: "x", value: value), timestamp: Timestamp(1), client: alice, by: signer)
   }
 
@@ -32,38 +32,42 @@ import Testing
   ///
   /// R1 executed the request at sequence number 1, and R2 at sequence number 2.
   private func checkerAfterTentativeExecutions() -> ServiceInvariantChecker {
-    var service = checker { $0.executesTentatively = true }.service
-    let request = append(by: signer)
-    service.recordRequest(request)
+    var serviceChecker = checker { $0.executesTentatively = true }.serviceChecker
+    let request = appendRequest(by: signer)
+    serviceChecker.recordRequest(request)
     for (replica, n) in [(r1, n1), (r2, n2)] {
-      service.recordTentativeExecution(
+      serviceChecker.recordTentativeExecution(
         TentativeExecution(
           sequence: n, view: v0, batch: Batch([request]),
           outcomes: [.init(request: request, result: "a", isSkipped: false)]), by: replica)
     }
-    return service
+    return serviceChecker
   }
 
   @Test(arguments: ["a", "ba"])
-  func `an accepted tentative result must equal the committed result`(committed: String) {
-    var service = checkerAfterTentativeExecutions()
-    #expect(service.recordAcceptedResult(Timestamp(1), "a", alice).isEmpty)
-    #expect(service.recordBatchExecution(n1, .bogus, r0).isEmpty)
-    let violations = service.recordRequestExecution(n2, 0, append(by: signer), committed, r0)
-    #expect(violations.map(\.invariant) == (committed == "a" ? [] : [.clientAgrees]))
-    #expect(service.recordBatchExecution(n2, Batch.null.digest, r0).isEmpty)
+  func `an accepted tentative result must equal the committed result`(committedResult: String) {
+    var serviceChecker = checkerAfterTentativeExecutions()
+    #expect(serviceChecker.recordAcceptedResult(Timestamp(1), "a", alice).isEmpty)
+    #expect(serviceChecker.recordBatchExecution(n1, .bogus, r0).isEmpty)
+    let violations = serviceChecker.recordRequestExecution(
+      n2, 0, appendRequest(by: signer), committedResult, r0)
+    #expect(violations.map(\.invariant) == (committedResult == "a" ? [] : [.clientAgrees]))
+    #expect(serviceChecker.recordBatchExecution(n2, Batch.null.digest, r0).isEmpty)
   }
 
   @Test(arguments: [false, true])
   func `accepting a tentative result is a violation if other requests commit in its place`(
-    acceptsFirst: Bool
+    acceptsBeforeCommits: Bool
   ) {
-    var service = checkerAfterTentativeExecutions()
-    var violations = acceptsFirst ? service.recordAcceptedResult(Timestamp(1), "a", alice) : []
-    violations += service.recordBatchExecution(n1, .bogus, r0)
+    var serviceChecker = checkerAfterTentativeExecutions()
+    var violations =
+      acceptsBeforeCommits ? serviceChecker.recordAcceptedResult(Timestamp(1), "a", alice) : []
+    violations += serviceChecker.recordBatchExecution(n1, .bogus, r0)
     #expect(violations.isEmpty)
-    violations += service.recordBatchExecution(n2, .bogus, r0)
-    if !acceptsFirst { violations += service.recordAcceptedResult(Timestamp(1), "a", alice) }
+    violations += serviceChecker.recordBatchExecution(n2, .bogus, r0)
+    if !acceptsBeforeCommits {
+      violations += serviceChecker.recordAcceptedResult(Timestamp(1), "a", alice)
+    }
     #expect(
       violations.map(EventFormatter(cluster: .four).sentence) == [
         "client-agrees is violated: alice accepted a for alice/1, but it was executed only tentatively, "
@@ -72,36 +76,44 @@ import Testing
   }
 
   @Test func `a tentative execution at a faulty replica does not justify an accepted result`() {
-    var service = checkerAfterTentativeExecutions()
-    for replica in [r1, r2] { service.markFaulty(replica, at: .start) }
+    var serviceChecker = checkerAfterTentativeExecutions()
+    for replica in [r1, r2] { serviceChecker.markFaulty(replica, at: .start) }
     #expect(
-      service.recordAcceptedResult(Timestamp(1), "a", alice).map(\.invariant) == [.clientAgrees])
+      serviceChecker.recordAcceptedResult(Timestamp(1), "a", alice).map(\.invariant) == [
+        .clientAgrees
+      ])
   }
 
   @Test(arguments: [false, true])
-  func `with MACs, the checker matches an executed request to the sent one by digest alone`(signsRequests: Bool) {
-    var service = checker { ($0.usesMACs, $0.signsRequests) = (true, signsRequests) }.service
-    service.recordRequest(append(by: signer))
-    let violations = service.recordRequestExecution(
-      n1, 0, append(by: signer.withCorruptSignatures), "a", r1)
+  func `with MACs, the checker matches an executed request to the sent one by digest alone`(
+    signsRequests: Bool
+  ) {
+    var serviceChecker = checker { ($0.usesMACs, $0.signsRequests) = (true, signsRequests) }
+      .serviceChecker
+    serviceChecker.recordRequest(appendRequest(by: signer))
+    let violations = serviceChecker.recordRequestExecution(
+      n1, 0, appendRequest(by: signer.withCorruptSignatures), "a", r1)
     #expect(violations.map(\.invariant) == (signsRequests ? [.onlyRequested] : []))
-    let invented = service.recordRequestExecution(n2, 0, append(by: signer, "b"), "ab", r1)
-    #expect(invented.map(\.invariant) == [.onlyRequested])
+    let unsentRequestViolations = serviceChecker.recordRequestExecution(
+      n2, 0, appendRequest(by: signer, "b"), "ab", r1)
+    #expect(unsentRequestViolations.map(\.invariant) == [.onlyRequested])
   }
 
   @Test(arguments: [(true, 5, true), (false, 5, false), (true, 0, false)])
   func `a NEW-VIEW may omit a committed request only below a genuine checkpoint`(
-    wasTaken: Bool, chosen: Int, isCovered: Bool
+    isCheckpointGenuine: Bool, chosenCheckpoint: Int, isCovered: Bool
   ) {
     var checker = checker { $0.usesMACs = true }
     let (n5, key) = (SequenceNumber(5), Self.configuration.signer(of: .replica(r1)))
     for replica in [r0, r2] { _ = checker.recordPhase(.prepared, v0, n1, .bogus, replica) }
-    _ = checker.service.recordCheckpoint(n5, wasTaken ? .bogus : Batch.null.digest, r0)
+    _ = checker.serviceChecker.recordCheckpoint(
+      n5, isCheckpointGenuine ? .bogus : Batch.null.digest, r0)
     let claims = Claims(low: n5, checkpoints: [.init(n5, .bogus)], prepared: [], prePrepared: [])
     let newView = NewView(
       view: View(1), viewChanges: [ViewChange(view: View(1), claims: claims, replica: r1, by: key)],
       prePrepares: [], replica: r1, by: key)
-    let violations = checker.recordNewView(newView, r2, chosen: SequenceNumber(chosen))
+    let violations = checker.recordNewView(
+      newView, r2, chosenCheckpoint: SequenceNumber(chosenCheckpoint))
     #expect(violations.map(\.invariant) == (isCovered ? [] : [.committedSurvives]))
   }
 
@@ -161,26 +173,30 @@ import Testing
       ])
   }
 
-  @Test func `linearizability is eventually checked for all results of 64 concurrent clients`() throws {
+  @Test func `linearizability is eventually checked for all results of 64 concurrent clients`()
+    throws
+  {
     var world = try play(
       "world clients=64 outstanding=8 batch=64 tentative=on scheme=ideal T=60s\nrun 1ms")
     for number in 0..<512 {
       _ = try world.perform(.request(ClientID(number % 64), .add(key: "x", amount: 1 + number % 3)))
     }
     _ = try world.perform(.runUntil(.accepted(alice), within: .seconds(5)))
-    let unchecked = world.linearizabilityBacklog.flatMap { world.formatter.clause($0) }
-    #expect(unchecked?.hasSuffix("not checked yet") == true)
+    let backlogText = world.linearizabilityBacklog.flatMap { world.formatter.clause($0) }
+    #expect(backlogText?.hasSuffix("not checked yet") == true)
     _ = try world.perform(.run(.seconds(30)))
-    #expect(world.clients.allSatisfy { $0.outstanding == nil } && world.violations.isEmpty)
+    #expect(world.clients.allSatisfy { $0.outstandingRequest == nil } && world.violations.isEmpty)
     #expect(world.linearizabilityBacklog.map { world.formatter.clause($0) } == .some(nil))
   }
 
-  @Test func `the linearizability check is off by default, and skips requests that read the time`() throws {
+  @Test func `the linearizability check is off by default, and skips requests that read the time`()
+    throws
+  {
     #expect(!World(Self.configuration).invariants.contains(.linearizable))
     let world = try play(
       "world reads=fast clock=1s scheme=ideal\nrequest alice put x a\nrequest alice get time\nrun 3s"
     )
     #expect(world.invariants.contains(.linearizable) && world.violations.isEmpty)
-    #expect(world.clients[0].accepted.flatMap { Int($0.result) } != nil)
+    #expect(world.clients[0].lastAcceptedReply.flatMap { Int($0.result) } != nil)
   }
 }

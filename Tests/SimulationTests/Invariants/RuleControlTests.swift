@@ -9,8 +9,8 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `without the reply quorum, a client accepts a single forged reply`(isOff: Bool) throws {
-    var world = world(Settings(rulesOff: isOff ? [.replyQuorum] : []))
+  func `without the reply quorum, a client accepts a single forged reply`(isRuleOff: Bool) throws {
+    var world = world(Settings(rulesOff: isRuleOff ? [.replyQuorum] : []))
     _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
     let name = RequestName(ClientID(0), Timestamp(1))
     _ = try world.perform(
@@ -19,15 +19,15 @@ import Testing
           from: ReplicaID(3), to: .client(ClientID(0)),
           content: .reply(View(0), name, result: "LIE"))))
     _ = try world.perform(.run(.seconds(5)))
-    #expect(world.holds(.accepted(name, result: "LIE")) == isOff)
-    #expect(world.holds(.accepted(name, result: "a")) == !isOff)
+    #expect(world.holds(.accepted(name, result: "LIE")) == isRuleOff)
+    #expect(world.holds(.accepted(name, result: "a")) == !isRuleOff)
   }
 
   @Test(arguments: [true, false])
-  func `without the f + 1 join threshold, one faulty replica forces a view change`(isOff: Bool)
+  func `without the f + 1 join threshold, one faulty replica forces a view change`(isRuleOff: Bool)
     throws
   {
-    var world = world(Settings(rulesOff: isOff ? [.joinWeak] : []))
+    var world = world(Settings(rulesOff: isRuleOff ? [.joinWeak] : []))
     for replica in 0..<3 {
       _ = try world.perform(
         .forge(
@@ -36,36 +36,36 @@ import Testing
             content: .viewChange(View(1), prepared: []))))
     }
     _ = try world.perform(.run(.seconds(1)))
-    #expect(world.replicas[0].view.number == (isOff ? 1 : 0))
-    #expect(world.coverage[.join] == (isOff ? (4, 0) : (0, 3)))
+    #expect(world.replicas[0].view.number == (isRuleOff ? 1 : 0))
+    #expect(world.coverage[.join] == (isRuleOff ? (4, 0) : (0, 3)))
   }
 
   @Test(arguments: [true, false])
-  func `requiring 2f + 1 PREPAREs lets one silent backup halt the cluster`(isOff: Bool) throws {
-    var world = world(Settings(rulesOff: isOff ? [.primaryVotes] : []))
+  func `requiring 2f + 1 PREPAREs lets one silent backup halt the cluster`(isRuleOff: Bool) throws {
+    var world = world(Settings(rulesOff: isRuleOff ? [.primaryVotes] : []))
     _ = try world.perform(.silence(ReplicaID(3)))
     _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
     _ = try world.perform(.run(.seconds(30)))
-    #expect(world.replicas[1].lastExecuted.number == (isOff ? 0 : 1))
+    #expect(world.replicas[1].lastExecuted.number == (isRuleOff ? 0 : 1))
   }
 
   @Test(arguments: [true, false])
-  func `without the request timer, a silent primary is never replaced`(isOff: Bool) throws {
-    var world = world(Settings(rulesOff: isOff ? [.timerOnRequest] : []))
+  func `without the request timer, a silent primary is never replaced`(isRuleOff: Bool) throws {
+    var world = world(Settings(rulesOff: isRuleOff ? [.timerOnRequest] : []))
     _ = try world.perform(.silence(ReplicaID(0)))
     _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
     _ = try world.perform(.run(.seconds(30)))
-    #expect(world.replicas[1].view.number == (isOff ? 0 : 1))
-    #expect(world.replicas[1].lastExecuted.number == (isOff ? 0 : 1))
+    #expect(world.replicas[1].view.number == (isRuleOff ? 0 : 1))
+    #expect(world.replicas[1].lastExecuted.number == (isRuleOff ? 0 : 1))
   }
 
   @Test(arguments: [true, false])
-  func `one silent replica halts a cluster of three`(isOff: Bool) throws {
+  func `one silent replica halts a cluster of three`(isRuleOff: Bool) throws {
     var world = world(
-      Settings(cluster: isOff ? .three : .four, rulesOff: isOff ? [.clusterSize] : []))
+      Settings(cluster: isRuleOff ? .three : .four, rulesOff: isRuleOff ? [.clusterSize] : []))
     _ = try world.perform(.silence(ReplicaID(2)))
     _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
     _ = try world.perform(.run(.seconds(30)))
-    #expect(world.replicas[1].lastExecuted.number == (isOff ? 0 : 1))
+    #expect(world.replicas[1].lastExecuted.number == (isRuleOff ? 0 : 1))
   }
 }

@@ -7,22 +7,22 @@ import Testing
 
 /// Checks that `Rule.path(for:)` lists the rules in the order in which the handlers apply them.
 @Suite struct `The order of rule checks on a message` {
-  private static let runs = 80
-  private static let messages = 400
+  private static let runCount = 80
+  private static let messagesPerRun = 400
 
   /// Delivers a message repeatedly, each time disabling the rule that rejected it.
   ///
   /// The rules must reject the message in the order that `Rule.path(for:)` lists.
   @Test func `handlers apply rules in the order listed for each message type`() {
     var rejectingRules: [Message.Kind: Set<Rule>] = [:]
-    var swapsDetected = 0
-    for seed in Seeds.part(0, of: 1, outOf: Self.runs) {
+    var detectedSwapCount = 0
+    for seed in Seeds.part(0, of: 1, outOf: Self.runCount) {
       var walk = RandomWalk(seed: seed)
       walk.injectFaults(rounds: walk.randomSource.number(5...60))
       let world = walk.world
       var fuzzer = Fuzzer(
         world, as: walk.randomSource.element(of: world.cluster.replicas), walk.randomSource)
-      for _ in 0..<Self.messages {
+      for _ in 0..<Self.messagesPerRun {
         let recipient = Recipient(in: world, &fuzzer.randomSource)
         let message = recipient.message(from: &fuzzer)
         // Skip VR and Multi-Paxos messages, which may share a type name with PBFT messages but not
@@ -30,25 +30,25 @@ import Testing
         if case .benign = message { continue }
         let results = recipient.rejections(of: message)
         rejectingRules[message.kind, default: []].formUnion(results.map(\.rule))
-        var path = Rule.path(for: message.kind)
-        if !Self.areInOrder(results, on: path, message.kind) {
+        var ruleOrder = Rule.path(for: message.kind)
+        if !Self.areInOrder(results, on: ruleOrder, message.kind) {
           fail("\(message.kind.rawValue) is refused by \(results.map(\.rule.name))", seed)
         }
         // Check that this test would detect two swapped rules.
-        guard let index = path.firstIndex(of: .sameView) else { continue }
-        path.swapAt(index, index + 1)
-        if !Self.areInOrder(results, on: path, message.kind) { swapsDetected += 1 }
+        guard let index = ruleOrder.firstIndex(of: .sameView) else { continue }
+        ruleOrder.swapAt(index, index + 1)
+        if !Self.areInOrder(results, on: ruleOrder, message.kind) { detectedSwapCount += 1 }
       }
     }
     guard Seeds.fromEnvironment == nil else { return }
-    #expect(swapsDetected > 0)
+    #expect(detectedSwapCount > 0)
     #expect(rejectingRules.values.reduce(0) { $0 + $1.count } > 40)
   }
 
   private static func areInOrder(
-    _ results: [RuleResult], on path: [Rule], _ kind: Message.Kind
+    _ results: [RuleResult], on ruleOrder: [Rule], _ kind: Message.Kind
   ) -> Bool {
-    let positions = results.map { $0.passedRules(in: path, for: kind).endIndex }
+    let positions = results.map { $0.passedRules(in: ruleOrder, for: kind).endIndex }
     return positions == positions.sorted()
   }
 }
@@ -78,12 +78,13 @@ private struct Recipient {
       )
     case .newView(let newView):
       let genuineNewViews = fuzzer.observedMessages.compactMap {
-        if case .newView(let genuine) = $0 { genuine } else { nil }
+        if case .newView(let genuineNewView) = $0 { genuineNewView } else { nil }
       }
-      guard let latest = genuineNewViews.last else { return message }
+      guard let latestNewView = genuineNewViews.last else { return message }
       return .newView(
         NewView(
-          view: latest.view, viewChanges: latest.viewChanges, prePrepares: newView.prePrepares,
+          view: latestNewView.view, viewChanges: latestNewView.viewChanges,
+          prePrepares: newView.prePrepares,
           replica: newView.replica, by: fuzzer.key))
     default: return message
     }

@@ -8,7 +8,8 @@ import Testing
   }
 
   /// Every pair of a protocol and a rule that can be disabled in that protocol.
-  private static let cases = ReplicationProtocol.allCases.flatMap { replicationProtocol in
+  private static let protocolRulePairs = ReplicationProtocol.allCases.flatMap {
+    replicationProtocol in
     Rule.allCases.filter {
       $0.reasonCannotBeDisabled(in: replicationProtocol) == nil
         && !Settings(of: replicationProtocol).rulesOff.contains($0)
@@ -21,7 +22,7 @@ import Testing
       : Settings(of: replicationProtocol)
   }
 
-  @Test(arguments: cases)
+  @Test(arguments: protocolRulePairs)
   func `any optional rule can be disabled and re-enabled during a run without a trap`(
     replicationProtocol: ReplicationProtocol, rule: Rule
   ) throws {
@@ -44,16 +45,17 @@ import Testing
       _ = try world.perform(.heal(nil))
       _ = try world.perform(.rule(rule, isOn: true))
       #expect(world.rulesOff == defaultRulesOff)
-      let before = (world.copiesSent, world.coverage[.authentic].accepted)
+      let countsBefore = (world.copiesSent, world.coverage[.authentic].accepted)
       _ = try world.perform(.run(.seconds(4)))
-      #expect(world.copiesSent > before.0, "seed \(seed)")
+      #expect(world.copiesSent > countsBefore.0, "seed \(seed)")
       if replicationProtocol == .pbft {
-        #expect(world.coverage[.authentic].accepted > before.1, "seed \(seed)")
+        #expect(world.coverage[.authentic].accepted > countsBefore.1, "seed \(seed)")
       }
     }
   }
 
-  @Test func `the rule command rejects disabling a mandatory rule, or a change with no effect`() throws
+  @Test func `the rule command rejects disabling a mandatory rule, or a change with no effect`()
+    throws
   {
     var world = world(Settings())
     #expect(throws: CommandError.self) { try world.perform(.rule(.knownSender, isOn: false)) }
@@ -68,14 +70,14 @@ import Testing
     _ = try world.perform(.load(every: .milliseconds(300)))
     _ = try world.perform(.run(.seconds(30)))
     for replica in world.replicas {
-      #expect(replica.low == .zero)
+      #expect(replica.lowWatermark == .zero)
       #expect(replica.lastExecuted.number > 50)
       #expect(replica.log.slots.count >= replica.lastExecuted.number)
     }
     _ = try world.perform(.rule(.garbageCollection, isOn: true))
     _ = try world.perform(.run(.seconds(10)))
     for replica in world.replicas {
-      #expect(replica.low.number > 60)
+      #expect(replica.lowWatermark.number > 60)
       #expect(replica.log.slots.count <= 8)
     }
   }
@@ -99,25 +101,27 @@ import Testing
     ///
     /// The results of rule checks are omitted, because they include the high watermark, which
     /// depends on the log size.
-    func actions(_ traceEvents: [TraceEvent]) -> [String] {
+    func summaries(of traceEvents: [TraceEvent]) -> [String] {
       traceEvents.compactMap { traceEvent in
         switch traceEvent.kind {
-        case .send(_, let message, let from, let to, let arrives):
-          "\(traceEvent.step) \(message.kind) \(from) \(to) \(arrives?.microseconds ?? 0)"
+        case .send(_, let message, let from, let to, let arrivalTime):
+          "\(traceEvent.step) \(message.kind) \(from) \(to) \(arrivalTime?.microseconds ?? 0)"
         case .observed(.replica(let replica), .executed(let n, _, let request, let result, _)):
           "\(traceEvent.step) \(replica) \(n) \(request) \(result)"
-        case .observed(.replica(let replica), .view(let view, let active, _)):
-          "\(traceEvent.step) \(replica) \(view) \(active)"
+        case .observed(.replica(let replica), .view(let view, let isActive, _)):
+          "\(traceEvent.step) \(replica) \(view) \(isActive)"
         default: nil
         }
       }
     }
-    let withLargeLog = try actions(run(4_000))
-    #expect(withLargeLog.count > 1_000)
-    #expect(try actions(run(2)) == withLargeLog, "seed \(seed)")
+    let summariesWithLargeLog = try summaries(of: run(4_000))
+    #expect(summariesWithLargeLog.count > 1_000)
+    #expect(try summaries(of: run(2)) == summariesWithLargeLog, "seed \(seed)")
   }
 
-  @Test func `the set O of a NEW-VIEW is truncated when it would span a million sequence numbers`() throws {
+  @Test func `the set O of a NEW-VIEW is truncated when it would span a million sequence numbers`()
+    throws
+  {
     var world = world(Settings(rulesOff: [.withinWatermarks]))
     _ = try world.perform(
       .request(ClientID(0), .append(key: "x", value: "a")))
@@ -133,8 +137,8 @@ import Testing
     _ = try world.perform(.silence(ReplicaID(0)))
     let traceEvents = try world.perform(.run(.milliseconds(2_500)))
     let selections = traceEvents.compactMap { traceEvent -> Selection? in
-      if case .observed(_, .view(_, true, let entrance)) = traceEvent.kind {
-        entrance?.selection
+      if case .observed(_, .view(_, true, let viewEntry)) = traceEvent.kind {
+        viewEntry?.selection
       } else {
         nil
       }
@@ -151,7 +155,7 @@ import Testing
     _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
     _ = try world.perform(.run(.seconds(10)))
     for replica in world.replicas {
-      #expect(replica.low.number >= 6)
+      #expect(replica.lowWatermark.number >= 6)
       #expect(replica.state.store["x"] == "a")
     }
     #expect(world.coverage[.idleNull].accepted > 0)
@@ -166,7 +170,7 @@ import Testing
         checkpointInterval: 2, logSize: 4, assignAhead: 4, primaries: primaries,
         idleInterval: .seconds(1)))
     _ = try world.perform(.run(.seconds(10)))
-    for replica in world.replicas { #expect(replica.low.number >= 4) }
+    for replica in world.replicas { #expect(replica.lowWatermark.number >= 4) }
     #expect(world.violations.isEmpty)
   }
 }

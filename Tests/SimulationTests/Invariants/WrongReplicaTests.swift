@@ -35,14 +35,14 @@ import Testing
       try testCluster.perform(.drop(.number(message.id)))
     }
     try testCluster.isolate(r3)
-    try testCluster.fire(r1)
-    try testCluster.fire(r2)
+    try testCluster.forceTimeout(at: r1)
+    try testCluster.forceTimeout(at: r2)
     try testCluster.run(until: .view(View(1), .replica(r2)))
     try testCluster.run(1_000)
   }
 
   /// Runs a schedule in which the PREPAREs reach only R3, and the view then changes without R3.
-  private func preparesReachOnlyR3(without rules: RuleSet) throws -> TestCluster {
+  private func runWithPreparesOnlyAtR3(without rules: RuleSet) throws -> TestCluster {
     var testCluster = try clusterWithBobPendingAtR1(without: rules)
     for message in testCluster.world.inFlight
     where message.message.kind == .prepare && message.to != .replica(r3) {
@@ -54,26 +54,26 @@ import Testing
     return testCluster
   }
 
-  @Test func `skipping the commit phase breaks agreement even with no Byzantine replica`() throws
-  {
-    let withoutRule = try preparesReachOnlyR3(without: [.committed])
-    #expect(withoutRule.executed(by: r3) == ["1:alice/1"])
-    #expect(withoutRule.executed(by: r1).first == "1:bob/1")
-    #expect(withoutRule.world.violations.contains { $0.invariant == .committedMeansPrepared })
-    #expect(withoutRule.world.violations.contains { $0.invariant == .agreement })
+  @Test func `skipping the commit phase breaks agreement even with no Byzantine replica`() throws {
+    let clusterWithoutRule = try runWithPreparesOnlyAtR3(without: [.committed])
+    #expect(clusterWithoutRule.executedBatches(at: r3) == ["1:alice/1"])
+    #expect(clusterWithoutRule.executedBatches(at: r1).first == "1:bob/1")
+    #expect(
+      clusterWithoutRule.world.violations.contains { $0.invariant == .committedMeansPrepared })
+    #expect(clusterWithoutRule.world.violations.contains { $0.invariant == .agreement })
     // Alice's append executes first at R3 and second elsewhere, so its results differ.
-    #expect(withoutRule.world.violations.contains { $0.invariant == .oneResult })
+    #expect(clusterWithoutRule.world.violations.contains { $0.invariant == .oneResult })
 
-    let withRule = try preparesReachOnlyR3(without: [])
-    #expect(withRule.phase(r3) == "prepared alice/1")
-    #expect(withRule.executed(by: r3).isEmpty)
-    #expect(withRule.executed(by: r1).first == "1:bob/1")
-    #expect(withRule.world.violations.isEmpty)
+    let clusterWithRule = try runWithPreparesOnlyAtR3(without: [])
+    #expect(clusterWithRule.phase(r3) == "prepared alice/1")
+    #expect(clusterWithRule.executedBatches(at: r3).isEmpty)
+    #expect(clusterWithRule.executedBatches(at: r1).first == "1:bob/1")
+    #expect(clusterWithRule.world.violations.isEmpty)
   }
 
   /// Runs a schedule in which all replicas prepare alice's request, the COMMITs reach only R3, and
   /// the view then changes without R3.
-  private func commitsReachOnlyR3(without rules: RuleSet) throws -> TestCluster {
+  private func runWithCommitsOnlyAtR3(without rules: RuleSet) throws -> TestCluster {
     var testCluster = try clusterWithBobPendingAtR1(without: rules)
     try testCluster.perform(.heal(LinkPattern(from: .replica(r1), to: .replica(r0))))
     for message in testCluster.world.inFlight where message.message.kind == .request {
@@ -91,25 +91,25 @@ import Testing
   }
 
   @Test func `omitting prepared certificates from VIEW-CHANGE breaks agreement`() throws {
-    let withoutRule = try commitsReachOnlyR3(without: [.proofsInViewChange])
-    #expect(withoutRule.executed(by: r3) == ["1:alice/1"])
-    #expect(withoutRule.reproposals(inView: 1) == [[]])
-    #expect(withoutRule.executed(by: r1).first == "1:bob/1")
-    #expect(withoutRule.world.violations.contains { $0.invariant == .committedSurvives })
-    #expect(withoutRule.world.violations.contains { $0.invariant == .agreement })
+    let clusterWithoutRule = try runWithCommitsOnlyAtR3(without: [.proofsInViewChange])
+    #expect(clusterWithoutRule.executedBatches(at: r3) == ["1:alice/1"])
+    #expect(clusterWithoutRule.reproposals(inView: 1) == [[]])
+    #expect(clusterWithoutRule.executedBatches(at: r1).first == "1:bob/1")
+    #expect(clusterWithoutRule.world.violations.contains { $0.invariant == .committedSurvives })
+    #expect(clusterWithoutRule.world.violations.contains { $0.invariant == .agreement })
 
-    let withRule = try commitsReachOnlyR3(without: [])
-    #expect(withRule.executed(by: r3) == ["1:alice/1"])
-    #expect(withRule.reproposals(inView: 1) == [["1:alice/1 v0 R0 R1 R2"]])
-    #expect(withRule.executed(by: r1).first == "1:alice/1")
-    #expect(withRule.world.violations.isEmpty)
+    let clusterWithRule = try runWithCommitsOnlyAtR3(without: [])
+    #expect(clusterWithRule.executedBatches(at: r3) == ["1:alice/1"])
+    #expect(clusterWithRule.reproposals(inView: 1) == [["1:alice/1 v0 R0 R1 R2"]])
+    #expect(clusterWithRule.executedBatches(at: r1).first == "1:alice/1")
+    #expect(clusterWithRule.world.violations.isEmpty)
   }
 
   /// Runs a schedule in which the primary proposes alice's request to R1, and bob's request to R2
   /// and R3.
   ///
   /// The primary also sends R1 a PREPARE.
-  private func primaryPrepares(without rules: RuleSet) throws -> TestCluster {
+  private func runWithPrepareFromPrimary(without rules: RuleSet) throws -> TestCluster {
     var testCluster = TestCluster(clients: 2, rulesOff: rules)
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")
@@ -124,16 +124,18 @@ import Testing
     return testCluster
   }
 
-  @Test func `if the primary's PREPARE counts, two requests can prepare at one sequence number`() throws {
-    let withoutRule = try primaryPrepares(without: [.notFromPrimary])
-    #expect(withoutRule.phase(r1) == "prepared alice/1")
-    #expect(withoutRule.phase(r2) == "prepared bob/1")
-    #expect(withoutRule.world.violations.contains { $0.invariant == .preparedUnique })
+  @Test func `if the primary's PREPARE counts, two requests can prepare at one sequence number`()
+    throws
+  {
+    let clusterWithoutRule = try runWithPrepareFromPrimary(without: [.notFromPrimary])
+    #expect(clusterWithoutRule.phase(r1) == "prepared alice/1")
+    #expect(clusterWithoutRule.phase(r2) == "prepared bob/1")
+    #expect(clusterWithoutRule.world.violations.contains { $0.invariant == .preparedUnique })
 
-    let withRule = try primaryPrepares(without: [])
-    #expect(withRule.phase(r1) == "pre-prepared alice/1")
-    #expect(withRule.discardCount(.notFromPrimary, by: r1) == 1)
-    #expect(withRule.phase(r3) == "committed bob/1")
-    #expect(withRule.world.violations.isEmpty)
+    let clusterWithRule = try runWithPrepareFromPrimary(without: [])
+    #expect(clusterWithRule.phase(r1) == "pre-prepared alice/1")
+    #expect(clusterWithRule.discardCount(.notFromPrimary, by: r1) == 1)
+    #expect(clusterWithRule.phase(r3) == "committed bob/1")
+    #expect(clusterWithRule.world.violations.isEmpty)
   }
 }

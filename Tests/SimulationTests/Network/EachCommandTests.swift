@@ -5,10 +5,10 @@ import Simulation
 import Testing
 
 @Suite struct `Applying a command to each matching message` {
-  private func withCommitsInFlight() throws -> ScenarioHarness {
-    var run = try ScenarioHarness()
-    try run.play("request alice append x a\nrun until prepared 1 at all correct")
-    return run
+  private func harnessWithCommitsInFlight() throws -> ScenarioHarness {
+    var harness = try ScenarioHarness()
+    try harness.play("request alice append x a\nrun until prepared 1 at all correct")
+    return harness
   }
 
   @Test(
@@ -19,8 +19,8 @@ import Testing
   )
     throws
   {
-    var bulk = try withCommitsInFlight()
-    var oneByOne = bulk
+    var bulkHarness = try harnessWithCommitsInFlight()
+    var oneByOneHarness = bulkHarness
     guard
       case .each(let action, let link) = try Command(
         parsing: "\(verb) each \(pattern)", in: Vocabulary())
@@ -28,37 +28,42 @@ import Testing
       Issue.record("\(pattern) was not read as a pattern")
       return
     }
-    let ids = bulk.world.inFlight.filter { link.matches($0.link) && $0.message.kind == .commit }
-      .map(
-        \.id
-      ).sorted()
+    let ids = bulkHarness.world.inFlight.filter {
+      link.matches($0.link) && $0.message.kind == .commit
+    }
+    .map(
+      \.id
+    ).sorted()
     #expect(ids.count > 1 && action.rawValue == verb)
-    var world = bulk.world
+    var world = bulkHarness.world
     _ = try world.perform(.each(action, link))
-    try bulk.play("\(verb) each \(pattern)")
-    for id in ids { try oneByOne.play("\(verb) #\(id)") }
+    try bulkHarness.play("\(verb) each \(pattern)")
+    for id in ids { try oneByOneHarness.play("\(verb) #\(id)") }
     #expect(
-      bulk.world.stateHash == oneByOne.world.stateHash
-        && world.stateHash == oneByOne.world.stateHash)
-    #expect(bulk.world.step == oneByOne.world.step - (verb == "deliver" ? 0 : ids.count - 1))
+      bulkHarness.world.stateHash == oneByOneHarness.world.stateHash
+        && world.stateHash == oneByOneHarness.world.stateHash)
+    #expect(
+      bulkHarness.world.step == oneByOneHarness.world.step - (verb == "deliver" ? 0 : ids.count - 1)
+    )
   }
 
   @Test func `the "deliver each" command skips messages caused by its own deliveries`() throws {
-    var run = try ScenarioHarness()
-    try run.play(
+    var harness = try ScenarioHarness()
+    try harness.play(
       "request alice append x a\ndrop REQUEST alice>R0\nfire alice retry\ndeliver each REQUEST")
-    #expect(run.world.inFlight.count { $0.message.kind == .request && $0.to == .replica(r0) } == 3)
+    #expect(
+      harness.world.inFlight.count { $0.message.kind == .request && $0.to == .replica(r0) } == 3)
   }
 
   @Test(arguments: ["drop", "hold", "deliver", "release"])
   func `a bulk command that matches no message is rejected unless it ends in "if any"`(verb: String)
     throws
   {
-    var run = try withCommitsInFlight()
-    let before = run.world.stateHash
-    #expect(throws: CommandError.self) { try run.play("\(verb) each NEW-VIEW") }
-    try run.play("\(verb) each NEW-VIEW if any")
-    #expect(run.world.stateHash == before)
+    var harness = try harnessWithCommitsInFlight()
+    let hashBefore = harness.world.stateHash
+    #expect(throws: CommandError.self) { try harness.play("\(verb) each NEW-VIEW") }
+    try harness.play("\(verb) each NEW-VIEW if any")
+    #expect(harness.world.stateHash == hashBefore)
   }
 
   @Test func `an exercise with a command limit forbids bulk commands such as "drop each"`() throws {

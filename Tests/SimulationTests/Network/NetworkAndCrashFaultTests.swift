@@ -24,27 +24,29 @@ import Testing
   }
 
   @Test func `delivering every message twice gives the same state as delivering it once`() throws {
-    var once = TestCluster()
-    var twice = TestCluster()
-    try once.request(alice, "a")
-    try twice.request(alice, "a")
-    var doubled: Set<Int> = []
-    while !twice.world.holds(.executed(1)) {
-      for message in twice.world.inFlight where !doubled.contains(message.id) {
-        try twice.perform(.duplicate(.number(message.id)))
+    var normalCluster = TestCluster()
+    var duplicatingCluster = TestCluster()
+    try normalCluster.request(alice, "a")
+    try duplicatingCluster.request(alice, "a")
+    var duplicatedIDs: Set<Int> = []
+    while !duplicatingCluster.world.holds(.executed(1)) {
+      for message in duplicatingCluster.world.inFlight where !duplicatedIDs.contains(message.id) {
+        try duplicatingCluster.perform(.duplicate(.number(message.id)))
         // Record the duplicate's ID too, so that it is not duplicated in turn.
-        doubled.formUnion([message.id, twice.world.inFlight.map(\.id).max() ?? 0])
+        duplicatedIDs.formUnion([
+          message.id, duplicatingCluster.world.inFlight.map(\.id).max() ?? 0,
+        ])
       }
-      try twice.perform(.step)
+      try duplicatingCluster.perform(.step)
     }
-    try once.run(until: .executed(1))
-    try once.run(300)
-    try twice.run(300)
-    #expect(doubled.count > 50)
+    try normalCluster.run(until: .executed(1))
+    try normalCluster.run(300)
+    try duplicatingCluster.run(300)
+    #expect(duplicatedIDs.count > 50)
     for replica in [r0, r1, r2, r3] {
-      #expect(twice.replica(replica).state == once.replica(replica).state)
-      #expect(twice.executed(by: replica) == ["1:alice/1"])
-      #expect(twice.discardCount(.oneVote, by: replica) > 0)
+      #expect(duplicatingCluster.replica(replica).state == normalCluster.replica(replica).state)
+      #expect(duplicatingCluster.executedBatches(at: replica) == ["1:alice/1"])
+      #expect(duplicatingCluster.discardCount(.oneVote, by: replica) > 0)
     }
   }
 
@@ -62,7 +64,7 @@ import Testing
       try testCluster.perform(.drop(.number(message.id)))
     }
     try testCluster.run(10_000)
-    #expect(testCluster.executed(by: r3) == (retransmits ? ["1:alice/1"] : []))
+    #expect(testCluster.executedBatches(at: r3) == (retransmits ? ["1:alice/1"] : []))
     guard !retransmits else { return }
     #expect(testCluster.phase(r3) == "prepared alice/1")
     // More requests produce a checkpoint, whose state includes the request that R3 missed.
@@ -82,10 +84,10 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(until: .executed(1))
     try testCluster.run(300)
-    for replica in [r1, r2, r3] { try testCluster.fire(replica) }
+    for replica in [r1, r2, r3] { try testCluster.forceTimeout(at: replica) }
     try testCluster.run(until: .view(View(1), .allCorrect))
     try testCluster.run(1_000)
-    let before = testCluster.world.replicas
+    let replicasBefore = testCluster.world.replicas
     let oldMessageIDs = testCluster.traceEvents.compactMap { traceEvent -> Int? in
       guard case .receive(let id, let message, _, .replica(r3), _) = traceEvent.kind,
         message.view == v0
@@ -94,12 +96,13 @@ import Testing
     }
     // In view 0, R3 is sent one PRE-PREPARE, two PREPAREs and three COMMITs.
     #expect(oldMessageIDs.count == 5 || oldMessageIDs.count == 6)
-    let rejectionsBefore = testCluster.discardCount(.sameView, by: r3)
+    let rejectionCountBefore = testCluster.discardCount(.sameView, by: r3)
     for id in oldMessageIDs { try testCluster.perform(.duplicate(.number(id))) }
     try testCluster.run(100)
-    #expect(testCluster.discardCount(.sameView, by: r3) == rejectionsBefore + oldMessageIDs.count)
-    #expect(testCluster.replica(r3).log == before[3].log)
-    #expect(testCluster.executed(by: r3).first == "1:alice/1")
+    #expect(
+      testCluster.discardCount(.sameView, by: r3) == rejectionCountBefore + oldMessageIDs.count)
+    #expect(testCluster.replica(r3).log == replicasBefore[3].log)
+    #expect(testCluster.executedBatches(at: r3).first == "1:alice/1")
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -128,9 +131,9 @@ import Testing
     for backup in [r1, r2, r3] { try testCluster.cut(backup, r0) }
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
-    #expect(testCluster.sent(.commit, by: r0) == 0)
+    #expect(testCluster.sentCount(of: .commit, by: r0) == 0)
     #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
-    #expect([r1, r2, r3].allSatisfy { testCluster.executed(by: $0) == ["1:alice/1"] })
+    #expect([r1, r2, r3].allSatisfy { testCluster.executedBatches(at: $0) == ["1:alice/1"] })
     #expect(testCluster.replica(r0).lastExecuted == .zero)
     try testCluster.heal()
     try testCluster.run(until: .executed(1))
@@ -183,9 +186,11 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `if one backup leaves the view and another crashes, requests wait for a view change`() throws {
+  @Test func `if one backup leaves the view and another crashes, requests wait for a view change`()
+    throws
+  {
     var testCluster = TestCluster()
-    try testCluster.fire(r3)
+    try testCluster.forceTimeout(at: r3)
     try testCluster.perform(.crash(r2))
     try testCluster.request(alice, "a")
     try testCluster.run(1_000)
@@ -213,8 +218,11 @@ import Testing
     try testCluster.request(bob, "b")
     try testCluster.run(30_000)
     #expect(testCluster.world.faultCount == 2)
-    #expect(testCluster.executed(by: r1).isEmpty && testCluster.executed(by: r3).isEmpty)
-    #expect(testCluster.answers(to: alice).isEmpty && testCluster.answers(to: bob).isEmpty)
+    #expect(
+      testCluster.executedBatches(at: r1).isEmpty && testCluster.executedBatches(at: r3).isEmpty)
+    #expect(
+      testCluster.acceptedResults(of: alice).isEmpty && testCluster.acceptedResults(of: bob).isEmpty
+    )
     #expect(testCluster.world.violations.isEmpty)
 
     try testCluster.perform(.restart(r2))
@@ -224,20 +232,20 @@ import Testing
 
   @Test func `two Byzantine replicas out of four break agreement`() throws {
     var testCluster = TestCluster(clients: 2)
-    for byzantine in [r0, r3] { try testCluster.perform(.silence(byzantine)) }
+    for byzantineReplica in [r0, r3] { try testCluster.perform(.silence(byzantineReplica)) }
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     for (backup, client) in [(r1, alice), (r2, bob)] {
       try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(client)))
       try testCluster.forge(r3, backup, .prepare(v0, n1, digestName(client)))
-      for byzantine in [r0, r3] {
-        try testCluster.forge(byzantine, backup, .commit(v0, n1, digestName(client)))
+      for byzantineReplica in [r0, r3] {
+        try testCluster.forge(byzantineReplica, backup, .commit(v0, n1, digestName(client)))
       }
     }
     try testCluster.run(300)
     #expect(testCluster.world.faultCount > testCluster.world.cluster.faultsTolerated)
-    #expect(testCluster.executed(by: r1) == ["1:alice/1"])
-    #expect(testCluster.executed(by: r2) == ["1:bob/1"])
+    #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r2) == ["1:bob/1"])
     #expect(testCluster.world.violations.contains { $0.invariant == .agreement })
   }
 

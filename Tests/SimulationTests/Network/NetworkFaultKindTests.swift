@@ -29,7 +29,7 @@ struct ScenarioHarness {
   }
 
   /// The active network faults, as the commands that created them.
-  var faults: [String] { world.networkFaults.map(\.command.text) }
+  var networkFaultCommands: [String] { world.networkFaults.map(\.command.text) }
 
   /// The messages lost on cut or lossy links, in the form `COMMIT R1>R2 n1`.
   var lostMessages: [String] {
@@ -44,7 +44,9 @@ struct ScenarioHarness {
 }
 
 @Suite struct `Network faults filtered by message type, view and sequence number` {
-  @Test func `a loss limited to certain messages drops only those, and makes no replica faulty`() throws {
+  @Test func `a loss limited to certain messages drops only those, and makes no replica faulty`()
+    throws
+  {
     var harness = try ScenarioHarness()
     try harness.play(
       """
@@ -59,11 +61,11 @@ struct ScenarioHarness {
         == ["R0", "R1", "R3"].reduce(into: []) { lost, sender in
           for n in 1...2 { lost.insert("COMMIT \(sender)>R2 n\(n)") }
         })
-    #expect(harness.world.faultCount == 0 && harness.world.correct.count == 4)
-    #expect(harness.faults == ["lose COMMIT *>R2 n1..2 100%"])
+    #expect(harness.world.faultCount == 0 && harness.world.correctReplicas.count == 4)
+    #expect(harness.networkFaultCommands == ["lose COMMIT *>R2 n1..2 100%"])
     #expect(try !harness.holds("R2 committed 1") && harness.holds("R2 prepared 1"))
     try harness.play("heal\nrequest bob get x\nrun until executed 4 within 60s")
-    #expect(harness.faults == [] && harness.world.violations.isEmpty)
+    #expect(harness.networkFaultCommands == [] && harness.world.violations.isEmpty)
   }
 
   @Test func `a filtered delay affects only the matching messages on a link`() throws {
@@ -82,45 +84,49 @@ struct ScenarioHarness {
     #expect(delayedCount == 3)
   }
 
-  @Test func `healing the links for one message type releases the held messages of that type`() throws {
+  @Test func `healing the links for one message type releases the held messages of that type`()
+    throws
+  {
     var harness = try ScenarioHarness(
       "latency=60ms scheme=ideal",
       "hold every COMMIT *>*\nhold R1>R2\nrequest alice append x a\nrun 500ms")
-    let held = harness.world.inFlight.filter(\.isHeld)
-    #expect(held.count { $0.message.kind == .commit } == 12)
+    let heldMessages = harness.world.inFlight.filter(\.isHeld)
+    #expect(heldMessages.count { $0.message.kind == .commit } == 12)
     #expect(try harness.holds("prepared 1") && !harness.holds("committed 1 at any correct"))
     try harness.play("heal COMMIT *>*")
     // The separate `hold R1>R2` applies to all message types, so the COMMIT from R1 to R2 is still
     // held.
-    let stillHeld = harness.world.inFlight.filter(\.isHeld)
-    #expect(stillHeld.contains { $0.message.kind == .commit })
+    let stillHeldMessages = harness.world.inFlight.filter(\.isHeld)
+    #expect(stillHeldMessages.contains { $0.message.kind == .commit })
     #expect(
-      stillHeld.allSatisfy { $0.from == .replica(ReplicaID(1)) && $0.to == .replica(ReplicaID(2)) })
-    #expect(harness.faults == ["hold R1>R2"])
+      stillHeldMessages.allSatisfy {
+        $0.from == .replica(ReplicaID(1)) && $0.to == .replica(ReplicaID(2))
+      })
+    #expect(harness.networkFaultCommands == ["hold R1>R2"])
     try harness.play("heal R1>R2\nrun until executed 1 within 1s")
     #expect(harness.world.inFlight.allSatisfy { !$0.isHeld })
   }
 
   @Test func `jitter on one link leaves all other random latencies unchanged`() throws {
     let lines = "request alice append x a\nrequest bob append x b\nrun 3s"
-    let baseline = try ScenarioHarness("scheme=ideal seed=5", lines)
-    let jittered = try ScenarioHarness("scheme=ideal seed=5", "jitter R3>alice 40ms\n" + lines)
+    let baselineRun = try ScenarioHarness("scheme=ideal seed=5", lines)
+    let jitteredRun = try ScenarioHarness("scheme=ideal seed=5", "jitter R3>alice 40ms\n" + lines)
     func latencies(_ harness: ScenarioHarness) -> [Int: Int] {
-      var found: [Int: Int] = [:]
+      var latenciesByID: [Int: Int] = [:]
       for traceEvent in harness.traceEvents {
         if case .send(let id, _, _, _, let due?) = traceEvent.kind {
-          found[id] = due.microseconds - traceEvent.time.microseconds
+          latenciesByID[id] = due.microseconds - traceEvent.time.microseconds
         }
       }
-      return found
+      return latenciesByID
     }
     var delayedCount = 0
-    let (before, after) = (latencies(baseline), latencies(jittered))
-    #expect(before.keys.sorted() == after.keys.sorted())
-    for (id, latency) in before {
-      let extra = (after[id] ?? 0) - latency
-      #expect((0...40_000).contains(extra))
-      if extra > 0 { delayedCount += 1 }
+    let (baselineLatencies, jitteredLatencies) = (latencies(baselineRun), latencies(jitteredRun))
+    #expect(baselineLatencies.keys.sorted() == jitteredLatencies.keys.sorted())
+    for (id, latency) in baselineLatencies {
+      let extraLatency = (jitteredLatencies[id] ?? 0) - latency
+      #expect((0...40_000).contains(extraLatency))
+      if extraLatency > 0 { delayedCount += 1 }
     }
     #expect((1...2).contains(delayedCount))
   }
@@ -128,27 +134,29 @@ struct ScenarioHarness {
   @Test func `a duplicating link copies the given percentage of messages harmlessly`() throws {
     var harness = try ScenarioHarness(
       "scheme=ideal seed=3", "duplicate 50% *>*\nload 100ms\nrun 5s\nload off\nrun 2s")
-    let copies = harness.traceEvents.count { if case .duplicate = $0.kind { true } else { false } }
-    let sent = harness.traceEvents.count { if case .send = $0.kind { true } else { false } }
-    #expect(abs(Double(copies) / Double(sent) - 0.5) < 0.05)
+    let duplicateCount = harness.traceEvents.count {
+      if case .duplicate = $0.kind { true } else { false }
+    }
+    let sentCount = harness.traceEvents.count { if case .send = $0.kind { true } else { false } }
+    #expect(abs(Double(duplicateCount) / Double(sentCount) - 0.5) < 0.05)
     #expect(
       harness.world.violations.isEmpty
         && harness.world.replicas.allSatisfy { $0.lastExecuted.number > 20 })
     try harness.play("duplicate *>* 0%")
-    #expect(harness.faults == [])
+    #expect(harness.networkFaultCommands == [])
   }
 
   @Test func `a per-replica timeout applies until the heal command resets it`() throws {
     var harness = try ScenarioHarness(
       "latency=60ms scheme=ideal T=2s",
       "timeout R2 300ms\ncut R0>*\nrequest alice append x a\nrun 60ms\nfire alice retry\nrun 400ms")
-    #expect(harness.faults == ["cut R0>*", "timeout R2 300ms"])
+    #expect(harness.networkFaultCommands == ["cut R0>*", "timeout R2 300ms"])
     #expect(try harness.holds("R2 changing 1 and not R1 changing 1 and not R3 changing 1"))
     // R2 keeps its custom timeout across a crash and a change of rules.
     try harness.play("crash R2\nrule join off\nrule join on\nrestart R2")
     #expect(harness.world.replicas[2].settings.viewChangeTimeout == .milliseconds(300))
     try harness.play("heal")
-    #expect(harness.faults == [])
+    #expect(harness.networkFaultCommands == [])
     #expect(harness.world.replicas.allSatisfy { $0.settings == harness.world.settings })
     #expect(throws: CommandError.self) { try harness.play("timeout R2 1ms") }
   }
@@ -164,11 +172,11 @@ struct ScenarioHarness {
         Configuration(leastLatency: .milliseconds(1), mostLatency: .milliseconds(1)))
       var delayCommands: [(text: String, pattern: LinkPattern, delay: Int)] = []
       for _ in 0..<6 {
-        let ends = pick(["R0>*", "*>R1", "R0>R1", "R0<>R2", "*>*"])
-        let kind = pick(["", "REQUEST ", "PRE-PREPARE "])
-        let numbers = pick(["", " n1", " n1..2"])
+        let linkText = pick(["R0>*", "*>R1", "R0>R1", "R0<>R2", "*>*"])
+        let kindFilterText = pick(["", "REQUEST ", "PRE-PREPARE "])
+        let sequenceFilterText = pick(["", " n1", " n1..2"])
         let delay = pick([0, 5, 10, 20])
-        let text = "delay \(kind)\(ends)\(numbers) \(delay)ms"
+        let text = "delay \(kindFilterText)\(linkText)\(sequenceFilterText) \(delay)ms"
         let command = try Command(parsing: text, in: Vocabulary())
         guard case .delay(let pattern, _) = command else { continue }
         _ = try world.perform(command)
@@ -177,22 +185,26 @@ struct ScenarioHarness {
       // A delay for all messages on a link overrides any earlier delay that was set for only some
       // messages on that link.
       _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
-      let sent = try world.perform(.run(.milliseconds(25)))
-      for traceEvent in sent {
+      let traceEvents = try world.perform(.run(.milliseconds(25)))
+      for traceEvent in traceEvents {
         guard case .send(_, let message, let from, let to, let due?) = traceEvent.kind else {
           continue
         }
         let link = Link(from, to)
-        let matching = delayCommands.indices.filter {
-          delayCommands[$0].pattern.matches(link) && delayCommands[$0].pattern.only.matches(message)
+        let matchingIndices = delayCommands.indices.filter {
+          delayCommands[$0].pattern.matches(link)
+            && delayCommands[$0].pattern.filter.matches(message)
         }
-        let lastUnfiltered = matching.last { delayCommands[$0].pattern.only == .everything }
-        let laterFiltered = matching.last {
-          delayCommands[$0].pattern.only != .everything && $0 > lastUnfiltered ?? -1
+        let lastUnfilteredIndex = matchingIndices.last {
+          delayCommands[$0].pattern.filter == .everything
         }
-        let expected = (laterFiltered ?? lastUnfiltered).map { delayCommands[$0].delay } ?? 0
+        let laterFilteredIndex = matchingIndices.last {
+          delayCommands[$0].pattern.filter != .everything && $0 > lastUnfilteredIndex ?? -1
+        }
+        let expectedDelay =
+          (laterFilteredIndex ?? lastUnfilteredIndex).map { delayCommands[$0].delay } ?? 0
         #expect(
-          due.microseconds - traceEvent.time.microseconds == 1_000 * (1 + expected),
+          due.microseconds - traceEvent.time.microseconds == 1_000 * (1 + expectedDelay),
           "\(message.kind.rawValue) \(from)>\(to): \(delayCommands.map(\.text))")
       }
     }
@@ -212,13 +224,15 @@ struct ScenarioHarness {
       delay R1>R0 100ms
       """)
     #expect(
-      harness.faults == [
+      harness.networkFaultCommands == [
         "partition R0 R1 | R2 R3", "lose COMMIT R0>* 50%", "lose R0>R1 20%", "delay R1>R0 100ms",
       ])
     #expect(harness.world.networkFaults[0].links.count == 8)
     try harness.play("heal R0<>R2\nheal R0<>R3\ndelay R1>R0 0s")
     #expect(
-      harness.faults == ["partition R0 R1 | R2 R3", "lose COMMIT R0>* 50%", "lose R0>R1 20%"])
+      harness.networkFaultCommands == [
+        "partition R0 R1 | R2 R3", "lose COMMIT R0>* 50%", "lose R0>R1 20%",
+      ])
     #expect(
       harness.world.networkFaults[0].links
         == [(1, 2), (1, 3), (2, 1), (3, 1)].map {
@@ -228,19 +242,20 @@ struct ScenarioHarness {
     #expect(harness.world.networkFaults.isEmpty)
   }
 
-  @Test func `in a partition, a client reaches the groups that list it, or all groups if none does`()
+  @Test
+  func `in a partition, a client reaches the groups that list it, or all groups if none does`()
     throws
   {
     var harness = try ScenarioHarness(
       "n=7 clients=3 scheme=ideal", "partition R0 R1 bob | R2 R3 bob carol | R4 R5")
-    let cut = Set(harness.world.linkFaults.map { "\($0.from)>\($0.to)" })
+    let cutLinks = Set(harness.world.linkFaults.map { "\($0.from)>\($0.to)" })
     for replica in 0..<7 {
-      #expect(!cut.contains("alice>R\(replica)") && !cut.contains("R\(replica)>alice"))
-      #expect(cut.contains("bob>R\(replica)") == [4, 5].contains(replica))
-      #expect(cut.contains("carol>R\(replica)") == ![2, 3].contains(replica))
+      #expect(!cutLinks.contains("alice>R\(replica)") && !cutLinks.contains("R\(replica)>alice"))
+      #expect(cutLinks.contains("bob>R\(replica)") == [4, 5].contains(replica))
+      #expect(cutLinks.contains("carol>R\(replica)") == ![2, 3].contains(replica))
     }
     // R6 is not listed, so it joins the first group.
-    #expect(!cut.contains("R6>R0") && cut.contains("R6>R2") && cut.contains("R6>R4"))
+    #expect(!cutLinks.contains("R6>R0") && cutLinks.contains("R6>R2") && cutLinks.contains("R6>R4"))
     try harness.play("request alice append x a\nrun 100ms")
     #expect(try harness.holds("R0 pre-prepared 1"))
   }

@@ -12,13 +12,13 @@ import Testing
     try testCluster.run(until: .accepted(alice, 5))
     try testCluster.run(500)
 
-    #expect(testCluster.answers(to: alice).last?.hasPrefix("abcde from") == true)
+    #expect(testCluster.acceptedResults(of: alice).last?.hasPrefix("abcde from") == true)
     #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
     #expect(testCluster.replicas(thatTriggered: .rebroadcast).isEmpty)
     for replica in [r0, r1, r2] {
       #expect(testCluster.replica(replica).view == v0)
       #expect(testCluster.replica(replica).lastExecuted == SequenceNumber(5))
-      #expect(testCluster.replica(replica).low == SequenceNumber(4))
+      #expect(testCluster.replica(replica).lowWatermark == SequenceNumber(4))
     }
   }
 
@@ -34,7 +34,7 @@ import Testing
     try testCluster.hold(.prepare, r1, r3)
     try testCluster.hold(.prepare, r2, r3)
     try testCluster.run(300)
-    #expect(testCluster.executed(by: r0) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r0) == ["1:alice/1"])
     let slot = try #require(testCluster.replica(r3).log[n1])
     #expect(slot.prepares.isEmpty)
     #expect(slot.commits.map(\.replica).sorted() == [r0, r1, r2])
@@ -51,16 +51,17 @@ import Testing
         .described(.prePrepare, from: .replica(r0), to: .replica(r3), view: nil, sequence: nil)))
 
     #expect(testCluster.phase(r3) == "committed alice/1")
-    #expect(testCluster.executed(by: r3) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r3) == ["1:alice/1"])
   }
 
-  @Test func `an isolated backup does not block requests, and catches up once reconnected`() throws {
+  @Test func `an isolated backup does not block requests, and catches up once reconnected`() throws
+  {
     var testCluster = TestCluster()
     try testCluster.isolate(r3)
     for text in ["a", "b", "c"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .accepted(alice, 3))
     try testCluster.run(300)
-    #expect(testCluster.executed(by: r3) == [])
+    #expect(testCluster.executedBatches(at: r3) == [])
     #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
 
     try testCluster.heal()
@@ -82,18 +83,18 @@ import Testing
 
     for replica in [r1, r2, r3] {
       #expect(testCluster.replica(replica).view == View(1) && testCluster.replica(replica).isActive)
-      #expect(testCluster.executed(by: replica) == ["1:alice/1"])
+      #expect(testCluster.executedBatches(at: replica) == ["1:alice/1"])
     }
     try testCluster.run(5_000)
     // The isolated primary runs no view-change timer and cannot execute any request.
     #expect(testCluster.replica(r0).view == v0 && testCluster.replica(r0).isActive)
     #expect(testCluster.replica(r0).viewChangeTimer == nil)
-    #expect(testCluster.executed(by: r0) == [])
+    #expect(testCluster.executedBatches(at: r0) == [])
 
     try testCluster.heal()
     try testCluster.run(until: .executed(1, by: r0))
     #expect(testCluster.replica(r0).view == View(1) && testCluster.replica(r0).isActive)
-    #expect(testCluster.executed(by: r0) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r0) == ["1:alice/1"])
     #expect(testCluster.world.violations.isEmpty)
   }
 }

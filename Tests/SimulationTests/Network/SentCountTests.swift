@@ -15,7 +15,7 @@ import Testing
     walk.injectFaults(rounds: 60)
     var history = History(walk.world.configuration)
     for command in walk.trial.commands { _ = try? history.perform(command) }
-    let sent = history.traceEvents(in: 1...history.end).map { events in
+    let messagesByStep = history.traceEvents(in: 1...history.end).map { events in
       events.compactMap { traceEvent -> LinkPattern? in
         guard case .send(_, let message, let from, let to, _) = traceEvent.kind else { return nil }
         return LinkPattern(
@@ -25,7 +25,7 @@ import Testing
             numbers: message.sequence.map { $0...$0 }))
       }
     }
-    return (history, sent)
+    return (history, messagesByStep)
   }
 
   /// Returns a pattern that matches `message`, with a random subset of its fields replaced by
@@ -36,36 +36,42 @@ import Testing
       from: randomSource.chance(50) ? message.from : nil,
       to: randomSource.chance(30) ? message.to : nil,
       only: MessageFilter(
-        randomSource.chance(80) ? message.only.kind : nil,
-        views: randomSource.chance(30) ? message.only.views : nil,
-        numbers: randomSource.chance(30) ? message.only.numbers : nil))
+        randomSource.chance(80) ? message.filter.kind : nil,
+        views: randomSource.chance(30) ? message.filter.views : nil,
+        numbers: randomSource.chance(30) ? message.filter.sequences : nil))
   }
 
-  private func belongs(_ message: LinkPattern, to pattern: LinkPattern) -> Bool {
+  private func isMessage(_ message: LinkPattern, matchedBy pattern: LinkPattern) -> Bool {
     (pattern.from == nil || pattern.from == message.from)
       && (pattern.to == nil || pattern.to == message.to)
-      && (pattern.only.kind == nil || pattern.only.kind == message.only.kind)
-      && (pattern.only.views == nil || pattern.only.views == message.only.views)
-      && (pattern.only.numbers == nil || pattern.only.numbers == message.only.numbers)
+      && (pattern.filter.kind == nil || pattern.filter.kind == message.filter.kind)
+      && (pattern.filter.views == nil || pattern.filter.views == message.filter.views)
+      && (pattern.filter.sequences == nil || pattern.filter.sequences == message.filter.sequences)
   }
 
   @Test(arguments: 0..<4)
-  func `running until N matching messages are sent stops at the step that sends the Nth`(part: Int) throws
+  func `running until N matching messages are sent stops at the step that sends the Nth`(part: Int)
+    throws
   {
     for seed in Seeds.part(part, of: 4, outOf: 24) {
-      var (history, sent) = randomHistory(seed)
+      var (history, messagesByStep) = randomHistory(seed)
       var randomSource = RandomSource(seed)
       for _ in 0..<20 {
         let pattern = pattern(
-          like: randomSource.element(of: sent.filter { !$0.isEmpty }.joined() + []), &randomSource)
-        var counts = [0]
-        for stepMessages in sent {
-          counts.append(counts[counts.count - 1] + stepMessages.count { belongs($0, to: pattern) })
+          like: randomSource.element(of: messagesByStep.filter { !$0.isEmpty }.joined() + []),
+          &randomSource)
+        var cumulativeCounts = [0]
+        for stepMessages in messagesByStep {
+          cumulativeCounts.append(
+            cumulativeCounts[cumulativeCounts.count - 1]
+              + stepMessages.count { isMessage($0, matchedBy: pattern) })
         }
-        let start = randomSource.below(history.end)
-        history.seek(start)
-        guard let total = counts.last, total > counts[start] else { continue }
-        let targetCount = randomSource.number(counts[start] + 1...total)
+        let startStep = randomSource.integerBelow(history.end)
+        history.seek(startStep)
+        guard let total = cumulativeCounts.last, total > cumulativeCounts[startStep] else {
+          continue
+        }
+        let targetCount = randomSource.number(cumulativeCounts[startStep] + 1...total)
         let condition = Condition.sent(pattern, .atLeast, targetCount)
         if randomSource.chance(50) {
           _ = try history.perform(.runUntil(condition, within: nil))
@@ -74,11 +80,13 @@ import Testing
           _ = try history.perform(.run(.seconds(3_600)))
           try history.perform(.breakOff(nil))
         }
-        if counts.firstIndex(where: { $0 >= targetCount }) != history.step {
-          fail("\(pattern) \(targetCount) times from step \(start): ended at \(history.step)", seed)
+        if cumulativeCounts.firstIndex(where: { $0 >= targetCount }) != history.step {
+          fail(
+            "\(pattern) \(targetCount) times from step \(startStep): ended at \(history.step)", seed
+          )
         }
-        if !history.world.holds(.sent(pattern, .equal, counts[history.step])) {
-          fail("\(pattern) at \(history.step): not \(counts[history.step])", seed)
+        if !history.world.holds(.sent(pattern, .equal, cumulativeCounts[history.step])) {
+          fail("\(pattern) at \(history.step): not \(cumulativeCounts[history.step])", seed)
         }
       }
     }

@@ -9,20 +9,21 @@ extension Fuzzer {
   /// Returns whether the recipient processed the message.
   @discardableResult
   mutating func deliver(to victim: ReplicaID? = nil, in world: inout World) -> Bool {
-    let to: Principal
+    let recipient: Principal
     let message: Message
     if let victim {
-      to = .replica(victim)
+      recipient = .replica(victim)
       message = self.message()
     } else if randomSource.chance(10) {
       let client = randomSource.element(of: world.clients).id
-      to = .client(client)
+      recipient = .client(client)
       message = randomSource.chance(80) ? .reply(reply(to: client)) : self.message()
     } else {
-      to = .replica(randomSource.element(of: world.cluster.replicas.filter { !world.isFaulty($0) }))
+      recipient = .replica(
+        randomSource.element(of: world.cluster.replicas.filter { !world.isFaulty($0) }))
       message = self.message()
     }
-    return deliver(message, to: to, in: &world)
+    return deliver(message, to: recipient, in: &world)
   }
 
   /// Delivers `message` from the fuzzer's replica, and returns whether the recipient processed it.

@@ -65,7 +65,8 @@ struct Fuzzer {
   private mutating func sequence() -> SequenceNumber {
     let replica = randomSource.element(of: Array(world.replicas))
     let base =
-      chance(percent: 50) ? replica.lastExecuted : chance(percent: 50) ? replica.low : replica.high
+      chance(percent: 50)
+      ? replica.lastExecuted : chance(percent: 50) ? replica.lowWatermark : replica.highWatermark
     return SequenceNumber(number(near: base.number))
   }
 
@@ -80,14 +81,16 @@ struct Fuzzer {
 
   /// Returns either an observed request or a forged request with extreme values.
   private mutating func request() -> Request {
-    let genuine = observedMessages.compactMap { message -> Request? in
+    let genuineRequests = observedMessages.compactMap { message -> Request? in
       switch message {
       case .request(let request): request
       case .prePrepare(_, let batch): batch?.requests.first
       default: nil
       }
     }
-    if chance(percent: 50), !genuine.isEmpty { return randomSource.element(of: genuine) }
+    if chance(percent: 50), !genuineRequests.isEmpty {
+      return randomSource.element(of: genuineRequests)
+    }
     let client = ClientID(randomSource.element(of: [0, 1, 7, 63, 64, 255]))
     let operation = randomSource.element(of: [
       Operation.add(key: "x", amount: .max), .add(key: "x", amount: .min),
@@ -102,28 +105,34 @@ struct Fuzzer {
   // MARK: Certificates
 
   private mutating func prepare() -> Prepare {
-    let genuine = observedMessages.compactMap {
+    let genuinePrepares = observedMessages.compactMap {
       if case .prepare(let vote) = $0 { vote } else { nil }
     }
-    if chance(percent: 50), !genuine.isEmpty { return randomSource.element(of: genuine) }
+    if chance(percent: 50), !genuinePrepares.isEmpty {
+      return randomSource.element(of: genuinePrepares)
+    }
     return Prepare(
       view: view(), sequence: sequence(), digest: digest(), replica: replica(), by: key)
   }
 
   private mutating func prePrepare() -> PrePrepare {
-    let genuine = observedMessages.compactMap {
+    let genuinePrePrepares = observedMessages.compactMap {
       if case .prePrepare(let payload, _) = $0 { payload } else { nil }
     }
-    if chance(percent: 50), !genuine.isEmpty { return randomSource.element(of: genuine) }
+    if chance(percent: 50), !genuinePrePrepares.isEmpty {
+      return randomSource.element(of: genuinePrePrepares)
+    }
     return PrePrepare(
       view: view(), sequence: sequence(), digest: digest(), replica: replica(), by: key)
   }
 
   private mutating func checkpoint() -> Checkpoint {
-    let genuine = observedMessages.compactMap {
+    let genuineCheckpoints = observedMessages.compactMap {
       if case .checkpoint(let payload) = $0 { payload } else { nil }
     }
-    if chance(percent: 50), !genuine.isEmpty { return randomSource.element(of: genuine) }
+    if chance(percent: 50), !genuineCheckpoints.isEmpty {
+      return randomSource.element(of: genuineCheckpoints)
+    }
     let interval = world.settings.checkpointInterval
     let n = sequence().number
     return Checkpoint(
@@ -131,14 +140,14 @@ struct Fuzzer {
       replica: replica(), by: key)
   }
 
-  private mutating func proof() -> PreparedProof {
+  private mutating func preparedProof() -> PreparedProof {
     PreparedProof(prePrepare: prePrepare(), prepares: list(upTo: 4) { $0.prepare() })
   }
 
-  private mutating func stable() -> StableProof {
-    switch randomSource.below(3) {
-    case 0: .start
-    case 1: randomSource.element(of: Array(world.replicas)).stable
+  private mutating func stableProof() -> StableProof {
+    switch randomSource.integerBelow(3) {
+    case 0: .initial
+    case 1: randomSource.element(of: Array(world.replicas)).stableProof
     default:
       StableProof(
         sequence: sequence(), digest: chance(percent: 80) ? digest() : nil,
@@ -147,12 +156,15 @@ struct Fuzzer {
   }
 
   private mutating func viewChange() -> ViewChange {
-    let genuine = observedMessages.compactMap {
+    let genuineViewChanges = observedMessages.compactMap {
       if case .viewChange(let payload) = $0 { payload } else { nil }
     }
-    if chance(percent: 50), !genuine.isEmpty { return randomSource.element(of: genuine) }
+    if chance(percent: 50), !genuineViewChanges.isEmpty {
+      return randomSource.element(of: genuineViewChanges)
+    }
     return ViewChange(
-      view: view(), stable: stable(), prepared: list(upTo: 4) { $0.proof() }, replica: replica(),
+      view: view(), stable: stableProof(), prepared: list(upTo: 4) { $0.preparedProof() },
+      replica: replica(),
       by: key)
   }
 
@@ -163,17 +175,17 @@ struct Fuzzer {
       commits: UInt16(truncatingIfNeeded: number(near: 0)))
   }
 
-  private mutating func item() -> FetchItem {
+  private mutating func fetchItem() -> FetchItem {
     chance(percent: 50) ? .batch(sequence(), digest()) : .state(sequence(), digest())
   }
 
-  private mutating func content() -> DataMessage.Content {
+  private mutating func dataContent() -> DataMessage.Content {
     if chance(percent: 50) { return .batch(batch()) }
     if chance(percent: 50) { return .state(randomSource.element(of: Array(world.replicas)).state) }
     var snapshot = Snapshot()
     _ = snapshot.store.execute(.add(key: "x", amount: .max))
     snapshot.replies[ClientID(255)] =
-      randomSource.element(of: Array(world.replicas)).state.replies.all.first?.entry
+      randomSource.element(of: Array(world.replicas)).state.replies.entriesByClient.first?.entry
     return .state(snapshot)
   }
 
@@ -247,8 +259,8 @@ struct Fuzzer {
           lastExecuted: sequence(),
           lacks: list(upTo: 5) { $0.missingMessages() }, periods: number(near: 1),
           replica: replica(), by: key))
-    case .fetch: .fetch(Fetch(item(), replica: replica(), by: key))
-    case .data: .data(DataMessage(item(), content(), replica: replica(), by: key))
+    case .fetch: .fetch(Fetch(fetchItem(), replica: replica(), by: key))
+    case .data: .data(DataMessage(fetchItem(), dataContent(), replica: replica(), by: key))
     case .epoch:
       .epoch(
         Epoch(
@@ -264,11 +276,12 @@ struct Fuzzer {
   /// The members have valid replica IDs.
   private mutating func epochProof() -> EpochProof {
     let members = Array(
-      Set(list(upTo: 6) { ReplicaID($0.randomSource.below(16)) } + [ReplicaID(0)])
+      Set(list(upTo: 6) { ReplicaID($0.randomSource.integerBelow(16)) } + [ReplicaID(0)])
     )
     .sorted()
     return EpochProof(
-      members: Membership(epoch: 1 + randomSource.below(3), since: sequence(), leading: members),
+      members: Membership(
+        epoch: 1 + randomSource.integerBelow(3), since: sequence(), leading: members),
       service: digest(), checkpoints: list(upTo: 5) { $0.checkpoint() })
   }
 

@@ -21,28 +21,28 @@ struct ReferenceHistory {
     let world: World
     let traceEvents: [TraceEvent]
     /// The index of the branch that created this node.
-    var owner: Int
+    var owningBranchIndex: Int
   }
 
   /// The nodes of all branches.
   private(set) var nodes: [Node]
   /// For each branch, the indices of its nodes from step 0 onwards.
-  private(set) var paths: [[Int]] = [[0]]
+  private(set) var nodeIndicesByBranch: [[Int]] = [[0]]
   private(set) var branch = 0
   private(set) var step = 0
   var breakpoints: [Condition] = []
   /// Whether the last run, in either direction, ended where a breakpoint became true.
-  var isStopped = false
+  var isStoppedAtBreakpoint = false
 
   init(_ configuration: Configuration) {
-    nodes = [Node(action: nil, world: World(configuration), traceEvents: [], owner: 0)]
+    nodes = [Node(action: nil, world: World(configuration), traceEvents: [], owningBranchIndex: 0)]
   }
 
-  var path: [Int] { paths[branch] }
-  var end: Int { path.count - 1 }
+  var currentNodeIndices: [Int] { nodeIndicesByBranch[branch] }
+  var lastStep: Int { currentNodeIndices.count - 1 }
   var world: World { world(at: step) }
-  func world(at step: Int) -> World { nodes[path[step]].world }
-  func traceEvents(of step: Int) -> [TraceEvent] { nodes[path[step]].traceEvents }
+  func world(at step: Int) -> World { nodes[currentNodeIndices[step]].world }
+  func traceEvents(of step: Int) -> [TraceEvent] { nodes[currentNodeIndices[step]].traceEvents }
 
   // MARK: Forward
 
@@ -53,8 +53,8 @@ struct ReferenceHistory {
     switch action {
     case .step: traceEvents = try world.perform(.step)
     case .wait(let instant):
-      let pause = instant.microseconds - world.now.microseconds
-      traceEvents = try world.perform(.run(Duration(microseconds: pause)))
+      let waitMicroseconds = instant.microseconds - world.now.microseconds
+      traceEvents = try world.perform(.run(Duration(microseconds: waitMicroseconds)))
       // `History` counts a wait as a step of its own.
       world.step += 1
     case .command(let command): traceEvents = try world.perform(command)
@@ -62,29 +62,32 @@ struct ReferenceHistory {
     return (world, traceEvents)
   }
 
-  mutating func act(_ action: StepAction) throws(CommandError) {
-    if step < end, nodes[path[step + 1]].action == action {
+  mutating func perform(_ action: StepAction) throws(CommandError) {
+    if step < lastStep, nodes[currentNodeIndices[step + 1]].action == action {
       step += 1
       return
     }
-    let currentNode = path[step]
+    let currentNode = currentNodeIndices[step]
     // Switch to an existing branch that takes the same action from this node.
-    for other in paths.indices
-    where paths[other].count > step + 1 && paths[other][step] == currentNode {
-      let next = paths[other][step + 1]
-      if nodes[next].action == action {
-        branch = nodes[next].owner
+    for otherBranch in nodeIndicesByBranch.indices
+    where nodeIndicesByBranch[otherBranch].count > step + 1
+      && nodeIndicesByBranch[otherBranch][step] == currentNode
+    {
+      let nextNodeIndex = nodeIndicesByBranch[otherBranch][step + 1]
+      if nodes[nextNodeIndex].action == action {
+        branch = nodes[nextNodeIndex].owningBranchIndex
         step += 1
         return
       }
     }
     let (world, traceEvents) = try outcome(of: action)
-    if step < end {
-      paths.append(Array(path[...step]))
-      branch = paths.count - 1
+    if step < lastStep {
+      nodeIndicesByBranch.append(Array(currentNodeIndices[...step]))
+      branch = nodeIndicesByBranch.count - 1
     }
-    nodes.append(Node(action: action, world: world, traceEvents: traceEvents, owner: branch))
-    paths[branch].append(nodes.count - 1)
+    nodes.append(
+      Node(action: action, world: world, traceEvents: traceEvents, owningBranchIndex: branch))
+    nodeIndicesByBranch[branch].append(nodes.count - 1)
     step += 1
   }
 
@@ -99,43 +102,43 @@ struct ReferenceHistory {
 
   mutating func run(_ duration: Duration) throws(CommandError) {
     let limit = world.now + duration
-    isStopped = false
+    isStoppedAtBreakpoint = false
     while let action = nextAction(until: limit) {
-      try act(action)
-      isStopped = hitsBreakpoint(at: step)
-      if isStopped { return }
+      try perform(action)
+      isStoppedAtBreakpoint = hitsBreakpoint(at: step)
+      if isStoppedAtBreakpoint { return }
     }
-    if step < end { return }
+    if step < lastStep { return }
     guard world.now < limit else { return }
-    try act(.wait(limit))
-    isStopped = hitsBreakpoint(at: step)
+    try perform(.wait(limit))
+    isStoppedAtBreakpoint = hitsBreakpoint(at: step)
   }
 
   /// Returns the action recorded for the next step, or `.step` if none is recorded.
   ///
   /// Returns nil if no action is due by the time `limit`.
   private func nextAction(until limit: Instant) -> StepAction? {
-    if step < end, let recorded = nodes[path[step + 1]].action {
-      switch recorded {
-      case .command: return recorded
-      case .wait(let instant): return instant <= limit ? recorded : nil
+    if step < lastStep, let recordedAction = nodes[currentNodeIndices[step + 1]].action {
+      switch recordedAction {
+      case .command: return recordedAction
+      case .wait(let instant): return instant <= limit ? recordedAction : nil
       case .step: break
       }
     }
-    guard let due = world.next?.due, due <= limit else { return nil }
+    guard let due = world.nextEvent?.due, due <= limit else { return nil }
     return .step
   }
 
   mutating func run(until condition: Condition, within duration: Duration) throws(CommandError) {
     let limit = world.now + duration
-    isStopped = false
+    isStoppedAtBreakpoint = false
     while !world.holds(condition) {
       guard let action = nextAction(until: limit) else {
         throw CommandError("the condition did not become true")
       }
-      try act(action)
-      isStopped = hitsBreakpoint(at: step)
-      if isStopped { return }
+      try perform(action)
+      isStoppedAtBreakpoint = hitsBreakpoint(at: step)
+      if isStoppedAtBreakpoint { return }
     }
   }
 
@@ -147,43 +150,44 @@ struct ReferenceHistory {
   }
 
   /// Deletes the branch `target` and all its descendants.
-  mutating func forget(_ target: Int) throws(CommandError) {
-    let kept = paths.indices.filter { index in
-      !paths[index].contains { nodes[$0].owner == target }
+  mutating func deleteBranch(_ target: Int) throws(CommandError) {
+    let keptBranches = nodeIndicesByBranch.indices.filter { index in
+      !nodeIndicesByBranch[index].contains { nodes[$0].owningBranchIndex == target }
     }
-    guard target != 0, let newIndex = kept.firstIndex(of: branch) else {
+    guard target != 0, let newIndex = keptBranches.firstIndex(of: branch) else {
       throw CommandError("it cannot be forgotten")
     }
     for index in nodes.indices {
-      nodes[index].owner = kept.firstIndex(of: nodes[index].owner) ?? -1
+      nodes[index].owningBranchIndex =
+        keptBranches.firstIndex(of: nodes[index].owningBranchIndex) ?? -1
     }
-    paths = kept.map { paths[$0] }
+    nodeIndicesByBranch = keptBranches.map { nodeIndicesByBranch[$0] }
     branch = newIndex
   }
 
   /// Returns the last step that two branches share.
   func lastCommonStep(_ first: Int, _ second: Int) -> Int {
-    zip(paths[first], paths[second]).prefix { $0 == $1 }.count - 1
+    zip(nodeIndicesByBranch[first], nodeIndicesByBranch[second]).prefix { $0 == $1 }.count - 1
   }
 
   // MARK: Back
 
   mutating func back(_ duration: Duration) {
-    let target = world.now.microseconds - duration.microseconds
+    let targetMicroseconds = world.now.microseconds - duration.microseconds
     let targetStep =
-      (0..<step).last { world(at: $0).now.microseconds <= max(0, target) } ?? step - 1
+      (0..<step).last { world(at: $0).now.microseconds <= max(0, targetMicroseconds) } ?? step - 1
     step = (targetStep..<step).last(where: hitsBreakpoint) ?? targetStep
-    isStopped = hitsBreakpoint(at: step)
+    isStoppedAtBreakpoint = hitsBreakpoint(at: step)
   }
 
   mutating func back(until condition: Condition) throws(CommandError) {
-    isStopped = false
+    isStoppedAtBreakpoint = false
     let shouldStop = { [self] in becomesTrue(condition, at: $0) || hitsBreakpoint(at: $0) }
-    guard let found = (0..<step).last(where: shouldStop) else {
+    guard let matchingStep = (0..<step).last(where: shouldStop) else {
       throw CommandError("it did not become true")
     }
-    step = found
-    isStopped = hitsBreakpoint(at: step)
+    step = matchingStep
+    isStoppedAtBreakpoint = hitsBreakpoint(at: step)
   }
 
   // MARK: Navigation targets
@@ -191,24 +195,26 @@ struct ReferenceHistory {
   /// Scans all events, and returns every step of the current branch that has the kind of event that
   /// `target` describes.
   func steps(matching target: NavigationTarget) -> [Int] {
-    var seen: Set<[String]> = []
-    return (0..<path.count).filter { stepMatches(target, at: $0, &seen) }
+    var seenEventKeys: Set<[String]> = []
+    return (0..<currentNodeIndices.count).filter { stepMatches(target, at: $0, &seenEventKeys) }
   }
 
   private func stepMatches(
-    _ target: NavigationTarget, at step: Int, _ seen: inout Set<[String]>
+    _ target: NavigationTarget, at step: Int, _ seenEventKeys: inout Set<[String]>
   ) -> Bool {
     // Do not stop at the first match, because every event must be recorded in `seenEventKeys`.
-    traceEvents(of: step).filter { self.is($0.kind.unwrappingTwin, target, &seen) }.count > 0
+    traceEvents(of: step).filter {
+      self.eventMatches($0.kind.unwrappingTwin, target, &seenEventKeys)
+    }.count > 0
   }
 
   /// Returns whether an event is of the kind that `target` describes.
   ///
   /// A phase or view matches only the first time that any replica reaches it.
-  private func `is`(
-    _ kind: TraceEvent.Kind, _ target: NavigationTarget, _ seen: inout Set<[String]>
+  private func eventMatches(
+    _ kind: TraceEvent.Kind, _ target: NavigationTarget, _ seenEventKeys: inout Set<[String]>
   ) -> Bool {
-    func isNew(_ words: String...) -> Bool { seen.insert(words).inserted }
+    func isNew(_ keyParts: String...) -> Bool { seenEventKeys.insert(keyParts).inserted }
     switch (target, kind) {
     case (.phase, .observed(_, .phase(let phase, let view, let n, let digest, _))):
       return isNew("\(phase)", "\(view)", "\(n)", "\(digest)")
@@ -228,22 +234,22 @@ struct ReferenceHistory {
     }
   }
 
-  mutating func next(_ target: NavigationTarget, farthest: Int) throws(CommandError) {
+  mutating func next(_ target: NavigationTarget, maxSteps: Int) throws(CommandError) {
     if let nextMatch = steps(matching: target).first(where: { $0 > step }) {
       step = nextMatch
       return
     }
     if target == .fault { throw CommandError("no such moment") }
     // A failed search must leave the history unchanged.
-    let before = self
-    step = end
-    var seen: Set<[String]> = []
-    for step in 0...end { _ = stepMatches(target, at: step, &seen) }
-    for _ in 0..<farthest where world.next?.due != nil {
-      try act(.step)
-      if stepMatches(target, at: step, &seen) { return }
+    let savedState = self
+    step = lastStep
+    var seenEventKeys: Set<[String]> = []
+    for step in 0...lastStep { _ = stepMatches(target, at: step, &seenEventKeys) }
+    for _ in 0..<maxSteps where world.nextEvent?.due != nil {
+      try perform(.step)
+      if stepMatches(target, at: step, &seenEventKeys) { return }
     }
-    self = before
+    self = savedState
     throw CommandError("no such moment")
   }
 

@@ -13,7 +13,7 @@ struct ReferenceSearchKey: Hashable {
     for replica in world.replicas { lines += Self.lines(of: replica, in: world) }
     for client in world.clients {
       lines.append(
-        "\(client.id) \(Self.text(client.outstanding)) \(client.queue) \(client.lastTimestamp) "
+        "\(client.id) \(Self.text(client.outstandingRequest)) \(client.queue) \(client.lastTimestamp) "
           + "\(client.view) \(client.replies.map { Self.text($0) }.sorted())")
     }
     lines += world.inFlight.map {
@@ -23,14 +23,14 @@ struct ReferenceSearchKey: Hashable {
   }
 
   private static func lines(of replica: Replica, in world: World) -> [String] {
-    let timers = world.pendingTimers.filter { $0.owner == .replica(replica.id) }.map(\.name.word)
+    let timers = world.pendingTimers.filter { $0.owner == .replica(replica.id) }.map(\.name.keyword)
       .sorted()
     var lines = [
       "\(replica.id) \(replica.view) \(replica.isActive) \(replica.enteredView) \(timers)",
-      "\(replica.lastExecuted) \(replica.lastAssigned) \(replica.low) \(replica.high)",
-      "\(text(replica.state)) \(replica.waiting.map { text($0) }) \(replica.epochState.sendersAboveWindow)",
+      "\(replica.lastExecuted) \(replica.lastAssigned) \(replica.lowWatermark) \(replica.highWatermark)",
+      "\(text(replica.state)) \(replica.waitingRequests.map { text($0) }) \(replica.epochState.sendersAboveWindow)",
       "\(replica.isBehind) \(replica.hasProgressed ? 0 : replica.periodsWithoutProgress)",
-      "\(text(replica.stable)) \(text(replica.transfer)) \(world.isCrashed(replica.id))",
+      "\(text(replica.stableProof)) \(text(replica.transfer)) \(world.isCrashed(replica.id))",
       "\(replica.settings.rulesOff.rules) \(replica.settings.viewChangeTimeout.microseconds)",
     ]
     if case .request(let request)? = replica.viewChangeTimer?.purpose {
@@ -61,7 +61,7 @@ struct ReferenceSearchKey: Hashable {
     case .newView(let message):
       "\(message.replica) \(message.view) "
         + "\(message.viewChanges.map { text(.viewChange($0)) }.sorted()) \(text(message.prePrepares))"
-    default: bits(message)
+    default: fingerprintText(message)
     }
   }
 
@@ -73,10 +73,10 @@ struct ReferenceSearchKey: Hashable {
     proof.map { "\(text($0.prePrepare)) \($0.prepares.count)" } ?? "-"
   }
 
-  private static func text(_ part: some Fingerprintable) -> String { bits(part) }
+  private static func text(_ part: some Fingerprintable) -> String { fingerprintText(part) }
 
   /// Returns the fingerprint of a value that needs no sorting before comparison.
-  private static func bits(_ part: some Fingerprintable) -> String {
+  private static func fingerprintText(_ part: some Fingerprintable) -> String {
     StateHash(bits: Fingerprint.bits { $0.combine(part) }).description
   }
 }

@@ -13,30 +13,30 @@ struct ReferenceVoteTable {
     let digest: Digest
   }
 
-  private struct Recipient {
+  private struct RecipientState {
     var view = View(0)
-    var low = SequenceNumber.zero
+    var lowWatermark = SequenceNumber.zero
     var votes: [LoggedVote] = []
     var prePreparedDigests: [SequenceNumber: Digest] = [:]
     var bufferedForLaterViews: [Message] = []
     var hasRestarted = false
   }
 
-  private struct Copy {
+  private struct InFlightMessage {
     var message: Message
     let to: Principal
-    var arrives: Instant?
+    var arrivalTime: Instant?
   }
 
-  private var recipients: [Recipient]
-  private var copies: [Int: Copy] = [:]
-  private var lostOrRejected:
+  private var recipients: [RecipientState]
+  private var inFlightByID: [Int: InFlightMessage] = [:]
+  private var failedDeliveries:
     [(message: Message, to: Principal, status: DeliveryStatus, time: Instant)] = []
   private let settings: Settings
 
   init(_ world: World) {
     settings = world.settings
-    recipients = world.replicas.map { _ in Recipient() }
+    recipients = world.replicas.map { _ in RecipientState() }
   }
 
   /// Returns whether the replica's logged votes can be derived from the trace.
@@ -50,26 +50,26 @@ struct ReferenceVoteTable {
 
   private mutating func record(_ kind: TraceEvent.Kind, _ time: Instant) {
     switch kind {
-    case .send(let id, let message, let from, let to, let arrives):
-      copies[id] = Copy(message: message, to: to, arrives: arrives)
+    case .send(let id, let message, let from, let to, let arrivalTime):
+      inFlightByID[id] = InFlightMessage(message: message, to: to, arrivalTime: arrivalTime)
       if case .replica(let replica) = from, message.author == from { logVote(message, at: replica) }
-    case .duplicate(let id, _, let message, _, let to, let arrives):
-      copies[id] = Copy(message: message, to: to, arrives: arrives)
-    case .hold(let id, _, _, _): copies[id]?.arrives = nil
-    case .release(let id, _, _, _, let arrives): copies[id]?.arrives = arrives
-    case .alter(let id, let message, _, _, _): copies[id]?.message = message
+    case .duplicate(let id, _, let message, _, let to, let arrivalTime):
+      inFlightByID[id] = InFlightMessage(message: message, to: to, arrivalTime: arrivalTime)
+    case .hold(let id, _, _, _): inFlightByID[id]?.arrivalTime = nil
+    case .release(let id, _, _, _, let arrivalTime): inFlightByID[id]?.arrivalTime = arrivalTime
+    case .alter(let id, let message, _, _, _): inFlightByID[id]?.message = message
     case .drop(let id, let message, _, let to, let loss):
-      copies[id] = nil
-      lostOrRejected.append((message, to, .lost(loss), time))
+      inFlightByID[id] = nil
+      failedDeliveries.append((message, to, .lost(loss), time))
     case .receive(let id, let message, _, let to, let result):
-      copies[id] = nil
+      inFlightByID[id] = nil
       recordResult(message, to, result, time)
     case .observed(.replica(let replica), .judgedLater(let message, let result)):
       recordResult(message, .replica(replica), result, time)
-    case .observed(.replica(let replica), .view(let view, true, let entrance)):
-      enter(view, entrance?.selection, replica)
+    case .observed(.replica(let replica), .view(let view, true, let viewEntry)):
+      enterView(view, viewEntry?.selection, replica)
     case .observed(.replica(let replica), .stable(_, let low, _)):
-      recipients[replica.index].low = low
+      recipients[replica.index].lowWatermark = low
     case .restart(let replica): recipients[replica.index].hasRestarted = true
     default: break
     }
@@ -78,7 +78,7 @@ struct ReferenceVoteTable {
   private mutating func recordResult(
     _ message: Message, _ to: Principal, _ result: RuleResult, _ time: Instant
   ) {
-    if result.verdict == .refused { lostOrRejected.append((message, to, .judged(result), time)) }
+    if result.verdict == .refused { failedDeliveries.append((message, to, .judged(result), time)) }
     guard case .replica(let replica) = to, [.accepted, .kept].contains(result.verdict) else {
       return
     }
@@ -103,7 +103,7 @@ struct ReferenceVoteTable {
     if message.kind == .prePrepare { recipients[replica.index].prePreparedDigests[n] = digest }
   }
 
-  private mutating func enter(_ view: View, _ selection: Selection?, _ replica: ReplicaID) {
+  private mutating func enterView(_ view: View, _ selection: Selection?, _ replica: ReplicaID) {
     recipients[replica.index].view = view
     recipients[replica.index].votes = []
     recipients[replica.index].prePreparedDigests = [:]
@@ -127,7 +127,7 @@ struct ReferenceVoteTable {
     let isExpected =
       voteStatus.kind == .commit
       || (voteStatus.kind == .prePrepare) == (voteStatus.sender == primary)
-    if n <= recipient.low {
+    if n <= recipient.lowWatermark {
       return voteStatus.state == (isExpected ? .discarded : .unexpected)
         ? nil : "below h: \(voteStatus.state)"
     }
@@ -157,18 +157,19 @@ struct ReferenceVoteTable {
       message.kind == voteStatus.kind && message.author == sender && to == .replica(replica)
         && message.sequence == n && (message.view ?? recipient.view) >= recipient.view
     }
-    let inFlight = copies.filter { matches($0.value.message, $0.value.to) }
+    let inFlight = inFlightByID.filter { matches($0.value.message, $0.value.to) }
     if !inFlight.isEmpty {
       guard voteStatus.state.deliveryStatus?.isPending == true, let id = voteStatus.messageID else {
         return "on its way, and says \(voteStatus.state)"
       }
-      return inFlight[id]?.arrives == voteStatus.state.deliveryStatus?.arrivalTime
+      return inFlight[id]?.arrivalTime == voteStatus.state.deliveryStatus?.arrivalTime
         && inFlight[id] != nil
         ? nil : "#\(id) does not travel so"
     }
-    if let failedCopy = lostOrRejected.last(where: { matches($0.message, $0.to) }) {
-      return voteStatus.state == .copy(failedCopy.status) && voteStatus.time == failedCopy.time
-        ? nil : "was \(failedCopy.status), and says \(voteStatus.state)"
+    if let failedDelivery = failedDeliveries.last(where: { matches($0.message, $0.to) }) {
+      return voteStatus.state == .copy(failedDelivery.status)
+        && voteStatus.time == failedDelivery.time
+        ? nil : "was \(failedDelivery.status), and says \(voteStatus.state)"
     }
     switch voteStatus.state {
     case .absent: return isExpected ? nil : "nobody expects it"

@@ -21,26 +21,26 @@ extension TestCluster {
   func verdicts(
     _ replica: ReplicaID, on kind: Message.Kind, from sender: ReplicaID, view: Int? = nil
   ) -> [String] {
-    var found: [String] = []
+    var verdictTexts: [String] = []
     for traceEvent in traceEvents {
       guard
         case .receive(_, let message, .replica(sender), .replica(replica), let result) =
           traceEvent.kind, message.kind == kind,
         view == nil || message.view == view.map({ View($0) })
       else { continue }
-      let text = "\(result.verdict.word) \(result.rule.name)"
-      if found.last != text { found.append(text) }
+      let text = "\(result.verdict.keyword) \(result.rule.name)"
+      if verdictTexts.last != text { verdictTexts.append(text) }
     }
-    return found
+    return verdictTexts
   }
 
   /// Returns the replicas that `replica` asked for a checkpoint's state, in order.
   func stateTransferSources(of replica: ReplicaID) -> [ReplicaID] {
     traceEvents.compactMap {
-      if case .send(_, .fetch(let fetch), .replica(replica), .replica(let to), _) = $0.kind,
+      if case .send(_, .fetch(let fetch), .replica(replica), .replica(let source), _) = $0.kind,
         case .state = fetch.item
       {
-        to
+        source
       } else {
         nil
       }
@@ -49,7 +49,7 @@ extension TestCluster {
 
   /// The results that the clients have accepted, each after the name of its request, as in `alice/1
   /// a`.
-  var allAnswers: [String] {
+  var allAcceptedResults: [String] {
     traceEvents.compactMap {
       if case .observed(.client(let client), .accepted(let timestamp, let result, _)) = $0.kind {
         "\(client)/\(timestamp.number) \(result)"

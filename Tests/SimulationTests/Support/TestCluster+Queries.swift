@@ -21,13 +21,13 @@ extension TestCluster {
   /// Returns the batches that a replica executed, in order, such as `1:alice/1` or `2:null`.
   ///
   /// Parentheses, as in `2:(alice/1)`, mark a request skipped as a duplicate.
-  func executed(by replica: ReplicaID) -> [String] {
+  func executedBatches(at replica: ReplicaID) -> [String] {
     var lines: [String] = []
     var requests: [String] = []
     for traceEvent in traceEvents {
       switch traceEvent.kind {
-      case .observed(.replica(replica), .executed(_, _, let request, _, let skipped)):
-        requests.append(skipped ? "(\(request))" : request.description)
+      case .observed(.replica(replica), .executed(_, _, let request, _, let isSkipped)):
+        requests.append(isSkipped ? "(\(request))" : request.description)
       case .observed(.replica(replica), .executedBatch(let n, _)):
         let text = requests.isEmpty ? "null" : requests.joined(separator: "+")
         lines.append("\(n.number):\(text)")
@@ -41,16 +41,16 @@ extension TestCluster {
   /// Returns the latest phase that sequence number `n` reached at a replica in a view, such as
   /// `prepared alice/1`, or `empty`.
   func phase(_ replica: ReplicaID, _ n: Int = 1, in view: Int = 0) -> String {
-    var furthest = "empty"
+    var latestPhaseText = "empty"
     for traceEvent in traceEvents {
       if case .observed(
         .replica(replica), .phase(let phase, View(view), SequenceNumber(n), let digest, _)) =
         traceEvent.kind
       {
-        furthest = "\(phase.word) \(name(of: digest))"
+        latestPhaseText = "\(phase.name) \(name(of: digest))"
       }
     }
-    return furthest
+    return latestPhaseText
   }
 
   /// Returns the number of votes that the replica had when sequence number `n` reached `phase` in a
@@ -73,12 +73,12 @@ extension TestCluster {
   /// A row such as `1:alice/1 v0 R1 R2` gives the sequence number, the request, the view of its
   /// certificate and the replicas that sent the certificate. A gap is written `2:null`.
   func reproposals(inView view: Int) -> [[String]] {
-    var found: [[String]] = []
+    var distinctSets: [[String]] = []
     for traceEvent in traceEvents {
-      guard case .observed(_, .view(View(view), true, let entrance?)) = traceEvent.kind else {
+      guard case .observed(_, .view(View(view), true, let viewEntry?)) = traceEvent.kind else {
         continue
       }
-      let rows = entrance.selection.rows.map { row in
+      let rows = viewEntry.selection.rows.map { row in
         switch row.reason {
         case .null: "\(row.sequence.number):null"
         case .proof(let proofView, let holders):
@@ -86,9 +86,9 @@ extension TestCluster {
             + holders.map(\.description).joined(separator: " ")
         }
       }
-      if !found.contains(rows) { found.append(rows) }
+      if !distinctSets.contains(rows) { distinctSets.append(rows) }
     }
-    return found
+    return distinctSets
   }
 
   /// Returns the replicas that entered `view`, in order.
@@ -140,7 +140,7 @@ extension TestCluster {
 
   /// Returns each result that a client accepted, with the replicas that sent it, such as `a from R0
   /// R1`.
-  func answers(to client: ClientID) -> [String] {
+  func acceptedResults(of client: ClientID) -> [String] {
     traceEvents.compactMap {
       if case .observed(.client(client), .accepted(_, let result, let replicas)) = $0.kind {
         "\(result) from \(replicas.sorted().map(\.description).joined(separator: " "))"
@@ -151,7 +151,7 @@ extension TestCluster {
   }
 
   /// Returns the number of messages of the given kind that `replica` has sent.
-  func sent(_ kind: Message.Kind, by replica: ReplicaID) -> Int {
+  func sentCount(of kind: Message.Kind, by replica: ReplicaID) -> Int {
     traceEvents.count {
       if case .send(_, let message, .replica(replica), _, _) = $0.kind {
         message.kind == kind
@@ -163,7 +163,7 @@ extension TestCluster {
 
   /// Returns the prepared certificates (the set P) in a replica's first VIEW-CHANGE for `view`,
   /// such as `1:alice/1 v0`, or nil if it sent none.
-  func proofs(of replica: ReplicaID, for view: Int) -> [String]? {
+  func preparedProofs(of replica: ReplicaID, for view: Int) -> [String]? {
     for traceEvent in traceEvents {
       if case .send(_, .viewChange(let message), .replica(replica), _, _) = traceEvent.kind,
         message.view == View(view), message.replica == replica

@@ -64,7 +64,7 @@ struct TestCluster {
   }
 
   /// Forces the replica's view-change timer to expire.
-  mutating func fire(_ replica: ReplicaID) throws {
+  mutating func forceTimeout(at replica: ReplicaID) throws {
     try perform(.fire(.replica(replica), .viewChange))
   }
 

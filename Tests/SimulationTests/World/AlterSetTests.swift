@@ -35,9 +35,9 @@ import Testing
           && $0.from == .replica(ReplicaID(1))
       })?.id
     else { return nil }
-    let before = harness.traceEvents.count
+    let eventCountBefore = harness.traceEvents.count
     try harness.play("deliver #\(id)")
-    for traceEvent in harness.traceEvents[before...] {
+    for traceEvent in harness.traceEvents[eventCountBefore...] {
       if case .receive(id, _, _, _, let result) = traceEvent.kind { return result }
     }
     return nil

@@ -55,26 +55,28 @@ import Testing
     #expect(results(r1).map(\.verdict) == [verdict])
     #expect(results(r2).map(\.rule) == [.commitCounts])
     // The other three COMMITs still form a quorum.
-    #expect(testCluster.executed(by: r1) == ["1:alice/1"])
+    #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
     #expect(testCluster.world.violations.isEmpty)
   }
 
   @Test func `an altered vote is re-signed by its sender, but a corrupted vote is not`() throws {
     var testCluster = try clusterWithCommitsInFlight()
     try testCluster.perform(.alter(commit(r3, r1), .sequence(SequenceNumber(2))))
-    let altered = try #require(
+    let alteredEnvelope = try #require(
       testCluster.world.inFlight.first {
         $0.from == .replica(r3) && $0.to == .replica(r1) && $0.message.kind == .commit
       })
-    #expect(altered.message.sequence == SequenceNumber(2))
-    #expect(altered.message.isFromClaimedSender)
-    try testCluster.perform(.alter(.number(altered.id), .corrupt))
-    let corrupt = try #require(testCluster.world.inFlight.first { $0.id == altered.id })
-    #expect(corrupt.message.signedBy == nil)
-    #expect(corrupt.due == altered.due)
+    #expect(alteredEnvelope.message.sequence == SequenceNumber(2))
+    #expect(alteredEnvelope.message.isFromClaimedSender)
+    try testCluster.perform(.alter(.number(alteredEnvelope.id), .corrupt))
+    let corruptedEnvelope = try #require(
+      testCluster.world.inFlight.first { $0.id == alteredEnvelope.id })
+    #expect(corruptedEnvelope.message.signedBy == nil)
+    #expect(corruptedEnvelope.due == alteredEnvelope.due)
   }
 
-  @Test func `the alter command can withhold a message, repeat it, or swap it for an older one`() throws
+  @Test func `the alter command can withhold a message, repeat it, or swap it for an older one`()
+    throws
   {
     var testCluster = try clusterWithCommitsInFlight()
     try testCluster.perform(.alter(commit(r3, r1), .withheld))
@@ -97,11 +99,11 @@ import Testing
     try testCluster.request(alice, "b")
     try testCluster.run(until: .phase(.prepared, SequenceNumber(2), nil, .allCorrect))
     try testCluster.perform(.alter(commit(r3, r2), .stale))
-    let stale = try #require(
+    let staleEnvelope = try #require(
       testCluster.world.inFlight.first {
         $0.from == .replica(r3) && $0.to == .replica(r2) && $0.message.kind == .commit
       })
-    #expect(stale.message.sequence == n1)
+    #expect(staleEnvelope.message.sequence == n1)
     try testCluster.run(until: .accepted(alice, 2))
     #expect(testCluster.world.violations.isEmpty)
   }
@@ -113,14 +115,14 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     try testCluster.run(70)
-    let toR3 = MessageReference.described(
+    let prePrepareToR3 = MessageReference.described(
       .prePrepare, from: .replica(r0), to: .replica(r3), view: nil, sequence: n1)
-    try testCluster.perform(.alter(toR3, .digest(digestName(bob))))
-    let toR2 = MessageReference.described(
+    try testCluster.perform(.alter(prePrepareToR3, .digest(digestName(bob))))
+    let prePrepareToR2 = MessageReference.described(
       .prePrepare, from: .replica(r0), to: .replica(r2), view: nil, sequence: n1)
     // No batch has the bogus digest, so the original request stays attached and does not match the
     // digest.
-    try testCluster.perform(.alter(toR2, .digest(.bogus)))
+    try testCluster.perform(.alter(prePrepareToR2, .digest(.bogus)))
     try testCluster.run(70)
     #expect(testCluster.discardCount(.digestMatches, by: r2) == 1)
     #expect(testCluster.phase(r3) == "pre-prepared bob/1")
@@ -137,7 +139,7 @@ import Testing
     try testCluster.perform(.alter(reply, .result("LIE")))
     try testCluster.perform(.deliver(reply))
     try testCluster.run(until: .accepted(alice))
-    #expect(testCluster.answers(to: alice).first?.hasPrefix("a from") == true)
+    #expect(testCluster.acceptedResults(of: alice).first?.hasPrefix("a from") == true)
   }
 
   @Test func `a correct sender's message can be corrupted but not otherwise altered`()
@@ -191,27 +193,27 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
     try testCluster.run(300)
-    let before = testCluster.world.replicas.map(\.state)
-    var replayed = 0
+    let statesBefore = testCluster.world.replicas.map(\.state)
+    var replayedCount = 0
     for traceEvent in testCluster.traceEvents {
       if case .receive(let id, let message, .replica, .replica, _) = traceEvent.kind,
         message.kind != .reply
       {
         try testCluster.perform(.duplicate(.number(id)))
-        replayed += 1
+        replayedCount += 1
       }
     }
-    #expect(replayed > 20)
+    #expect(replayedCount > 20)
     try testCluster.run(500)
-    #expect(testCluster.world.replicas.map(\.state) == before)
+    #expect(testCluster.world.replicas.map(\.state) == statesBefore)
 
     // After a view change, replayed PREPAREs from the old view are rejected.
-    for replica in [r1, r2, r3] { try testCluster.fire(replica) }
+    for replica in [r1, r2, r3] { try testCluster.forceTimeout(at: replica) }
     try testCluster.run(until: .view(View(1), .allCorrect))
-    let votes = testCluster.traceEvents.compactMap { traceEvent -> Int? in
+    let prepareIDs = testCluster.traceEvents.compactMap { traceEvent -> Int? in
       if case .receive(let id, .prepare, _, _, _) = traceEvent.kind { id } else { nil }
     }
-    for id in votes.prefix(6) { try testCluster.perform(.duplicate(.number(id))) }
+    for id in prepareIDs.prefix(6) { try testCluster.perform(.duplicate(.number(id))) }
     try testCluster.run(100)
     #expect([r0, r1, r2, r3].map { testCluster.discardCount(.sameView, by: $0) }.reduce(0, +) >= 6)
     #expect(testCluster.world.violations.isEmpty)

@@ -10,7 +10,7 @@ import Testing
 @Suite struct `The same seed and commands give the same trace` {
   struct RecordedRun: Sendable, CustomTestStringConvertible {
     let name: String
-    let replicas: Int
+    let replicaCount: Int
     let seed: UInt64
     let commands: [Command]
     let expectedHash: UInt64
@@ -20,18 +20,18 @@ import Testing
 
   static let recordedRuns: [RecordedRun] = [
     RecordedRun(
-      name: "calm, with batches", replicas: 4, seed: 1,
+      name: "calm, with batches", replicaCount: 4, seed: 1,
       commands: [.load(every: .milliseconds(40)), .run(.seconds(20))],
       expectedHash: 16483936275998170846),
     RecordedRun(
-      name: "a primary crashes and comes back", replicas: 4, seed: 2,
+      name: "a primary crashes and comes back", replicaCount: 4, seed: 2,
       commands: [
         .load(every: .milliseconds(150)), .run(.seconds(4)), .crash(ReplicaID(0)),
         .run(.seconds(12)), .restart(ReplicaID(0)), .run(.seconds(20)),
       ],
       expectedHash: 13046983065288243017),
     RecordedRun(
-      name: "cut off, left behind, state transfer", replicas: 4, seed: 3,
+      name: "cut off, left behind, state transfer", replicaCount: 4, seed: 3,
       commands: [
         .load(every: .milliseconds(120)),
         .partition([
@@ -42,7 +42,7 @@ import Testing
       ],
       expectedHash: 13395289827862428769),
     RecordedRun(
-      name: "loss on every link", replicas: 7, seed: 4,
+      name: "loss on every link", replicaCount: 7, seed: 4,
       commands: [
         .load(every: .milliseconds(200)),
         .lose(LinkPattern(from: nil, to: nil), percent: 12), .run(.seconds(20)), .heal(nil),
@@ -50,7 +50,7 @@ import Testing
       ],
       expectedHash: 13355440802395811591),
     RecordedRun(
-      name: "an equivocating primary", replicas: 4, seed: 5,
+      name: "an equivocating primary", replicaCount: 4, seed: 5,
       commands: [
         .equivocate(ReplicaID(0), Equivocation()),
         .request(ClientID(0), .append(key: "x", value: "a")),
@@ -59,7 +59,7 @@ import Testing
       ],
       expectedHash: 3614741582818944793),
     RecordedRun(
-      name: "view changes among seven", replicas: 7, seed: 6,
+      name: "view changes among seven", replicaCount: 7, seed: 6,
       commands: [
         .load(every: .milliseconds(180)), .run(.seconds(3)), .crash(ReplicaID(0)),
         .crash(ReplicaID(1)), .run(.seconds(25)), .restart(ReplicaID(1)),
@@ -69,7 +69,7 @@ import Testing
       ],
       expectedHash: 5797556062517039952),
     RecordedRun(
-      name: "held and delayed links, a silent and an equivocating backup", replicas: 7, seed: 7,
+      name: "held and delayed links, a silent and an equivocating backup", replicaCount: 7, seed: 7,
       commands: [
         .load(every: .milliseconds(150)), .silence(ReplicaID(5)),
         .equivocate(ReplicaID(6), Equivocation(votes: true)),
@@ -82,7 +82,7 @@ import Testing
 
   @Test(arguments: recordedRuns)
   func `each recorded run reproduces its recorded trace hash`(_ recordedRun: RecordedRun) throws {
-    let cluster = try #require(Cluster(replicaCount: recordedRun.replicas))
+    let cluster = try #require(Cluster(replicaCount: recordedRun.replicaCount))
     var settings = Settings(cluster: cluster, batchSize: recordedRun.seed == 1 ? 4 : 1)
     settings.compatibility = .third
     var world = World(

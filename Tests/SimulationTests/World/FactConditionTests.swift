@@ -72,31 +72,35 @@ import Testing
       "load 200ms\nlose *>* 10%\nrun 4s\ntwin R2 R0 | R1\nrun 1s\nfire R1 view-change\nfire R3 view-change\nrun 5s"
     )
     try harness.play("crash R0\nrun 5s")
-    struct Sent: Hashable {
+    struct SendRecord: Hashable {
       let kind: Message.Kind
       let from: Principal
       let to: Principal
       let view: View?
       let n: SequenceNumber?
     }
-    let allSent = harness.traceEvents.compactMap { traceEvent -> Sent? in
+    let sentMessages = harness.traceEvents.compactMap { traceEvent -> SendRecord? in
       guard case .send(_, let message, let from, let to, _) = traceEvent.kind.unwrappingTwin else {
         return nil
       }
-      return Sent(
+      return SendRecord(
         kind: message.kind, from: from, to: to, view: message.view, n: message.sequence)
     }
     for kind in Message.Kind.all(under: harness.world.settings) {
-      let ofKind = allSent.filter { $0.kind == kind }
-      #expect(try harness.holds("sent \(kind.rawValue) = \(ofKind.count)"))
-      let fromR1 = ofKind.filter { $0.from == .replica(ReplicaID(1)) }
-      #expect(try harness.holds("R1 sent \(kind.rawValue) = \(fromR1.count)"))
-      let toR3InView1 = fromR1.filter { $0.view == View(1) && $0.to == .replica(ReplicaID(3)) }
-      #expect(try harness.holds("sent \(kind.rawValue) R1>R3 v1 = \(toR3InView1.count)"))
-      let inSequenceRange = ofKind.filter { $0.n.map { (2...5).contains($0.number) } ?? false }
-      #expect(try harness.holds("sent \(kind.rawValue) n2..5 = \(inSequenceRange.count)"))
+      let messagesOfKind = sentMessages.filter { $0.kind == kind }
+      #expect(try harness.holds("sent \(kind.rawValue) = \(messagesOfKind.count)"))
+      let messagesFromR1 = messagesOfKind.filter { $0.from == .replica(ReplicaID(1)) }
+      #expect(try harness.holds("R1 sent \(kind.rawValue) = \(messagesFromR1.count)"))
+      let messagesToR3InView1 = messagesFromR1.filter {
+        $0.view == View(1) && $0.to == .replica(ReplicaID(3))
+      }
+      #expect(try harness.holds("sent \(kind.rawValue) R1>R3 v1 = \(messagesToR3InView1.count)"))
+      let messagesInSequenceRange = messagesOfKind.filter {
+        $0.n.map { (2...5).contains($0.number) } ?? false
+      }
+      #expect(try harness.holds("sent \(kind.rawValue) n2..5 = \(messagesInSequenceRange.count)"))
     }
-    #expect(allSent.contains { $0.view == View(1) })
+    #expect(sentMessages.contains { $0.view == View(1) })
   }
 
   @Test func `the "disk" condition reflects what a replica has persisted`() throws {
@@ -122,7 +126,7 @@ import Testing
     #expect(try harness.holds("alice timer retry and not bob timer retry"))
     try harness.play("fire alice retry\nrun 60ms")
     for timer in harness.world.pendingTimers {
-      #expect(try harness.holds("\(timer.owner) timer \(timer.name.word)"))
+      #expect(try harness.holds("\(timer.owner) timer \(timer.name.keyword)"))
     }
     #expect(try harness.holds("R1 timer view-change and not R0 timer view-change"))
     #expect(throws: CommandError.self) { try harness.holds("R1 timer retry") }

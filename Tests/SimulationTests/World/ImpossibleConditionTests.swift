@@ -58,20 +58,20 @@ import Testing
     for seed in Seeds.part(0, of: 1, outOf: 60) {
       var walk = RandomWalk(seed: seed, mixed: seed % 2 == 0)
       walk.finish()
-      let rules = Rule.allCases.flatMap { rule -> [Condition] in
+      let ruleConditions = Rule.allCases.flatMap { rule -> [Condition] in
         walk.world.machines.map(Scope.replica).flatMap {
           [.acceptedRule(rule, $0), .refused(rule, $0), .notYet(rule, $0), .nothingNew(rule, $0)]
         }
       }
-      let messages = Message.Kind.allCases.map {
+      let messageConditions = Message.Kind.allCases.map {
         Condition.sent(LinkPattern(from: nil, to: nil, only: MessageFilter($0)), .atLeast, 1)
       }
-      for condition in rules + messages {
+      for condition in ruleConditions + messageConditions {
         let isRefused = (try? walk.world.validate(condition)) == nil
-        let holds = walk.world.holds(condition)
-        if isRefused && holds { fail("`\(condition.text)` is refused, but holds", seed) }
+        let conditionHolds = walk.world.holds(condition)
+        if isRefused && conditionHolds { fail("`\(condition.text)` is refused, but holds", seed) }
         (rejectedCount, trueCount) = (
-          rejectedCount + (isRefused ? 1 : 0), trueCount + (holds ? 1 : 0)
+          rejectedCount + (isRefused ? 1 : 0), trueCount + (conditionHolds ? 1 : 0)
         )
       }
     }
@@ -83,10 +83,10 @@ import Testing
   {
     let world = World(Configuration(settings: Settings(rulesOff: [.replyQuorum]), scheme: .ideal))
     var search = try AttackSearch(
-      for: .violated(.linearizable), from: world, limits: SearchLimits(plans: 3_000))
+      for: .violated(.linearizable), from: world, limits: SearchLimits(planLimit: 3_000))
     while !search.isOver { search.proceed() }
-    var attacked = world
-    for command in try #require(search.attack).commands { _ = try attacked.perform(command) }
-    #expect(attacked.holds(.violated(.linearizable)))
+    var attackedWorld = world
+    for command in try #require(search.attack).commands { _ = try attackedWorld.perform(command) }
+    #expect(attackedWorld.holds(.violated(.linearizable)))
   }
 }

@@ -28,24 +28,24 @@ import Testing
     var replay = World(configuration)
     var secondReplay = World(configuration)
     configuration.seed += 1
-    var withOtherSeed = World(configuration)
+    var replayWithOtherSeed = World(configuration)
     for command in walk.trial.commands {
       let events = try? replay.perform(command)
       #expect(events == (try? secondReplay.perform(command)))
-      _ = try? withOtherSeed.perform(command)
+      _ = try? replayWithOtherSeed.perform(command)
     }
     #expect(replay == walk.world && replay == secondReplay)
     #expect(replay.stateHash == walk.world.stateHash && replay.stateHash == secondReplay.stateHash)
     #expect(
-      withOtherSeed.inFlight != replay.inFlight
-        || withOtherSeed.pendingTimers != replay.pendingTimers)
+      replayWithOtherSeed.inFlight != replay.inFlight
+        || replayWithOtherSeed.pendingTimers != replay.pendingTimers)
   }
 
   @Test func `real and simulated signatures produce the same events`() throws {
-    var real = World(Configuration(seed: 7, scheme: .ed25519))
-    var ideal = World(Configuration(seed: 7, scheme: .ideal))
+    var realSignatureWorld = World(Configuration(seed: 7, scheme: .ed25519))
+    var idealSignatureWorld = World(Configuration(seed: 7, scheme: .ideal))
     for command in script.prefix(8) {
-      #expect(try real.perform(command) == ideal.perform(command))
+      #expect(try realSignatureWorld.perform(command) == idealSignatureWorld.perform(command))
     }
   }
 
@@ -59,9 +59,9 @@ import Testing
     var worlds = [history.world]
     for command in script.prefix(scheme == .ideal ? script.count : 6) {
       let events = try history.perform(command)
-      var steps = Dictionary(grouping: events, by: \.step)
+      var eventsByStep = Dictionary(grouping: events, by: \.step)
       while traceEvents.count <= history.step {
-        traceEvents.append(steps.removeValue(forKey: traceEvents.count) ?? [])
+        traceEvents.append(eventsByStep.removeValue(forKey: traceEvents.count) ?? [])
       }
     }
     var cursor = history
@@ -74,15 +74,15 @@ import Testing
 
     var randomSource = RandomSource(1)
     for _ in 0..<25 {
-      let target = randomSource.below(history.end + 1)
-      history.seek(target)
-      #expect(history.step == target)
-      #expect(history.world == worlds[target])
-      let otherStep = randomSource.below(history.end) + 1
+      let targetStep = randomSource.integerBelow(history.end + 1)
+      history.seek(targetStep)
+      #expect(history.step == targetStep)
+      #expect(history.world == worlds[targetStep])
+      let otherStep = randomSource.integerBelow(history.end) + 1
       #expect(history.traceEvents(of: otherStep) == traceEvents[otherStep])
       #expect(history.world(at: otherStep) == worlds[otherStep])
       if randomSource.chance(50), history.back() {
-        #expect(history.world == worlds[target - 1])
+        #expect(history.world == worlds[targetStep - 1])
       }
     }
   }
@@ -92,26 +92,26 @@ import Testing
     try history.perform(.request(alice, .append(key: "x", value: "a")))
     try history.perform(.run(.seconds(2)))
     let end = history.end
-    let old = history.world
+    let originalWorld = history.world
 
     history.seek(1)
     try history.perform(.crash(r0))
     try history.perform(.run(.seconds(6)))
     #expect(history.branch == 1 && history.branches.count == 2)
-    #expect(history.branches[1].parent == 0 && history.branches[1].fork == 1)
+    #expect(history.branches[1].parent == 0 && history.branches[1].forkStep == 1)
     #expect(history.world.holds(.view(View(1), .replica(r1))))
-    let new = history.world
+    let branchedWorld = history.world
     let newEnd = history.end
 
     history.go(to: 0)
-    #expect(history.step == end && history.world == old)
+    #expect(history.step == end && history.world == originalWorld)
     history.go(to: 1)
-    #expect(history.step == newEnd && history.world == new)
+    #expect(history.step == newEnd && history.world == branchedWorld)
     // Both branches have the same state at the fork.
     history.seek(1)
-    let before = history.world
+    let worldAtFork = history.world
     history.go(to: 0, step: 1)
-    #expect(history.world == before)
+    #expect(history.world == worldAtFork)
   }
 
   @Test func `repeating the recorded commands from a past step creates no branch`() throws {
@@ -128,7 +128,7 @@ import Testing
   @Test func `a refused command changes nothing`() throws {
     var history = History(Configuration(seed: 7, scheme: .ideal))
     try history.perform(.request(alice, .append(key: "x", value: "a")))
-    let before = history.world
+    let worldBefore = history.world
     for command: Command in [
       .restart(r0), .deliver(.number(99)), .crash(ReplicaID(9)), .release(.number(1)),
       .fire(.client(bob), .retry), .honest(r1), .partition([[.replica(r0)]]),
@@ -136,7 +136,7 @@ import Testing
     ] {
       #expect(throws: CommandError.self) { try history.perform(command) }
     }
-    #expect(history.step == before.step && history.end == before.step)
-    #expect(history.world == before)
+    #expect(history.step == worldBefore.step && history.end == worldBefore.step)
+    #expect(history.world == worldBefore)
   }
 }

@@ -36,36 +36,36 @@ import Testing
       // Keep two copies of each state to detect a stale cache. The first copy computes its key
       // after every delivery, which fills the cache. The second copy's key is always computed from
       // scratch.
-      let start = try busyWorld(seed)
-      var worlds = [(cached: start, uncached: start)]
+      let initialWorld = try busyWorld(seed)
+      var worlds = [(cached: initialWorld, uncached: initialWorld)]
       var keysByReference: [ReferenceSearchKey: SearchKey] = [:]
       var referencesByKey: [SearchKey: ReferenceSearchKey] = [:]
-      var next = 0
-      while next < worlds.count, next < 60 {
-        for id in worlds[next].cached.inFlight.map(\.id) {
-          var (cached, uncached) = worlds[next]
-          _ = try cached.perform(.deliver(.number(id)))
-          _ = try uncached.perform(.deliver(.number(id)))
-          let key = cached.searchKey()
-          var fresh = uncached
-          if fresh.searchKey() != key { fail("what was remembered no longer holds", seed) }
-          let reference = ReferenceSearchKey(cached)
+      var worldIndex = 0
+      while worldIndex < worlds.count, worldIndex < 60 {
+        for id in worlds[worldIndex].cached.inFlight.map(\.id) {
+          var (cachedWorld, uncachedWorld) = worlds[worldIndex]
+          _ = try cachedWorld.perform(.deliver(.number(id)))
+          _ = try uncachedWorld.perform(.deliver(.number(id)))
+          let key = cachedWorld.searchKey()
+          var freshWorld = uncachedWorld
+          if freshWorld.searchKey() != key { fail("what was remembered no longer holds", seed) }
+          let referenceKey = ReferenceSearchKey(cachedWorld)
           transitionCount += 1
-          if let previous = referencesByKey[key], previous != reference {
-            let difference = zip(previous.lines, reference.lines).first { $0 != $1 }
+          if let previousReferenceKey = referencesByKey[key], previousReferenceKey != referenceKey {
+            let difference = zip(previousReferenceKey.lines, referenceKey.lines).first { $0 != $1 }
             fail("two situations are one: \(difference.map { "\($0)" } ?? "")", seed)
           }
-          if let previous = keysByReference[reference], previous != key {
-            fail("one situation is two", seed)
+          if let previousKey = keysByReference[referenceKey], previousKey != key {
+            fail("equivalent states have different search keys", seed)
           }
           if referencesByKey[key] == nil {
-            worlds.append((cached, uncached))
+            worlds.append((cachedWorld, uncachedWorld))
           } else {
             revisitCount += 1
           }
-          (referencesByKey[key], keysByReference[reference]) = (reference, key)
+          (referencesByKey[key], keysByReference[referenceKey]) = (referenceKey, key)
         }
-        next += 1
+        worldIndex += 1
       }
     }
     // Many delivery orders must lead to the same key, because the key exists to recognise states
@@ -79,26 +79,29 @@ import Testing
 
   @Test func `different commands lead to states with different hashes`() throws {
     let world = try busyWorld(3)
-    let first = try #require(world.inFlight.first?.id)
+    let firstMessageID = try #require(world.inFlight.first?.id)
     let link = LinkPattern(from: .replica(r1), to: .replica(r2))
     let commands: [Command] = [
-      .deliver(.number(first)), .drop(.number(first)), .hold(.number(first)),
-      .duplicate(.number(first)), .alter(.number(first), .corrupt), .crash(r1), .crash(r2),
+      .deliver(.number(firstMessageID)), .drop(.number(firstMessageID)),
+      .hold(.number(firstMessageID)),
+      .duplicate(.number(firstMessageID)), .alter(.number(firstMessageID), .corrupt), .crash(r1),
+      .crash(r2),
       .corruptState(r1), .fire(.replica(r1), .viewChange), .cut(link), .silence(r1), .twin(r1, []),
       .misbehaveClient(alice, .mute), .timeout(r1, .seconds(1)), .rule(.join, isOn: false),
       .load(every: nil), .request(alice, .get(key: "y")),
     ]
-    var unchanged = world
-    var seen = [unchanged.searchKey(): "nothing"]
+    var unchangedWorld = world
+    var commandsByKey = [unchangedWorld.searchKey(): "nothing"]
     for command in commands {
-      var other = world
-      _ = try other.perform(command)
-      let earlier = seen.updateValue("\(command)", forKey: other.searchKey())
-      #expect(earlier == nil, "\(command) leads where \(earlier ?? "") does")
+      var changedWorld = world
+      _ = try changedWorld.perform(command)
+      let collidingCommand = commandsByKey.updateValue(
+        "\(command)", forKey: changedWorld.searchKey())
+      #expect(collidingCommand == nil, "\(command) leads where \(collidingCommand ?? "") does")
     }
     // Advancing the clock without any event does not change the key.
-    _ = try unchanged.perform(.run(.microseconds(1)))
-    #expect(seen[unchanged.searchKey()] == "nothing")
+    _ = try unchangedWorld.perform(.run(.microseconds(1)))
+    #expect(commandsByKey[unchangedWorld.searchKey()] == "nothing")
   }
 }
 

@@ -7,23 +7,23 @@ import Testing
 /// Tests the collections whose copies share storage, by comparing their behaviour with that of
 /// plain arrays.
 @Suite struct `Collections with shared storage` {
-  private static let runs = 40
+  private static let runCount = 40
 
   @Test func `a ChunkedList and its copies behave like independent arrays`() {
-    for seed in Seeds.part(0, of: 1, outOf: Self.runs) {
+    for seed in Seeds.part(0, of: 1, outOf: Self.runCount) {
       var random = SplitMix64(seed)
       var pairs = [(list: ChunkedList<Int>(), reference: [Int]())]
-      for number in 0..<4_000 {
+      for iteration in 0..<4_000 {
         let pairIndex = Int.random(in: 0..<pairs.count, using: &random)
         switch Int.random(in: 0..<100, using: &random) {
         case 0 where pairs.count < 6: pairs.append(pairs[pairIndex])
         case 1..<30 where !pairs[pairIndex].reference.isEmpty:
           let index = Int.random(in: 0..<pairs[pairIndex].reference.count, using: &random)
-          pairs[pairIndex].list[index] = number
-          pairs[pairIndex].reference[index] = number
+          pairs[pairIndex].list[index] = iteration
+          pairs[pairIndex].reference[index] = iteration
         default:
-          pairs[pairIndex].list.append(number)
-          pairs[pairIndex].reference.append(number)
+          pairs[pairIndex].list.append(iteration)
+          pairs[pairIndex].reference.append(iteration)
         }
       }
       for (list, reference) in pairs
@@ -33,14 +33,15 @@ import Testing
     }
   }
 
-  @Test func `a DigestList ignores duplicates and keeps insertion order, as does an earlier copy`() {
+  @Test func `a DigestList ignores duplicates and keeps insertion order, as does an earlier copy`()
+  {
     let digests = (0..<3_000).map { Digest(of: [UInt8($0 & 255), UInt8($0 >> 8)]) }
     for seed in Seeds.part(0, of: 1, outOf: 4) {
       var random = SplitMix64(seed)
       var (list, reference) = (DigestList(), [Digest]())
       var earlierCopy = (list, reference)
-      for number in 0..<4_000 {
-        if number == 1_000 { earlierCopy = (list, reference) }
+      for iteration in 0..<4_000 {
+        if iteration == 1_000 { earlierCopy = (list, reference) }
         let digest = digests[Int.random(in: 0..<digests.count, using: &random)]
         let isNew = !reference.contains(digest)
         if list.insert(digest) != isNew { fail("\(digest) is \(isNew ? "new" : "known")", seed) }
@@ -48,11 +49,11 @@ import Testing
       }
       for (list, reference) in [earlierCopy, (list, reference)] {
         if Array(list) != reference { fail("another order", seed) }
-        let isFound = digests.allSatisfy {
+        let allIndicesMatch = digests.allSatisfy {
           list.firstIndex(of: $0) == reference.firstIndex(of: $0)
-            && list.firstIndex(beginning: $0.first) == reference.firstIndex(of: $0)
+            && list.firstIndex(beginning: $0.firstWord) == reference.firstIndex(of: $0)
         }
-        if !isFound { fail("a digest stands elsewhere", seed) }
+        if !allIndicesMatch { fail("a digest stands elsewhere", seed) }
       }
     }
   }
@@ -61,39 +62,49 @@ import Testing
     let signers = [0, 1].map {
       Signer(owner: $0 == 0 ? .client(alice) : .replica(r0), seed: 1, scheme: .ideal)
     }
-    for seed in Seeds.part(0, of: 1, outOf: Self.runs) {
+    for seed in Seeds.part(0, of: 1, outOf: Self.runCount) {
       var random = SplitMix64(seed)
-      func below(_ bound: Int) -> Int { Int.random(in: 0..<bound, using: &random) }
+      func randomInteger(below bound: Int) -> Int { Int.random(in: 0..<bound, using: &random) }
       var (log, reference) = (ClientRequestLog(), ReferenceRequestLog())
       var requests: [Request] = []
-      for number in 0..<1_500 {
-        if requests.isEmpty || below(4) == 0 {
+      for iteration in 0..<1_500 {
+        if requests.isEmpty || randomInteger(below: 4) == 0 {
           // Timestamps mostly increase, but some are out of order or repeated, and some requests
           // are forged by R0.
-          let timestamp = [number, number, number, below(number + 1), .max - below(3)][below(5)]
+          let timestamp = [
+            iteration, iteration, iteration, randomInteger(below: iteration + 1),
+            .max - randomInteger(below: 3),
+          ][randomInteger(below: 5)]
           let request = Request(
-            .add(key: "x", amount: below(2)), timestamp: Timestamp(timestamp), client: alice,
-            by: signers[below(8) / 7])
+            .add(key: "x", amount: randomInteger(below: 2)), timestamp: Timestamp(timestamp),
+            client: alice,
+            by: signers[randomInteger(below: 8) / 7])
           requests.append(request)
-          if below(8) > 0 {
+          if randomInteger(below: 8) > 0 {
             log.recordRequest(request)
             reference.recordRequest(request)
           }
         } else {
-          let request = requests[max(0, requests.count - 1 - below(below(9) == 0 ? 1_000 : 5))]
-          let n = SequenceNumber(number / 8 + 1 + below(2))
-          let (result, bit) = (["a", "b"][below(12) / 11], UInt16(1) << UInt16(below(4)))
-          let found = log.recordExecution(request, n, below(2) / 2, result, bit)
-          if found != reference.recordExecution(request, n, 0, result, bit) {
-            fail("execution \(number) is found elsewhere", seed)
+          let request = requests[
+            max(
+              0, requests.count - 1 - randomInteger(below: randomInteger(below: 9) == 0 ? 1_000 : 5)
+            )]
+          let n = SequenceNumber(iteration / 8 + 1 + randomInteger(below: 2))
+          let (result, replicaBit) = (
+            ["a", "b"][randomInteger(below: 12) / 11], UInt16(1) << UInt16(randomInteger(below: 4))
+          )
+          let entryIndex = log.recordExecution(
+            request, n, randomInteger(below: 2) / 2, result, replicaBit)
+          if entryIndex != reference.recordExecution(request, n, 0, result, replicaBit) {
+            fail("execution \(iteration) is found elsewhere", seed)
           }
         }
-        if number % 200 == 199, seed % 2 == 0 {
-          log.forget(upTo: number / 8 - 10)
-          reference.forget(upTo: number / 8 - 10)
+        if iteration % 200 == 199, seed % 2 == 0 {
+          log.forget(upTo: iteration / 8 - 10)
+          reference.forget(upTo: iteration / 8 - 10)
         }
       }
-      if Array(log.entries) != reference.entries || log.hasAnomaly != reference.isIrregular {
+      if Array(log.entries) != reference.entries || log.hasAnomaly != reference.hasAnomaly {
         fail("the entries differ", seed)
       }
       for request in requests {
@@ -111,7 +122,7 @@ import Testing
 /// A naive `ClientRequestLog`: one array, searched from its end.
 private struct ReferenceRequestLog {
   var entries: [ClientRequestLog.Entry] = []
-  var isIrregular = false
+  var hasAnomaly = false
   var discardedUpTo = Timestamp(0)
 
   mutating func recordRequest(_ request: Request) {
@@ -122,35 +133,39 @@ private struct ReferenceRequestLog {
     _ request: Request, _ sequence: SequenceNumber, _ index: Int, _ result: String,
     _ replicaBit: UInt16
   ) -> Int? {
-    let matching = entries.indices.filter { entries[$0].request == request }
-    if let existing = matching.last(where: {
-      entries[$0].sequence == sequence && entries[$0].index == index && entries[$0].result == result
+    let matchingIndices = entries.indices.filter { entries[$0].request == request }
+    if let existingIndex = matchingIndices.last(where: {
+      entries[$0].sequence == sequence && entries[$0].indexInBatch == index
+        && entries[$0].result == result
     }) {
-      entries[existing].replicas |= replicaBit
-      return existing
+      entries[existingIndex].replicaMask |= replicaBit
+      return existingIndex
     }
     guard request.timestamp > discardedUpTo else { return nil }
-    var entryIndex = matching.first { entries[$0].sequence == .zero }
+    var entryIndex = matchingIndices.first { entries[$0].sequence == .zero }
     if entryIndex == nil {
-      let wasRequested = matching.contains { entries[$0].wasSentByClient }
+      let wasRequested = matchingIndices.contains { entries[$0].wasSentByClient }
       entries.append(ClientRequestLog.Entry(request: request, wasSentByClient: wasRequested))
-      isIrregular = true
+      hasAnomaly = true
       entryIndex = entries.count - 1
     }
     guard let entryIndex else { return nil }
     entries[entryIndex].sequence = sequence
-    entries[entryIndex].index = index
+    entries[entryIndex].indexInBatch = index
     entries[entryIndex].result = result
-    entries[entryIndex].replicas = replicaBit
+    entries[entryIndex].replicaMask = replicaBit
     return entryIndex
   }
 
   mutating func forget(upTo n: Int) {
-    guard let last = entries.lastIndex(where: { $0.sequence > .zero && $0.sequence.number <= n }),
-      last >= 32
+    guard
+      let lastDiscardedIndex = entries.lastIndex(where: {
+        $0.sequence > .zero && $0.sequence.number <= n
+      }),
+      lastDiscardedIndex >= 32
     else { return }
     discardedUpTo = max(
-      discardedUpTo, entries[...last].map(\.request.timestamp).max() ?? discardedUpTo)
-    entries.removeFirst(last + 1)
+      discardedUpTo, entries[...lastDiscardedIndex].map(\.request.timestamp).max() ?? discardedUpTo)
+    entries.removeFirst(lastDiscardedIndex + 1)
   }
 }

@@ -11,20 +11,23 @@ import Testing
 @Suite struct `Comparing states` {
   /// The successive states of each sample run: random PBFT runs with optional features, a VR run,
   /// and a run with rules disabled.
-  static let runs: [[World]] =
+  static let statesByRun: [[World]] =
     (1...40).map { (seed: UInt64) in
       var walk = RandomWalk(seed: seed, changingMembers: seed % 3 == 0, mixed: seed % 4 != 0)
       if seed % 4 != 0 { walk.injectTargetedFaults() } else { walk.injectFaults() }
       return states(walk.world.configuration, walk.trial.commands)
     }
-    + [states(Configuration(settings: Settings(of: .vr), scheme: .ideal), load), withRulesOff]
+    + [
+      states(Configuration(settings: Settings(of: .vr), scheme: .ideal), loadCommands),
+      statesWithRulesOff,
+    ]
 
-  static let load: [Command] =
+  static let loadCommands: [Command] =
     [.load(every: .milliseconds(20))] + Array(repeating: .run(.milliseconds(30)), count: 60)
 
-  static let withRulesOff = states(
+  static let statesWithRulesOff = states(
     Configuration(clientCount: 3, scheme: .ideal),
-    [.rule(.garbageCollection, isOn: false), .rule(.executeInOrder, isOn: false)] + load
+    [.rule(.garbageCollection, isOn: false), .rule(.executeInOrder, isOn: false)] + loadCommands
   )
 
   static func states(_ configuration: Configuration, _ commands: [Command]) -> [World] {
@@ -41,7 +44,7 @@ import Testing
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
       Field("reporting", \.reporting), Field("lastExecuted", \.lastExecuted),
       Field("state", \.state),
-      Field("waiting", \.waiting), Field("stable", \.stable),
+      Field("waitingRequests", \.waitingRequests), Field("stableProof", \.stableProof),
       Field("deferredStableProof", \.deferredStableProof),
       Field("ownCheckpoints", \.ownCheckpoints), Field("bufferedMessages", \.bufferedMessages),
       Field("lastExecutionView", \.lastExecutionView), Field("transfer", \.transfer),
@@ -52,7 +55,7 @@ import Testing
       Field("isBehind", \.isBehind), Field("hasRequestedCatchUp", \.hasRequestedCatchUp),
       Field("periodsWithoutProgress", \.periodsWithoutProgress),
       Field("lastTimerToken", \.lastTimerToken),
-      Field("keys", \.keys), Field("optimisationState", \.optimisationState),
+      Field("keyRefreshState", \.keyRefreshState), Field("optimisationState", \.optimisationState),
       Field("epochState", \.epochState),
     ]
     let epochFields: [Field<Replica>] = [
@@ -62,15 +65,16 @@ import Testing
       Field("checkpoints", \.epochState.checkpoints),
       Field("viewChanges", \.epochState.viewChanges), Field("newView", \.epochState.newView),
       Field("consecutiveTimeouts", \.epochState.consecutiveTimeouts),
-      Field("successorsWithState", \.epochState.successorsWithState),
+      Field("newMembersWithState", \.epochState.newMembersWithState),
       Field("sendersAboveWindow", \.epochState.sendersAboveWindow),
       Field("deferredProofs", \.epochState.deferredProofs),
-      Field("askedForProofs", \.epochState.askedForProofs), Field("macs", \.epochState.macs),
+      Field("replicasAskedForProofs", \.epochState.replicasAskedForProofs),
+      Field("macState", \.epochState.macState),
     ]
-    let samples = Self.runs.map { $0.flatMap(\.replicas) }
+    let samples = Self.statesByRun.map { $0.flatMap(\.replicas) }
     #expect(
-      fields.missing(from: samples[0][0]) == []
-        && epochFields.missing(from: samples[0][0].epochState) == [])
+      fields.unlistedProperties(of: samples[0][0]) == []
+        && epochFields.unlistedProperties(of: samples[0][0].epochState) == [])
     // The hash ignores three properties. `reporting` is constant during a run, and `epochEnd`
     // follows from `state`. `lastExecutionView` is hashed only for compatibility with release 0.1.
     #expect(
@@ -92,26 +96,27 @@ import Testing
       Field("logSize", \.logSize), Field("assignAhead", \.assignAhead),
       Field("batchSize", \.batchSize), Field("viewChangeTimeout", \.viewChangeTimeout),
       Field("clientTimeout", \.clientTimeout), Field("idleInterval", \.idleInterval),
-      Field("spare", \.spare), Field("outstanding", \.outstanding),
+      Field("spare", \.spare), Field("maxOutstanding", \.maxOutstanding),
       Field("keepsOrder", \.keepsOrder), Field("clockBound", \.clockBound),
       Field("optimisations", \.optimisations), Field("keyRefresh", \.keyRefresh),
       Field("compatibility", \.compatibility),
     ]
-    var firstRelease = Settings()
-    firstRelease.compatibility = .first
+    var firstReleaseSettings = Settings()
+    firstReleaseSettings.compatibility = .first
     #expect(
-      fields.ignoredFields(in: [Self.runs.map { $0[0].settings } + [firstRelease]], by: hash) == [])
+      fields.ignoredFields(
+        in: [Self.statesByRun.map { $0[0].settings } + [firstReleaseSettings]], by: hash) == [])
     // `cluster`, `rulesOff` and `primaries` are checked separately below, because setting any of
     // them also updates the derived vote thresholds and membership.
     #expect(
-      fields.missing(from: firstRelease) == [
-        "cluster", "rulesOff", "primaries", "needs", "members",
+      fields.unlistedProperties(of: firstReleaseSettings) == [
+        "cluster", "rulesOff", "primaries", "voteThresholds", "members",
       ])
-    let others = [
+    let settingsVariants = [
       Settings(), Settings(cluster: Cluster(replicaCount: 7) ?? .four), Settings(rulesOff: [.join]),
       Settings(primaries: .permuted(seed: 1)),
     ]
-    #expect(Set(others.map(hash)).count == others.count)
+    #expect(Set(settingsVariants.map(hash)).count == settingsVariants.count)
   }
 
   @Test func `a slot's hash depends on every property except its derived vote counts`() {
@@ -121,31 +126,32 @@ import Testing
       Field("certificate", \.certificate), Field("handledPhase", \.handledPhase),
       Field("isExecutedEarly", \.isExecutedEarly), Field("batchIndex", \.batchIndex),
     ]
-    let samples = Self.runs.map { $0.flatMap(\.replicas).flatMap(\.log.slots) }
+    let samples = Self.statesByRun.map { $0.flatMap(\.replicas).flatMap(\.log.slots) }
     // The two vote counts are not in the list, because they are derived from the votes.
-    #expect(fields.missing(from: Slot(for: .zero)) == ["prepareTally", "commitTally"])
+    #expect(fields.unlistedProperties(of: Slot(for: .zero)) == ["prepareTally", "commitTally"])
     #expect(fields.ignoredFields(in: samples, by: hash) == [])
   }
 
   @Test func `a client's hashes cover every stored property, apart from known exceptions`() {
     let fields: [Field<Client>] = [
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
-      Field("outstanding", \.outstanding), Field("replies", \.replies),
-      Field("pipelined", \.pipelined),
+      Field("maxOutstanding", \.outstandingRequest), Field("replies", \.replies),
+      Field("pipelinedRequests", \.pipelinedRequests),
       Field("queue", \.queue), Field("lastTimestamp", \.lastTimestamp),
-      Field("accepted", \.accepted), Field("view", \.view), Field("retries", \.retries),
-      Field("retryTimerToken", \.retryTimerToken), Field("epochs", \.epochs),
+      Field("lastAcceptedReply", \.lastAcceptedReply), Field("view", \.view),
+      Field("retryCount", \.retryCount),
+      Field("retryTimerToken", \.retryTimerToken), Field("memberships", \.memberships),
       Field("requestedEpoch", \.requestedEpoch),
       Field("isReading", \.isReading),
     ]
-    let samples = Self.runs.map { $0.flatMap(\.clients) }
-    #expect(fields.missing(from: samples[0][0]) == [])
+    let samples = Self.statesByRun.map { $0.flatMap(\.clients) }
+    #expect(fields.unlistedProperties(of: samples[0][0]) == [])
     // Both hashes ignore `signer`, which is derived from the client's ID. The second hash also
     // ignores `settings`, which the replicas' hashes already cover.
     #expect(fields.ignoredFields(in: samples, by: hash) == ["signer"])
     #expect(
       fields.ignoredFields(in: samples, by: \.situation) == [
-        "signer", "settings", "accepted", "retryTimerToken",
+        "signer", "settings", "lastAcceptedReply", "retryTimerToken",
       ])
   }
 
@@ -154,26 +160,30 @@ import Testing
       Field("now", \.now), Field("step", \.step), Field("replicas", \.replicas),
       Field("nodes", \.nodes), Field("clients", \.clients), Field("eventQueue", \.eventQueue),
       Field("links", \.links), Field("randomStreams", \.randomStreams),
-      Field("lastMessageID", \.lastMessageID), Field("crashed", \.crashed), Field("disks", \.disks),
+      Field("lastMessageID", \.lastMessageID), Field("crashedFlags", \.crashedFlags),
+      Field("disks", \.disks),
       Field("activeFaults", \.activeFaults), Field("byzantineMask", \.byzantineMask),
       Field("clientFaults", \.clientFaults), Field("load", \.load),
       Field("sharedRunRecord", \.sharedRunRecord), Field("twins", \.twins),
       Field("hasTwins", \.hasTwins), Field("recentDeliveries", \.recentDeliveries),
     ]
-    #expect(fields.ignoredFields(in: Self.runs) { $0 } == [])
-    #expect(fields.ignoredFields(in: Self.runs, by: \.stateHash) == ["step", "hasTwins"])
-    let outsideOfKey = fields.ignoredFields(in: Self.runs) { world in
+    #expect(fields.ignoredFields(in: Self.statesByRun) { $0 } == [])
+    #expect(fields.ignoredFields(in: Self.statesByRun, by: \.stateHash) == ["step", "hasTwins"])
+    let fieldsIgnoredBySearchKey = fields.ignoredFields(in: Self.statesByRun) { world in
       var world = world
       return world.searchKey()
     }
-    #expect(outsideOfKey == ["now", "step", "randomStreams", "lastMessageID", "recentDeliveries"])
+    #expect(
+      fieldsIgnoredBySearchKey == [
+        "now", "step", "randomStreams", "lastMessageID", "recentDeliveries",
+      ])
   }
 
   @Test func `different messages, and different sets of active faults, have different hashes`() {
-    let worlds = Self.runs.flatMap(\.self)
+    let worlds = Self.statesByRun.flatMap(\.self)
     let messages = Set(worlds.flatMap(\.inFlight).map(\.message))
     #expect(messages.count > 1_000 && Set(messages.map(hash)).count == messages.count)
-    for run in Self.runs {
+    for run in Self.statesByRun {
       for (previous, next) in zip(run, run.dropFirst())
       where previous.activeFaults != next.activeFaults {
         #expect(hash(previous.activeFaults) != hash(next.activeFaults))
@@ -192,24 +202,25 @@ private struct Field<Root> {
   /// Copies this property from the first argument to the second, and returns the result.
   ///
   /// Returns nil if both already have the same value.
-  let copy: (_ from: Root, _ into: Root) -> Root?
+  let copyValue: (_ from: Root, _ into: Root) -> Root?
 
   init<Value: Equatable>(_ name: String, _ path: KeyPath<Root, Value>) {
     self.name = name
-    copy = { source, target in
+    copyValue = { source, target in
       guard source[keyPath: path] != target[keyPath: path] else { return nil }
-      var changed = target
-      withUnsafeMutablePointer(to: &changed) {
+      var modifiedTarget = target
+      withUnsafeMutablePointer(to: &modifiedTarget) {
         UnsafeMutablePointer(mutating: $0.pointer(to: path))?.pointee = source[keyPath: path]
       }
-      return changed
+      return modifiedTarget
     }
   }
 }
 
 extension Array {
   /// Returns the names of the stored properties of `value` that this list omits.
-  fileprivate func missing<Root>(from value: Any) -> Set<String> where Element == Field<Root> {
+  fileprivate func unlistedProperties<Root>(of value: Any) -> Set<String>
+  where Element == Field<Root> {
     Set(Mirror(reflecting: value).children.compactMap(\.label)).subtracting(map(\.name))
   }
 
@@ -218,13 +229,15 @@ extension Array {
   fileprivate func ignoredFields<Root>(in runs: [[Root]], by key: (Root) -> some Equatable) -> Set<
     String
   > where Element == Field<Root> {
-    let ignored = filter { field in
+    let ineffectiveFields = filter { field in
       !runs.contains { run in
         zip(run, run.dropFirst()).contains { previous, next in
-          [previous, run[0]].contains { field.copy($0, next).map { key($0) != key(next) } ?? false }
+          [previous, run[0]].contains {
+            field.copyValue($0, next).map { key($0) != key(next) } ?? false
+          }
         }
       }
     }
-    return Set(ignored.map(\.name))
+    return Set(ineffectiveFields.map(\.name))
   }
 }

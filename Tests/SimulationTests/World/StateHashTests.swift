@@ -51,17 +51,17 @@ import Testing
         var command = command
         if case .run(let duration) = command {
           // Run one event at a time, so that the state after every step is recorded.
-          let end = history.world.now + duration
-          while let due = history.world.next?.due, due <= end {
+          let endTime = history.world.now + duration
+          while let due = history.world.nextEvent?.due, due <= endTime {
             guard (try? history.perform(.step)) != nil else { break }
             worlds.append(history.world)
           }
-          let remaining = end.microseconds - history.world.now.microseconds
-          command = .run(Duration(microseconds: remaining))
+          let remainingMicroseconds = endTime.microseconds - history.world.now.microseconds
+          command = .run(Duration(microseconds: remainingMicroseconds))
         }
-        let before = history.step
+        let stepBefore = history.step
         _ = try? history.perform(command)
-        if history.step > before { worlds.append(history.world) }
+        if history.step > stepBefore { worlds.append(history.world) }
       }
     }
     performAndRecord(walk.trial.commands)
@@ -82,15 +82,17 @@ import Testing
       let hashes = worlds.map(\.stateHash)
       var randomSource = RandomSource(seed)
       for _ in 0..<25 {
-        let target = randomSource.below(history.end + 1)
-        history.seek(target)
-        if history.world != worlds[target] { fail("step \(target) differs once sought", seed) }
-        if history.world.stateHash != hashes[target] {
-          fail("step \(target): \(history.world.stateHash), was \(hashes[target])", seed)
+        let targetStep = randomSource.integerBelow(history.end + 1)
+        history.seek(targetStep)
+        if history.world != worlds[targetStep] {
+          fail("step \(targetStep) differs once sought", seed)
         }
-        let otherStep = randomSource.below(history.end + 1)
-        let revisited = history.world(at: otherStep)
-        if revisited != worlds[otherStep] || revisited.stateHash != hashes[otherStep] {
+        if history.world.stateHash != hashes[targetStep] {
+          fail("step \(targetStep): \(history.world.stateHash), was \(hashes[targetStep])", seed)
+        }
+        let otherStep = randomSource.integerBelow(history.end + 1)
+        let revisitedWorld = history.world(at: otherStep)
+        if revisitedWorld != worlds[otherStep] || revisitedWorld.stateHash != hashes[otherStep] {
           fail("step \(otherStep) differs when only looked at", seed)
         }
       }
@@ -99,44 +101,50 @@ import Testing
 
   @Test(arguments: 0..<4)
   func `two steps have the same hash only if their visible state is equal`(part: Int) throws {
-    var (stepCount, repetitions) = (0, 0)
+    var (stepCount, repeatedHashCount) = (0, 0)
     for seed in Seeds.part(part, of: 4, outOf: 24) {
       let worlds = try randomHistory(seed, rounds: 90).worlds
       stepCount += worlds.count
-      var seen: [StateHash: Int] = [:]
+      var firstStepByHash: [StateHash: Int] = [:]
       for (step, world) in worlds.enumerated() {
-        if let earlier = seen[world.stateHash] {
-          repetitions += 1
-          if VisibleState(world) != VisibleState(worlds[earlier]) {
-            fail("steps \(earlier) and \(step) both have \(world.stateHash)", seed)
+        if let earlierStep = firstStepByHash[world.stateHash] {
+          repeatedHashCount += 1
+          if VisibleState(world) != VisibleState(worlds[earlierStep]) {
+            fail("steps \(earlierStep) and \(step) both have \(world.stateHash)", seed)
           }
-          if world == worlds[earlier] { fail("steps \(earlier) and \(step) are equal", seed) }
+          if world == worlds[earlierStep] {
+            fail("steps \(earlierStep) and \(step) are equal", seed)
+          }
         } else {
-          seen[world.stateHash] = step
+          firstStepByHash[world.stateHash] = step
         }
         if step > 0, world == worlds[step - 1] { fail("step \(step) changed nothing", seed) }
       }
     }
     // Most steps change the state, so this check would catch a constant hash.
     if Seeds.fromEnvironment == nil {
-      #expect(stepCount > 1_000 && repetitions * 10 < stepCount, "\(repetitions) of \(stepCount)")
+      #expect(
+        stepCount > 1_000 && repeatedHashCount * 10 < stepCount,
+        "\(repeatedHashCount) of \(stepCount)")
     }
   }
 
   @Test func `the state hash does not depend on how the state was reached`() throws {
-    let start = try busyWorld()
+    let initialWorld = try busyWorld()
     let link = LinkPattern(from: .replica(r1), to: .replica(r2))
-    var (crashFirst, cutFirst) = (start, start)
-    for command: Command in [.crash(r3), .cut(link)] { _ = try crashFirst.perform(command) }
-    for command: Command in [.cut(link), .crash(r3)] { _ = try cutFirst.perform(command) }
-    #expect(crashFirst == cutFirst && crashFirst.stateHash == cutFirst.stateHash)
+    var (crashThenCutWorld, cutThenCrashWorld) = (initialWorld, initialWorld)
+    for command: Command in [.crash(r3), .cut(link)] { _ = try crashThenCutWorld.perform(command) }
+    for command: Command in [.cut(link), .crash(r3)] { _ = try cutThenCrashWorld.perform(command) }
+    #expect(
+      crashThenCutWorld == cutThenCrashWorld
+        && crashThenCutWorld.stateHash == cutThenCrashWorld.stateHash)
 
     // Adding and healing a fault takes two steps but restores the same hash.
-    var healed = start
+    var healedWorld = initialWorld
     let fault = Command.delay(link, by: .milliseconds(10))
-    for command in [fault, .heal(link)] { _ = try healed.perform(command) }
-    #expect(healed.stateHash == start.stateHash)
-    #expect(healed != start && healed.step == start.step + 2)
+    for command in [fault, .heal(link)] { _ = try healedWorld.perform(command) }
+    #expect(healedWorld.stateHash == initialWorld.stateHash)
+    #expect(healedWorld != initialWorld && healedWorld.step == initialWorld.step + 2)
   }
 
   @Test func `real and simulated signatures give equal states and hashes`() throws {
@@ -146,13 +154,15 @@ import Testing
       #expect(worlds[0] == worlds[1] && worlds[0].stateHash == worlds[1].stateHash)
     }
     // With both real and simulated signatures, the hash depends on whether a signature is valid.
-    var corrupted = worlds
-    let first = try #require(worlds[0].inFlight.first { $0.message.isFromClaimedSender }?.id)
+    var corruptedWorlds = worlds
+    let messageID = try #require(worlds[0].inFlight.first { $0.message.isFromClaimedSender }?.id)
     for index in worlds.indices {
-      _ = try corrupted[index].perform(.alter(.number(first), .corrupt))
-      #expect(corrupted[index].stateHash != worlds[index].stateHash)
+      _ = try corruptedWorlds[index].perform(.alter(.number(messageID), .corrupt))
+      #expect(corruptedWorlds[index].stateHash != worlds[index].stateHash)
     }
-    #expect(corrupted[0] == corrupted[1] && corrupted[0].stateHash == corrupted[1].stateHash)
+    #expect(
+      corruptedWorlds[0] == corruptedWorlds[1]
+        && corruptedWorlds[0].stateHash == corruptedWorlds[1].stateHash)
   }
 
   // MARK: Stability across processes
@@ -173,16 +183,16 @@ import Testing
   /// The combined hash of the states that `script` passes through.
   ///
   /// Update this value after a deliberate change to the protocol or to what the state hash covers.
-  private let expected = "~84f9f2b6058300cd"
+  private let expectedHash = "~84f9f2b6058300cd"
 
   @Test func `a fixed script gives the recorded hash in every process`() throws {
     var world = World(Configuration(seed: 7, scheme: .ideal))
-    var hashes = Fingerprint()
+    var combinedHash = Fingerprint()
     for command in script {
       _ = try world.perform(command)
-      hashes.combine(world.stateHash.bits)
+      combinedHash.combine(world.stateHash.bits)
     }
-    #expect(StateHash(bits: hashes.bits).description == expected, "\(world)")
+    #expect(StateHash(bits: combinedHash.bits).description == expectedHash, "\(world)")
   }
 
   // MARK: Changes that affect the hash
@@ -197,18 +207,18 @@ import Testing
 
   @Test func `different commands lead to different state hashes`() throws {
     var world = try busyWorld()
-    let copies = world.inFlight
-    let heldID = try #require(copies.last?.id)
+    let inFlightMessages = world.inFlight
+    let heldID = try #require(inFlightMessages.last?.id)
     let link = LinkPattern(from: .replica(r1), to: .replica(r2))
     for command: Command in [
       .hold(.number(heldID)), .cut(link), .misbehave(r0, FaultSpecification(.byHand)), .crash(r3),
       .misbehave(r0, FaultSpecification(.slow, .time(.milliseconds(40)))),
     ] { _ = try world.perform(command) }
-    let fromR0 = try #require(
-      copies.first { copy in
-        copy.from == .replica(r0) && copy.id != heldID && copy.message.kind != .reply
+    let envelopeFromR0 = try #require(
+      inFlightMessages.first { envelope in
+        envelope.from == .replica(r0) && envelope.id != heldID && envelope.message.kind != .reply
       })
-    let message = MessageReference.number(fromR0.id)
+    let message = MessageReference.number(envelopeFromR0.id)
     let group: [Principal] = [.replica(r0), .replica(r1)]
     let commands: [Command] = [
       .step, .run(.milliseconds(1)), .run(.milliseconds(2)), .deliver(message), .drop(message),
@@ -249,15 +259,16 @@ import Testing
       .forge(Forgery(from: r0, to: .replica(r2), content: .status(v0))),
       .forge(Forgery(from: r0, to: .replica(r1), claim: r2, content: .status(v0))),
     ]
-    var seen = [world.stateHash: "nothing"]
+    var commandsByHash = [world.stateHash: "nothing"]
     for command in commands {
-      var other = world
-      _ = try other.perform(command)
-      let earlier = seen.updateValue("\(command)", forKey: other.stateHash)
-      #expect(earlier == nil, "\(command)")
-      #expect(other != world, "\(command)")
+      var changedWorld = world
+      _ = try changedWorld.perform(command)
+      let collidingCommand = commandsByHash.updateValue(
+        "\(command)", forKey: changedWorld.stateHash)
+      #expect(collidingCommand == nil, "\(command)")
+      #expect(changedWorld != world, "\(command)")
     }
-    #expect(seen.count == commands.count + 1)
+    #expect(commandsByHash.count == commands.count + 1)
   }
 
   @Test func `different configurations give different initial state hashes`() {

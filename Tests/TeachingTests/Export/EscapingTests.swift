@@ -15,11 +15,11 @@ import Testing
 @Suite struct `Escaping for output formats` {
   /// Markup characters, ordinary text, and Unicode scalars that merge with a neighbour into one
   /// `Character`, such as joiners and combining marks.
-  private static let printable = Array(
+  private static let printableScalars = Array(
     "&<>\"'\\#~={}:%[]*_`|$-+1.) an\t\n\u{200d}\u{301}\u{fe0f}\u{20e3}\u{600}é你😀".unicodeScalars)
 
   /// Control scalars that some format forbids, with the visible text that replaces each.
-  private static let controls: [Unicode.Scalar: String] = [
+  private static let controlReplacements: [Unicode.Scalar: String] = [
     "\0": #"\u{0000}"#, "\r": #"\u{000D}"#, "\u{1b}": #"\u{001B}"#, "\u{85}": #"\u{0085}"#,
     "\u{2028}": #"\u{2028}"#, "\u{202e}": #"\u{202E}"#,
   ]
@@ -28,13 +28,17 @@ import Testing
   ///
   /// The closure receives each string twice: unchanged, and with its control scalars replaced by
   /// visible escapes.
-  private func check(_ property: (_ text: String, _ spelt: String) throws -> Bool) rethrows {
-    let alphabet = Self.printable + Self.controls.keys.sorted()
+  private func checkRandomStrings(_ property: (_ text: String, _ spelt: String) throws -> Bool)
+    rethrows
+  {
+    let alphabet = Self.printableScalars + Self.controlReplacements.keys.sorted()
     for seed in Seeds.part(0, of: 1, outOf: 300) {
       var randomSource = RandomSource(seed)
-      let scalars = (0..<randomSource.below(16)).map { _ in randomSource.element(of: alphabet) }
+      let scalars = (0..<randomSource.integerBelow(16)).map { _ in
+        randomSource.element(of: alphabet)
+      }
       let text = scalars.map(String.init).joined()
-      if try !property(text, scalars.map { Self.controls[$0] ?? String($0) }.joined()) {
+      if try !property(text, scalars.map { Self.controlReplacements[$0] ?? String($0) }.joined()) {
         fail("\(text.debugDescription) does not survive", seed)
       }
     }
@@ -46,10 +50,10 @@ import Testing
   private func unescaped(_ text: String, special: String, backslashN: Unicode.Scalar = "n")
     -> [UInt8]?
   {
-    var (rest, result) = (text.unicodeScalars[...], "")
-    while let scalar = rest.popFirst() {
+    var (remainingScalars, result) = (text.unicodeScalars[...], "")
+    while let scalar = remainingScalars.popFirst() {
       if scalar == "\\" {
-        guard let next = rest.popFirst() else { return nil }
+        guard let next = remainingScalars.popFirst() else { return nil }
         result.unicodeScalars.append(next == "n" ? backslashN : next)
       } else if special.unicodeScalars.contains(scalar) {
         return nil
@@ -65,7 +69,7 @@ import Testing
   }
 
   @Test func `escaped text round-trips through XML elements and attributes`() throws {
-    try check { text, withVisibleControls in
+    try checkRandomStrings { text, withVisibleControls in
       let escaped = "x\(text)\u{ffff}".escapedForXML
       let root = try XMLDocument(data: Data("<a b=\"\(escaped)\">\(escaped)</a>".utf8))
         .rootElement()
@@ -78,31 +82,31 @@ import Testing
   @Test func `escaped text round-trips through both JSONDecoder and the built-in JSON parser`()
     throws
   {
-    try check { text, _ in
+    try checkRandomStrings { text, _ in
       let json = JSON.array([.string(text)]).text
       return try JSONDecoder().decode([String].self, from: Data(json.utf8))[0].utf8
         .elementsEqual(text.utf8)
         && JSON(parsing: Array(json.utf8)) == .array([.string(text)])
-        && !json.unicodeScalars.contains { Self.controls[$0] != nil }
+        && !json.unicodeScalars.contains { Self.controlReplacements[$0] != nil }
     }
   }
 
   @Test func `text escaped for TAP test reports has no unescaped # and no line break`() {
-    check { text, withVisibleControls in
+    checkRandomStrings { text, withVisibleControls in
       unescaped(text.escapedForTAP, special: "#\n")
         == Array(replace("\n", with: #"\n"#, in: withVisibleControls).utf8)
     }
   }
 
   @Test func `text escaped for Moodle's GIFT format contains no unescaped syntax`() {
-    check { text, withVisibleControls in
+    checkRandomStrings { text, withVisibleControls in
       unescaped(text.escapedForGIFT, special: "~=#{}:\n", backslashN: "\n")
         == Array("[plain]\(withVisibleControls)".utf8)
     }
   }
 
   @Test func `text escaped for Markdown contains no inline markup`() {
-    check { text, withVisibleControls in
+    checkRandomStrings { text, withVisibleControls in
       let escaped = replace("<br>", with: "\n", in: "x\(text)".escapedForMarkdown)
       return unescaped(escaped, special: "`*_[]<>#|&~$") == Array("x\(withVisibleControls)".utf8)
     }

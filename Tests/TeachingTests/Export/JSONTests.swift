@@ -49,8 +49,8 @@ import Testing
   }
 
   @Test func `the JSON parser limits nesting to 64 levels`() throws {
-    let deepest = String(repeating: "[", count: 64) + String(repeating: "]", count: 64)
-    #expect(try read(deepest).text == deepest)
+    let maxDepthJSON = String(repeating: "[", count: 64) + String(repeating: "]", count: 64)
+    #expect(try read(maxDepthJSON).text == maxDepthJSON)
     for opening in ["[", #"{"a":"#] {
       let error = #expect(throws: JSONError.self) {
         try read(String(repeating: opening, count: 100_000))
@@ -75,21 +75,23 @@ import Testing
   }
 
   @Test func `randomly damaged JSON is either rejected or survives a round trip`() throws {
-    let line = Array(#"{"step":12,"a":[-1.50e+3,true,null,{"b":"\u00e9\ud83d\ude00\n你"}]}"#.utf8)
-    var accepted = 0
+    let validJSON = Array(
+      #"{"step":12,"a":[-1.50e+3,true,null,{"b":"\u00e9\ud83d\ude00\n你"}]}"#.utf8)
+    var parsedCount = 0
     for seed in Seeds.part(0, of: 1, outOf: 1_000) {
-      var (randomSource, bytes) = (RandomSource(seed), line)
-      for _ in 0...randomSource.below(3) {
-        let index = randomSource.below(bytes.count)
+      var (randomSource, bytes) = (RandomSource(seed), validJSON)
+      for _ in 0...randomSource.integerBelow(3) {
+        let index = randomSource.integerBelow(bytes.count)
         let byte =
-          randomSource.chance(80) ? randomSource.element(of: line) : UInt8(randomSource.below(256))
+          randomSource.chance(80)
+          ? randomSource.element(of: validJSON) : UInt8(randomSource.integerBelow(256))
         bytes.replaceSubrange(
-          index..<index + randomSource.below(2), with: randomSource.chance(70) ? [byte] : [])
+          index..<index + randomSource.integerBelow(2), with: randomSource.chance(70) ? [byte] : [])
       }
       guard let value = try? JSON(parsing: bytes) else { continue }
-      accepted += 1
+      parsedCount += 1
       if try read(value.text) != value { fail("\(value.text) changes when it is read", seed) }
     }
-    #expect(Seeds.fromEnvironment != nil || (50..<900).contains(accepted))
+    #expect(Seeds.fromEnvironment != nil || (50..<900).contains(parsedCount))
   }
 }

@@ -6,7 +6,7 @@ import Testing
 extension Exercise {
   /// The text of a small exercise, based on exercise 02, in which the `heal` command ends a network
   /// partition.
-  static let partition = """
+  static let partitionExerciseText = """
     title "Two and two"
     world n=4 seed=1
     partition R0 R1 | R2 R3 alice
@@ -43,19 +43,22 @@ extension Exercise {
       ("limit 0 faults", "crash primary", "`crash R0`: 1 replica is faulty"),
     ] as [(String, String, String?)])
   func `a command prefix, suffix or alias cannot bypass an exercise's restrictions`(
-    rule: String, line: String, problem: String?
+    restriction: String, line: String, expectedProblem: String?
   ) throws {
-    let grade = try Exercise(Self.preamble + rule).grade(line)
-    #expect(grade.commands == (problem == nil ? 1 : 0))
-    #expect(problem.map { grade.problem?.text.contains($0) == true } ?? (grade.problem == nil))
+    let grade = try Exercise(Self.preamble + restriction).grade(line)
+    #expect(grade.commandCount == (expectedProblem == nil ? 1 : 0))
+    #expect(
+      expectedProblem.map { grade.problem?.text.contains($0) == true } ?? (grade.problem == nil))
   }
 
-  @Test func `a crashed standby replica counts towards the fault limit once it joins the cluster`() throws {
+  @Test func `a crashed standby replica counts towards the fault limit once it joins the cluster`()
+    throws
+  {
     let exercise = try Exercise(
       "world n=4 spare=1\ntask \"t\"\ngoal time 5s and R0 view 1.0\nlimit 0 faults")
-    let join = "request admin members 0: +R4\nrun 6s"
-    #expect(exercise.grade(join).points == 1)
-    let grade = exercise.grade("crash R4\n" + join)
+    let joinCommands = "request admin members 0: +R4\nrun 6s"
+    #expect(exercise.grade(joinCommands).points == 1)
+    let grade = exercise.grade("crash R4\n" + joinCommands)
     #expect(grade.points == 0 && grade.problem?.text.contains("but the limit is 0") == true)
   }
 
@@ -102,33 +105,35 @@ extension Exercise {
     ("goal time 30s\nkeep not violated", [3]), ("goal time 20s and not time 21s", [3]),
     ("goal time 30s\nlimit 10s", []), ("keep not violated", [3]),
   ])
-  func `an exercise lists the goals that are reached by merely waiting`(goals: String, lines: [Int])
+  func `an exercise lists the goals that are reached by merely waiting`(
+    goals: String, expectedLineNumbers: [Int]
+  )
     throws
   {
     let exercise = try Exercise("request alice append x a\ntask \"t\"\n" + goals)
-    #expect(exercise.goalsReachedByWaiting.map(\.line) == lines)
+    #expect(exercise.goalsReachedByWaiting.map(\.line) == expectedLineNumbers)
   }
 }
 
 @Suite struct `The text of a submission` {
-  private static let files: [[UInt8]] = [
+  private static let submissionFiles: [[UInt8]] = [
     [0xFF, 0xFE, 0x68, 0, 0x65, 0, 0x61, 0, 0x6C, 0, 0x0D, 0, 0x0A, 0],
     "# Jürgen\r\nheal\r\n".unicodeScalars.map { UInt8($0.value) },
     Array("heal\u{A0}\n".utf8), Array("```\nheal\n```\n".utf8), Array(": heal\n".utf8),
     Array("# old Mac\rheal all\r".utf8),
   ]
 
-  @Test(arguments: files)
+  @Test(arguments: submissionFiles)
   func `a submission is read regardless of encoding, line endings or chat markup`(bytes: [UInt8])
     throws
   {
-    let exercise = try Exercise(Exercise.partition)
+    let exercise = try Exercise(Exercise.partitionExerciseText)
     let grade = exercise.grade(Submission("x", bytes: bytes, in: exercise.history.world))
     #expect(grade.points == 5 && grade.problem == nil, "\(grade)")
   }
 
   @Test func `a deeply nested submission cannot overflow a grading thread's stack`() throws {
-    let exercise = try Exercise(Exercise.partition)
+    let exercise = try Exercise(Exercise.partitionExerciseText)
     let texts = [
       String(repeating: "in pbft ", count: 6_000) + "heal",
       "run until " + String(repeating: "not ", count: 20_000) + "idle",
@@ -146,14 +151,14 @@ extension Exercise {
     ("a\r\n=1", "a\\u{000D}\\n=1"), ("anna-lena", "anna-lena"),
   ])
   func `a student name cannot become a spreadsheet formula in the CSV report`(
-    name: String, field: String
+    name: String, expectedField: String
   ) throws {
     let exercise = try Exercise("task \"t\"\ngoal 2 \"=down\" R1 crashed")
     var grade = exercise.grade("crash R1")
     grade.student = name
     #expect(
-      GradeReport(exercise: "e", grades: [grade]).text(.csv)
-        == "student,points,max_points,commands,file,problem,goal 1: =down\r\n\(field),2,2,1,x,,2\r\n"
+      GradeReport(exerciseTitle: "e", grades: [grade]).text(.csv)
+        == "student,points,max_points,commands,file,problem,goal 1: =down\r\n\(expectedField),2,2,1,x,,2\r\n"
     )
   }
 }

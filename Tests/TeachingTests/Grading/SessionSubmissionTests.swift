@@ -7,11 +7,13 @@ import Testing
 @Suite struct `A saved session as a submission` {
   /// Returns the session file that `save` writes after `typedLines` have been entered in an
   /// exercise.
-  private func session(_ typedLines: [String], of scenarioText: String = Exercise.partition) throws
+  private func sessionText(
+    _ typedLines: [String], of scenarioText: String = Exercise.partitionExerciseText
+  ) throws
     -> String
   {
     var history = try Exercise(scenarioText).history
-    let start = ReachedStop(1, history.moment)
+    let taskStart = ReachedStop(1, history.moment)
     for line in typedLines {
       switch try Scenario.Statement(parsing: line, in: Vocabulary(history.world.configuration)) {
       case .command(let command): try history.perform(command)
@@ -20,7 +22,7 @@ import Testing
       }
     }
     return SessionWriter.file(
-      try Scenario(parsing: scenarioText), history, reached: [start], program: "0.1")
+      try Scenario(parsing: scenarioText), history, reached: [taskStart], program: "0.1")
   }
 
   @Test(
@@ -42,7 +44,7 @@ import Testing
   )
     throws
   {
-    let grade = try Exercise(Exercise.partition).grade(session(typedLines))
+    let grade = try Exercise(Exercise.partitionExerciseText).grade(sessionText(typedLines))
     #expect(grade.points == points, "\(grade)")
     #expect(
       problem.map { grade.problem?.text.contains($0) == true } ?? (grade.problem == nil), "\(grade)"
@@ -57,28 +59,34 @@ import Testing
     ("n=4", "n=7", ["crash R6", "heal"]),
   ])
   func `editing the exercise inside a saved session earns no points`(
-    old: String, new: String, typedLines: [String]
+    originalText: String, replacementText: String, typedLines: [String]
   ) throws {
-    let text = try session(typedLines, of: Exercise.partition.replacing(old, with: new))
-    #expect(try Exercise(Exercise.partition).grade(text).points == 0)
+    let text = try sessionText(
+      typedLines, of: Exercise.partitionExerciseText.replacing(originalText, with: replacementText))
+    #expect(try Exercise(Exercise.partitionExerciseText).grade(text).points == 0)
   }
 
-  @Test func `a session saved in another exercise scores zero, and the feedback names that exercise`() throws {
-    let text = try session(["heal"], of: "title \"Other\"\ncut R0>R1\ntask \"u\"\ngoal R0 crashed")
-    let grade = try Exercise(Exercise.partition).grade(text)
+  @Test
+  func `a session saved in another exercise scores zero, and the feedback names that exercise`()
+    throws
+  {
+    let text = try sessionText(
+      ["heal"], of: "title \"Other\"\ncut R0>R1\ntask \"u\"\ngoal R0 crashed")
+    let grade = try Exercise(Exercise.partitionExerciseText).grade(text)
     #expect(grade.points == 0)
     #expect(grade.problem?.text.contains("a session of another exercise, \"Other\"") == true)
   }
 
   @Test func `a very long session with a truncated last line is still graded`() throws {
     let notes = String(repeating: "note \"\(String(repeating: "x", count: 900))\"\n", count: 150)
-    let text = try session(["heal"]) + notes + "step 900000000\ncut R0"
-    #expect(try Exercise(Exercise.partition).grade(text).points == 5)
+    let text = try sessionText(["heal"]) + notes + "step 900000000\ncut R0"
+    #expect(try Exercise(Exercise.partitionExerciseText).grade(text).points == 5)
   }
 
   @Test(arguments: 2...5 as ClosedRange<UInt64>)
-  func `a session that uses message IDs still earns its points when graded with another seed`(seed: UInt64) throws
-  {
+  func `a session that uses message IDs still earns its points when graded with another seed`(
+    seed: UInt64
+  ) throws {
     let scenarioText = """
       request alice append x a
       hold every COMMIT *>*
@@ -91,7 +99,7 @@ import Testing
       "deliver #\(try world.envelope(MessageReference(parsing: $0, in: Vocabulary())).id)"
     }
     #expect(
-      try Exercise(scenarioText, seed: seed).grade(session(typedLines, of: scenarioText)).points
+      try Exercise(scenarioText, seed: seed).grade(sessionText(typedLines, of: scenarioText)).points
         == 1)
   }
 }

@@ -21,8 +21,8 @@ import Testing
     return items
   }()
 
-  private func sheet(hasKey: Bool = true) -> QuizSheet {
-    QuizSheet(title: "A <sheet> & \"more\"", items: Self.items, hasAnswerKey: hasKey)
+  private func sheet(hasAnswerKey: Bool = true) -> QuizSheet {
+    QuizSheet(title: "A <sheet> & \"more\"", items: Self.items, hasAnswerKey: hasAnswerKey)
   }
 
   @Test func `a GIFT export marks exactly the correct answer of each question`() throws {
@@ -76,13 +76,13 @@ import Testing
         return try document.nodes(forXPath: path).map { $0.stringValue ?? "" }
       }
       for (index, letter) in zip(item.question.choices.indices, "abcd") {
-        let outcome = "//responseIf[./match/baseValue='\(letter)']/setOutcomeValue"
-        let score = try values("\(outcome)[@identifier='SCORE']")
+        let outcomeXPath = "//responseIf[./match/baseValue='\(letter)']/setOutcomeValue"
+        let score = try values("\(outcomeXPath)[@identifier='SCORE']")
         #expect(score == (index == item.correctIndex ? ["1"] : []))
-        let feedback = try values("\(outcome)[@identifier='FEEDBACK']").flatMap {
+        let feedback = try values("\(outcomeXPath)[@identifier='FEEDBACK']").flatMap {
           try values("//modalFeedback[@identifier='\($0)']")
         }
-        #expect(feedback == [item.solution.remarks[index]].compactMap { $0 })
+        #expect(feedback == [item.solution.choiceFeedback[index]].compactMap { $0 })
       }
       #expect(
         try values("//modalFeedback[@identifier='general']")
@@ -98,11 +98,11 @@ import Testing
 
   @Test(arguments: [QuizSheet.Format.markdown, .html])
   func `a printable sheet includes the answer key only on request`(format: QuizSheet.Format) {
-    let (withKey, withoutKey) = (
-      sheet().files(format)[0].text, sheet(hasKey: false).files(format)[0].text
+    let (textWithKey, textWithoutKey) = (
+      sheet().files(format)[0].text, sheet(hasAnswerKey: false).files(format)[0].text
     )
-    #expect(withKey.contains("Key") && !withoutKey.contains("Key"))
-    #expect(withKey.hasPrefix(withoutKey.prefix(200)))
-    #expect(!withKey.contains("<sheet>"))
+    #expect(textWithKey.contains("Key") && !textWithoutKey.contains("Key"))
+    #expect(textWithKey.hasPrefix(textWithoutKey.prefix(200)))
+    #expect(!textWithKey.contains("<sheet>"))
   }
 }

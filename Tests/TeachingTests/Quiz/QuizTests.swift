@@ -30,7 +30,9 @@ import Testing
         {
           fail("\(item.kind): \(item.question.text): \(choices)", seed)
         }
-        guard let expected = ReferenceAnswers(world: world, subject: item.subject).answer(item.kind)
+        guard
+          let expected = ReferenceAnswers(world: world, questionParameters: item.subject).answer(
+            item.kind)
         else {
           if item.kind != .executes {
             fail("\(item.kind): \(item.question.text): no plain answer", seed)
@@ -45,7 +47,9 @@ import Testing
           fail("\(item.question.text): nobody counts votes of a view that is over", seed)
         }
         for wrongChoice in choices where wrongChoice != item.answer && item.kind == .refusal {
-          if ReferenceAnswers(world: world, subject: item.subject).isRejected(by: wrongChoice) {
+          if ReferenceAnswers(world: world, questionParameters: item.subject).isRejected(
+            by: wrongChoice)
+          {
             fail("\(item.question.text): \(wrongChoice) refuses it as well", seed)
           }
         }
@@ -72,20 +76,21 @@ import Testing
       var quiz = Quiz(seed: seed, kinds: [.executes])
       guard let item = quiz.next(about: world), let id = item.subject.replica else { continue }
       questionCount += 1
-      #expect(item.subject.messages.count == item.question.choices.count)
-      for (index, message) in item.subject.messages.enumerated() {
-        var after = world
-        _ = try after.perform(.deliver(.number(message)))
-        let executes =
-          after.replicas[id.index].lastExecuted > world.replicas[id.index].lastExecuted
-        if executes != (index == item.correctIndex) { fail(item.question.choices[index], seed) }
+      #expect(item.subject.messageIDs.count == item.question.choices.count)
+      for (index, messageID) in item.subject.messageIDs.enumerated() {
+        var worldAfterDelivery = world
+        _ = try worldAfterDelivery.perform(.deliver(.number(messageID)))
+        let causesExecution =
+          worldAfterDelivery.replicas[id.index].lastExecuted > world.replicas[id.index].lastExecuted
+        if causesExecution != (index == item.correctIndex) {
+          fail(item.question.choices[index], seed)
+        }
       }
     }
     #expect(questionCount > 10 || Seeds.fromEnvironment != nil, "\(questionCount)")
   }
 
-  @Test func `with MACs or optimisations, the quiz skips questions that do not apply`()
-  {
+  @Test func `with MACs or optimisations, the quiz skips questions that do not apply`() {
     var askedKinds: Set<QuizKind> = []
     for seed in Seeds.part(0, of: 1, outOf: 200) {
       var walk = RandomWalk(seed: seed, mixed: true)
@@ -93,14 +98,16 @@ import Testing
       guard settings.hasOptimisations, settings.cluster.hasMinimumSize else { continue }
       walk.injectFaults(rounds: Int(seed % 60) + 3)
       guard walk.world.members.epoch == 0 else { continue }
-      var inapplicableKinds: [QuizKind] = settings.usesMACs ? [.prepared, .proposals] : []
+      var inapplicableKinds: [QuizKind] =
+        settings.usesMACs ? [.preparedSet, .newViewPrePrepares] : []
       if settings.executesTentatively { inapplicableKinds += [.executes, .replies] }
       if settings.needsReplyQuorum || settings.usesDigestReplies { inapplicableKinds += [.replies] }
       for kind in QuizKind.allCases {
         var quiz = Quiz(seed: seed, kinds: [kind])
         guard let item = quiz.next(about: walk.world) else { continue }
         askedKinds.insert(kind)
-        let expected = ReferenceAnswers(world: walk.world, subject: item.subject).answer(kind)
+        let expected = ReferenceAnswers(world: walk.world, questionParameters: item.subject).answer(
+          kind)
         if inapplicableKinds.contains(kind) || (expected != item.answer && kind != .executes) {
           fail("\(kind): \(item.question.text): \(item.answer), not \(expected ?? "nil")", seed)
         }
@@ -113,12 +120,12 @@ import Testing
 
   @Test func `the same state and seed produce the same questions`() {
     let world = Self.world(7)
-    func texts(_ seed: UInt64) -> [String] {
+    func questionTexts(_ seed: UInt64) -> [String] {
       var quiz = Quiz(seed: seed)
       return (0..<12).compactMap { _ in quiz.next(about: world)?.question.text }
     }
-    #expect(texts(3) == texts(3) && texts(3).count == 12)
-    #expect(texts(3) != texts(4))
+    #expect(questionTexts(3) == questionTexts(3) && questionTexts(3).count == 12)
+    #expect(questionTexts(3) != questionTexts(4))
   }
 
   @Test func `the quiz offers common misconceptions about PBFT as wrong choices`() throws {
@@ -131,17 +138,21 @@ import Testing
       return try #require(nil as QuizItem?, "\(kind) was never asked so")
     }
     // "42 PREPAREs for n = 7" is wrong, because the primary sends no PREPARE.
-    let prepares = try item(.messages) { $0.subject.size == 7 && $0.subject.message == .prepare }
-    #expect(prepares.answer == "36" && prepares.question.choices.contains("42"))
-    let index = try #require(prepares.question.choices.firstIndex(of: "42"))
-    #expect(prepares.solution.remark(on: .choice(index)) == Misconception.primaryPrepares.remark)
+    let prepareCountItem = try item(.messages) {
+      $0.subject.clusterSize == 7 && $0.subject.messageKind == .prepare
+    }
+    #expect(prepareCountItem.answer == "36" && prepareCountItem.question.choices.contains("42"))
+    let index = try #require(prepareCountItem.question.choices.firstIndex(of: "42"))
+    #expect(
+      prepareCountItem.solution.feedback(on: .choice(index))
+        == Misconception.primaryPrepares.feedback)
     // "NEW-VIEW comes from 2f + 1 replicas" is wrong, because only the new primary sends it.
-    let newView = try item(.newView) { _ in true }
-    #expect(newView.answer.hasSuffix("alone"))
-    #expect(newView.question.choices.contains("from 2f + 1 replicas"))
+    let newViewItem = try item(.newView) { _ in true }
+    #expect(newViewItem.answer.hasSuffix("alone"))
+    #expect(newViewItem.question.choices.contains("from 2f + 1 replicas"))
     // "Five replicas tolerate two faults" is wrong, because they tolerate only one.
-    let fiveReplicas = try item(.tolerance) { $0.subject.size == 5 }
-    #expect(fiveReplicas.answer == "1" && fiveReplicas.question.choices.contains("2"))
+    let fiveReplicaItem = try item(.tolerance) { $0.subject.clusterSize == 5 }
+    #expect(fiveReplicaItem.answer == "1" && fiveReplicaItem.question.choices.contains("2"))
   }
 
   @Test func `the quiz is unavailable while a rule is disabled`() throws {

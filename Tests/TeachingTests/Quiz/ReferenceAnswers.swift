@@ -10,42 +10,45 @@ import Teaching
 /// NEW-VIEW itself.
 struct ReferenceAnswers {
   let world: World
-  let subject: QuizSubject
+  let questionParameters: QuizSubject
 
   private var n: Int { world.members.replicas.count }
   /// The largest f that satisfies n >= 3f + 1.
   private var f: Int { (0...n).last { 3 * $0 + 1 <= n } ?? 0 }
-  private var replica: Replica { world.replicas[subject.replica?.index ?? 0] }
+  private var replica: Replica { world.replicas[questionParameters.replica?.index ?? 0] }
 
   func answer(_ kind: QuizKind) -> String? {
     switch kind {
-    case .tolerance: "\((0...20).last { 3 * $0 + 1 <= subject.size ?? 0 } ?? 0)"
-    case .overlap: overlap
-    case .messages: "\(Self.cost(of: subject.message ?? .commit, n: subject.size ?? 4))"
-    case .leader: "R\(leader(of: subject.view))"
-    case .phase: phase(of: subject.sequence ?? .zero, at: replica)
-    case .missingPrepares: "\(2 * f - votes(subject.sequence ?? .zero, at: replica).prepares)"
-    case .missingCommits: "\(2 * f + 1 - votes(subject.sequence ?? .zero, at: replica).commits)"
+    case .tolerance: "\((0...20).last { 3 * $0 + 1 <= questionParameters.clusterSize ?? 0 } ?? 0)"
+    case .overlap: quorumOverlapText
+    case .messages:
+      "\(Self.messageCount(of: questionParameters.messageKind ?? .commit, n: questionParameters.clusterSize ?? 4))"
+    case .leader: "R\(primaryIndex(of: questionParameters.view))"
+    case .phase: phase(of: questionParameters.sequence ?? .zero, at: replica)
+    case .missingPrepares:
+      "\(2 * f - voteCounts(questionParameters.sequence ?? .zero, at: replica).prepares)"
+    case .missingCommits:
+      "\(2 * f + 1 - voteCounts(questionParameters.sequence ?? .zero, at: replica).commits)"
     case .executes: nil
     case .refusal: rejectingRule
     case .window:
-      "\(replica.stable.sequence.number + 1) to \(replica.stable.sequence.number + world.settings.logSize)"
+      "\(replica.stableProof.sequence.number + 1) to \(replica.stableProof.sequence.number + world.settings.logSize)"
     case .replies: "\(f + 1 - maxMatchingReplies)"
     case .retry:
-      world.clients[subject.client?.index ?? 0].outstanding.map {
+      world.clients[questionParameters.client?.index ?? 0].outstandingRequest.map {
         "it sends \(RequestName($0)) again, to all replicas"
       }
     case .checkpoint:
-      "\(2 * f + 1 - replica.checkpoints.count { $0.sequence == subject.sequence && $0.digest == ownCheckpoint })"
-    case .prepared: describe(proofs(replica).map(\.sequence))
-    case .proposals: proposals
-    case .newView: "from R\(leader(of: subject.view)) alone"
+      "\(2 * f + 1 - replica.checkpoints.count { $0.sequence == questionParameters.sequence && $0.digest == ownCheckpointDigest })"
+    case .preparedSet: describe(preparedCertificates(replica).map(\.sequence))
+    case .newViewPrePrepares: setOText
+    case .newView: "from R\(primaryIndex(of: questionParameters.view)) alone"
     case .joins:
-      subject.others.count > f
-        ? "it also sends VIEW-CHANGE for view \(subject.view?.number ?? 0)"
-        : "it stays in view \((subject.view?.number ?? 1) - 1)"
+      questionParameters.otherReplicas.count > f
+        ? "it also sends VIEW-CHANGE for view \(questionParameters.view?.number ?? 0)"
+        : "it stays in view \((questionParameters.view?.number ?? 1) - 1)"
     case .losing:
-      subject.others.count <= f
+      questionParameters.otherReplicas.count <= f
         ? "requests are still executed" : "execution stops, but safety still holds"
     }
   }
@@ -53,20 +56,20 @@ struct ReferenceAnswers {
   /// The size of the smallest intersection of two quorums, as text.
   ///
   /// The two quorums are the first and the last 2f + 1 replicas.
-  private var overlap: String {
-    let size = subject.size ?? 4
+  private var quorumOverlapText: String {
+    let size = questionParameters.clusterSize ?? 4
     let quorum = 2 * ((size - 1) / 3) + 1
     return "\(Set(0..<quorum).intersection(Set((size - quorum)..<size)).count)"
   }
 
   /// Returns the index of the primary of `view`, by rotating through the replicas from view 0.
-  private func leader(of view: View?) -> Int {
-    var leader = 0
-    for _ in 0..<(view?.number ?? 0) { leader = leader + 1 == n ? 0 : leader + 1 }
-    return leader
+  private func primaryIndex(of view: View?) -> Int {
+    var index = 0
+    for _ in 0..<(view?.number ?? 0) { index = index + 1 == n ? 0 : index + 1 }
+    return index
   }
 
-  private func votes(
+  private func voteCounts(
     _ n: SequenceNumber, at replica: Replica
   ) -> (prepares: Int, commits: Int, isProposed: Bool) {
     guard let slot = replica.log[n], let proposal = slot.prePrepare else { return (0, 0, false) }
@@ -78,34 +81,37 @@ struct ReferenceAnswers {
   }
 
   private func phase(of n: SequenceNumber, at replica: Replica) -> String? {
-    let votes = votes(n, at: replica)
-    guard votes.isProposed else { return nil }
+    let counts = voteCounts(n, at: replica)
+    guard counts.isProposed else { return nil }
     if replica.lastExecuted >= n { return "executed" }
-    if votes.prepares < 2 * f { return "pre-prepared" }
-    return votes.commits < 2 * f + 1 ? "prepared" : "committed"
+    if counts.prepares < 2 * f { return "pre-prepared" }
+    return counts.commits < 2 * f + 1 ? "prepared" : "committed"
   }
 
   /// Returns whether `rule` would reject the question's message, regardless of the other rules.
   func isRejected(by rule: String) -> Bool {
-    guard let n = subject.sequence, let sender = subject.others.first else { return false }
-    let low = replica.stable.sequence
+    guard let n = questionParameters.sequence, let sender = questionParameters.otherReplicas.first
+    else { return false }
+    let low = replica.stableProof.sequence
     return switch rule {
     case "within-watermarks": n <= low || n.number > low.number + world.settings.logSize
-    case "from-primary": subject.message == .prePrepare && sender != replica.primary
-    case "not-from-primary": subject.message == .prepare && sender == replica.primary
-    case "one-pre-prepare": subject.message == .prePrepare && replica.log[n]?.prePrepare != nil
+    case "from-primary": questionParameters.messageKind == .prePrepare && sender != replica.primary
+    case "not-from-primary": questionParameters.messageKind == .prepare && sender == replica.primary
+    case "one-pre-prepare":
+      questionParameters.messageKind == .prePrepare && replica.log[n]?.prePrepare != nil
     default: false
     }
   }
 
   private var rejectingRule: String? {
-    guard let n = subject.sequence, let sender = subject.others.first else { return nil }
-    let low = replica.stable.sequence
+    guard let n = questionParameters.sequence, let sender = questionParameters.otherReplicas.first
+    else { return nil }
+    let low = replica.stableProof.sequence
     if n <= low || n.number > low.number + world.settings.logSize { return "within-watermarks" }
     // Use `replica.primary` rather than v mod n, because some runs shuffle the order of primaries.
     // The question's text says which replica is the primary.
     let isFromPrimary = sender == replica.primary
-    switch subject.message {
+    switch questionParameters.messageKind {
     case .prePrepare: return isFromPrimary ? "one-pre-prepare" : "from-primary"
     case .prepare: return isFromPrimary ? "not-from-primary" : nil
     default: return nil
@@ -113,19 +119,20 @@ struct ReferenceAnswers {
   }
 
   private var maxMatchingReplies: Int {
-    let client = world.clients[subject.client?.index ?? 0]
-    let results = client.replies.filter { $0.timestamp == client.outstanding?.timestamp }.map(
-      \.result)
+    let client = world.clients[questionParameters.client?.index ?? 0]
+    let results = client.replies.filter { $0.timestamp == client.outstandingRequest?.timestamp }
+      .map(
+        \.result)
     return results.map { result in results.count { $0 == result } }.max() ?? 0
   }
 
-  private var ownCheckpoint: Digest? {
-    replica.ownCheckpoints.first { $0.sequence == subject.sequence }?.digest
+  private var ownCheckpointDigest: Digest? {
+    replica.ownCheckpoints.first { $0.sequence == questionParameters.sequence }?.digest
   }
 
   // MARK: View changes
 
-  private struct Proof {
+  private struct PreparedCertificate {
     let sequence: SequenceNumber
     let view: View
     let digest: Digest
@@ -133,16 +140,17 @@ struct ReferenceAnswers {
 
   /// Returns the replica's prepared certificates above its stable checkpoint, from its current view
   /// or an earlier one.
-  private func proofs(_ replica: Replica) -> [Proof] {
-    replica.log.slots.filter { $0.sequence > replica.stable.sequence }.compactMap { slot in
+  private func preparedCertificates(_ replica: Replica) -> [PreparedCertificate] {
+    replica.log.slots.filter { $0.sequence > replica.stableProof.sequence }.compactMap { slot in
       // The prepared predicate requires the requests themselves, not only their digest (§4.2).
       if let proposal = slot.prePrepare, slot.batch != nil,
-        votes(slot.sequence, at: replica).prepares >= 2 * f
+        voteCounts(slot.sequence, at: replica).prepares >= 2 * f
       {
-        return Proof(sequence: slot.sequence, view: proposal.view, digest: proposal.digest)
+        return PreparedCertificate(
+          sequence: slot.sequence, view: proposal.view, digest: proposal.digest)
       }
       return slot.certificate.map {
-        Proof(sequence: slot.sequence, view: $0.view, digest: $0.digest)
+        PreparedCertificate(sequence: slot.sequence, view: $0.view, digest: $0.digest)
       }
     }.sorted { $0.sequence < $1.sequence }
   }
@@ -155,27 +163,30 @@ struct ReferenceAnswers {
   ///
   /// Each sequence number between the latest stable checkpoint and the highest certificate gets the
   /// request prepared in the highest view, or null.
-  private var proposals: String {
-    let members = subject.others.map { world.replicas[$0.index] }
-    let start = members.map(\.stable.sequence.number).max() ?? 0
-    let allProofs = members.flatMap(proofs)
-    let end = allProofs.map(\.sequence.number).max() ?? start
-    guard end > start else { return "empty" }
-    return ((start + 1)...end).map { number in
-      let best = allProofs.filter { $0.sequence.number == number }.max { $0.view < $1.view }
-      return "\(number):\(best.map { world.formatter.name(of: $0.digest) } ?? "null")"
+  private var setOText: String {
+    let viewChangeSenders = questionParameters.otherReplicas.map { world.replicas[$0.index] }
+    let minS = viewChangeSenders.map(\.stableProof.sequence.number).max() ?? 0
+    let allProofs = viewChangeSenders.flatMap(preparedCertificates)
+    let maxS = allProofs.map(\.sequence.number).max() ?? minS
+    guard maxS > minS else { return "empty" }
+    return ((minS + 1)...maxS).map { sequence in
+      let highestViewCertificate = allProofs.filter { $0.sequence.number == sequence }.max {
+        $0.view < $1.view
+      }
+      return
+        "\(sequence):\(highestViewCertificate.map { world.formatter.name(of: $0.digest) } ?? "null")"
     }.joined(separator: " ")
   }
 
   // MARK: Message counts
 
   /// Returns how many messages of a kind are sent until all `n` replicas have executed one request.
-  static func cost(of kind: Message.Kind, n: Int) -> Int {
-    costs[n]?[kind] ?? 0
+  static func messageCount(of kind: Message.Kind, n: Int) -> Int {
+    messageCountsByClusterSize[n]?[kind] ?? 0
   }
 
-  private static let costs: [Int: [Message.Kind: Int]] = Dictionary(
-    uniqueKeysWithValues: Cluster.sizes.map { size in
+  private static let messageCountsByClusterSize: [Int: [Message.Kind: Int]] = Dictionary(
+    uniqueKeysWithValues: Cluster.supportedSizes.map { size in
       var configuration = Configuration(scheme: .ideal)
       configuration.settings.cluster = Cluster(replicaCount: size) ?? .four
       var world = World(configuration)

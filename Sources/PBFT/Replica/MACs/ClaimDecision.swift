@@ -25,7 +25,7 @@ public struct ClaimDecision: Hashable, Sendable {
     /// The replicas that pre-prepared this batch in the claimed view or later.
     ///
     /// Choosing the candidate needs f + 1 of these replicas (condition A2 of TOCS 2002).
-    public let vouchers: [ReplicaID]
+    public let vouchingReplicas: [ReplicaID]
   }
 
   /// The result for one sequence number.
@@ -47,7 +47,7 @@ public struct ClaimDecision: Hashable, Sendable {
     /// The replicas that prepared nothing at this sequence number.
     ///
     /// Choosing the null request needs a quorum of these replicas (condition B of TOCS 2002).
-    public let unprepared: [ReplicaID]
+    public let unpreparedReplicas: [ReplicaID]
     public let outcome: Outcome
   }
 
@@ -56,9 +56,9 @@ public struct ClaimDecision: Hashable, Sendable {
   /// The fewest replicas that must include a correct replica, *f + 1*.
   public let weakQuorum: Int
   /// The claimed checkpoints, highest sequence number first.
-  public let checkpoints: [CheckpointCandidate]
+  public let checkpointCandidates: [CheckpointCandidate]
   /// The checkpoint that the view starts from; nil if none qualifies yet.
-  public private(set) var checkpoint: CheckpointCandidate?
+  public private(set) var chosenCheckpoint: CheckpointCandidate?
   /// The decision for each sequence number above the chosen checkpoint, up to the highest that any
   /// replica reports as prepared.
   public private(set) var rows: [Row] = []
@@ -73,15 +73,15 @@ public struct ClaimDecision: Hashable, Sendable {
 
   /// Runs the decision procedure on well-formed VIEW-CHANGEs, one per replica.
   public init(_ viewChanges: [ViewChange], members: Membership, logSize: Int, rulesOff: RuleSet) {
-    let needs: Thresholds = Thresholds(members.cluster, without: rulesOff)
+    let thresholds: Thresholds = Thresholds(members.cluster, without: rulesOff)
     let allClaims: [ReplicaClaims] = viewChanges.sorted { $0.replica < $1.replica }.compactMap {
       viewChange in
       viewChange.claims.map { ReplicaClaims(replica: viewChange.replica, claims: $0) }
     }
     (quorum, weakQuorum, claims, self.rulesOff) = (
-      needs.newView, needs.weakQuorum, allClaims, rulesOff
+      thresholds.newView, thresholds.weakQuorum, allClaims, rulesOff
     )
-    checkpoints = Set(allClaims.flatMap(\.claims.checkpoints))
+    checkpointCandidates = Set(allClaims.flatMap(\.claims.checkpoints))
       .sorted { ($1.sequence, $0.digest, $0.view) < ($0.sequence, $1.digest, $1.view) }
       .map { entry in
         CheckpointCandidate(
@@ -89,31 +89,34 @@ public struct ClaimDecision: Hashable, Sendable {
           holders: allClaims.filter { $0.claims.checkpoints.contains(entry) }.map(\.replica),
           replicasAtOrBelow: allClaims.filter { $0.claims.low <= entry.sequence }.map(\.replica))
       }
-    checkpoint = checkpoints.first(where: qualifies)
-    guard let start = checkpoint?.entry.sequence else { return }
+    chosenCheckpoint = checkpointCandidates.first(where: isEligible)
+    guard let startSequence = chosenCheckpoint?.entry.sequence else { return }
     // A quorum of replicas has its low watermark at or below `startSequence`, so nothing has
     // committed above `startSequence + logSize`.
     let ignoresHighWatermark: Bool =
       rulesOff.contains(.withinWatermarks) || rulesOff.contains(.garbageCollection)
-    let limit: SequenceNumber = start + (ignoresHighWatermark ? Selection.maxRows : logSize)
-    let last: SequenceNumber =
-      allClaims.flatMap(\.claims.prepared).map(\.sequence).filter { $0 > start && $0 <= limit }
+    let maxSequence: SequenceNumber =
+      startSequence + (ignoresHighWatermark ? Selection.maxRows : logSize)
+    let highestPrepared: SequenceNumber =
+      allClaims.flatMap(\.claims.prepared).map(\.sequence).filter {
+        $0 > startSequence && $0 <= maxSequence
+      }
       .max()
-      ?? start
-    rows = (start.number..<last.number).map { row(at: SequenceNumber($0 + 1)) }
+      ?? startSequence
+    rows = (startSequence.number..<highestPrepared.number).map { row(at: SequenceNumber($0 + 1)) }
   }
 
   /// Returns whether the new view may start from this checkpoint.
   ///
   /// f + 1 replicas must hold the checkpoint, and a quorum must still have their log entries above
   /// it.
-  private func qualifies(_ candidate: CheckpointCandidate) -> Bool {
+  private func isEligible(_ candidate: CheckpointCandidate) -> Bool {
     rulesOff.contains(.checkpointChoice)
       || (candidate.holders.count >= weakQuorum && candidate.replicasAtOrBelow.count >= quorum)
   }
 
-  private func replicas(where isTrue: (Claims) -> Bool) -> [ReplicaID] {
-    claims.filter { isTrue($0.claims) }.map(\.replica)
+  private func replicas(where predicate: (Claims) -> Bool) -> [ReplicaID] {
+    claims.filter { predicate($0.claims) }.map(\.replica)
   }
 
   private func row(at n: SequenceNumber) -> Row {
@@ -121,14 +124,16 @@ public struct ClaimDecision: Hashable, Sendable {
       .sorted { ($1.view, $0.digest) < ($0.view, $1.digest) }.map(candidate)
     // Find the replicas that prepared nothing at n (condition B of TOCS 2002). A replica whose low
     // watermark has reached n does not count, because it has discarded that log entry.
-    let unprepared: [ReplicaID] = replicas { claims in
+    let unpreparedReplicas: [ReplicaID] = replicas { claims in
       (claims.low < n || rulesOff.contains(.nullBelow))
         && !claims.prepared.contains { $0.sequence == n }
     }
-    let chosen: Candidate? = candidates.first { isUnopposed($0) && isVouchedFor($0) }
+    let chosenCandidate: Candidate? = candidates.first { isUnopposed($0) && isVouchedFor($0) }
     let outcome: Outcome =
-      chosen.map { .chosen($0.entry) } ?? (unprepared.count >= quorum ? .null : .waits)
-    return Row(sequence: n, candidates: candidates, unprepared: unprepared, outcome: outcome)
+      chosenCandidate.map { .chosen($0.entry) }
+      ?? (unpreparedReplicas.count >= quorum ? .null : .waits)
+    return Row(
+      sequence: n, candidates: candidates, unpreparedReplicas: unpreparedReplicas, outcome: outcome)
   }
 
   private func candidate(_ entry: Claims.Entry) -> Candidate {
@@ -139,7 +144,7 @@ public struct ClaimDecision: Hashable, Sendable {
         claims.low < n
           && claims.prepared.allSatisfy { $0.sequence != n || $0.view < entry.view || $0 == entry }
       },
-      vouchers: replicas { claims in
+      vouchingReplicas: replicas { claims in
         claims.prePrepared.contains {
           $0.sequence == n && $0.digest == entry.digest && $0.view >= entry.view
         }
@@ -155,48 +160,54 @@ public struct ClaimDecision: Hashable, Sendable {
   /// Returns whether f + 1 replicas pre-prepared the batch, which shows that it was really proposed
   /// (condition A2 of TOCS 2002).
   private func isVouchedFor(_ candidate: Candidate) -> Bool {
-    candidate.vouchers.count >= weakQuorum || rulesOff.contains(.vouchedPrepared)
+    candidate.vouchingReplicas.count >= weakQuorum || rulesOff.contains(.vouchedPrepared)
   }
 
   /// The rows that become the NEW-VIEW's set *O*.
   ///
   /// Trailing null requests are omitted, except those that prepared and so may have committed.
   private var proposedRows: ArraySlice<Row> {
-    let last: Int? = rows.lastIndex { row in
+    let lastProposedIndex: Int? = rows.lastIndex { row in
       guard case .chosen(let entry) = row.outcome else { return false }
       return entry.digest != Batch.null.digest || !rulesOff.contains(.preparedNullKept)
     }
-    return rows[..<(last.map { $0 + 1 } ?? 0)]
+    return rows[..<(lastProposedIndex.map { $0 + 1 } ?? 0)]
   }
 
   /// The batches that the new view re-proposes or, if no decision is possible yet, the vote count
   /// that is too low.
   public var choice: Selection.Choice {
     guard claims.count >= quorum else {
-      return .waits(Selection.Shortage(sequence: nil, have: claims.count, need: quorum))
+      return .waits(
+        Selection.Shortage(sequence: nil, actualCount: claims.count, requiredCount: quorum))
     }
-    guard let start = checkpoint?.entry else { return .waits(checkpointShortage) }
+    guard let startCheckpoint = chosenCheckpoint?.entry else { return .waits(checkpointShortage) }
     if let undecidedRow = rows.first(where: { $0.outcome == .waits }) {
       return .waits(
         Selection.Shortage(
-          sequence: undecidedRow.sequence, have: undecidedRow.unprepared.count, need: quorum))
+          sequence: undecidedRow.sequence, actualCount: undecidedRow.unpreparedReplicas.count,
+          requiredCount: quorum))
     }
-    let proposed: [Selection.Row] = proposedRows.compactMap { row in
-      guard let chosen = row.candidates.first(where: { row.outcome == .chosen($0.entry) }) else {
+    let selectionRows: [Selection.Row] = proposedRows.compactMap { row in
+      guard let chosenCandidate = row.candidates.first(where: { row.outcome == .chosen($0.entry) })
+      else {
         return rulesOff.contains(.nullRequest)
           ? nil : Selection.Row(sequence: row.sequence, digest: Batch.null.digest, reason: .null)
       }
       return Selection.Row(
-        sequence: row.sequence, digest: chosen.entry.digest,
-        reason: .proof(chosen.entry.view, from: chosen.claimants))
+        sequence: row.sequence, digest: chosenCandidate.entry.digest,
+        reason: .proof(chosenCandidate.entry.view, from: chosenCandidate.claimants))
     }
-    let stable: StableProof =
-      start.sequence == .zero
-      ? .start : StableProof(sequence: start.sequence, digest: start.digest, checkpoints: [])
+    let stableProof: StableProof =
+      startCheckpoint.sequence == .zero
+      ? .initial
+      : StableProof(
+        sequence: startCheckpoint.sequence, digest: startCheckpoint.digest, checkpoints: [])
     return .decided(
       Selection(
-        minS: start.sequence, maxS: proposedRows.last?.sequence ?? start.sequence, stable: stable,
-        rows: proposed))
+        minS: startCheckpoint.sequence,
+        maxS: proposedRows.last?.sequence ?? startCheckpoint.sequence, stableProof: stableProof,
+        rows: selectionRows))
   }
 
   /// The reason why no checkpoint can be chosen yet: the highest number of holders of any
@@ -204,10 +215,12 @@ public struct ClaimDecision: Hashable, Sendable {
   ///
   /// Only candidates at or above the low watermarks of a quorum are considered.
   private var checkpointShortage: Selection.Shortage {
-    let maxHolderCount: Int? = checkpoints.filter { $0.replicasAtOrBelow.count >= quorum }.map(
-      \.holders.count
-    ).max()
-    return Selection.Shortage(sequence: nil, have: maxHolderCount ?? 0, need: weakQuorum)
+    let maxHolderCount: Int? = checkpointCandidates.filter { $0.replicasAtOrBelow.count >= quorum }
+      .map(
+        \.holders.count
+      ).max()
+    return Selection.Shortage(
+      sequence: nil, actualCount: maxHolderCount ?? 0, requiredCount: weakQuorum)
   }
 
   /// The results of the checks made on candidate checkpoints and batches, which explain the
@@ -216,13 +229,13 @@ public struct ClaimDecision: Hashable, Sendable {
   /// Disabled rules, and candidates ranked after a chosen candidate, are omitted.
   public var ruleResults: [RuleResult] {
     var results: [RuleResult] = []
-    for candidate in checkpoints {
+    for candidate in checkpointCandidates {
       let hasEnoughHolders: Bool = candidate.holders.count >= weakQuorum
-      let (have, need): (Int, Int) =
-        hasEnoughHolders && candidate != checkpoint
+      let (voteCount, requiredCount): (Int, Int) =
+        hasEnoughHolders && candidate != chosenCheckpoint
         ? (candidate.replicasAtOrBelow.count, quorum) : (candidate.holders.count, weakQuorum)
-      results.append(result(.checkpointChoice, candidate.entry.sequence, have, need))
-      if candidate == checkpoint { break }
+      results.append(result(.checkpointChoice, candidate.entry.sequence, voteCount, requiredCount))
+      if candidate == chosenCheckpoint { break }
     }
     for row in rows { results += self.results(for: row) }
     return results.filter { !rulesOff.contains($0.rule) }
@@ -235,14 +248,15 @@ public struct ClaimDecision: Hashable, Sendable {
       let view: View = candidate.entry.view
       results.append(
         result(.noConflict, n, candidate.nonConflictingReplicas.count, quorum, in: view))
-      results.append(result(.vouchedPrepared, n, candidate.vouchers.count, weakQuorum, in: view))
+      results.append(
+        result(.vouchedPrepared, n, candidate.vouchingReplicas.count, weakQuorum, in: view))
       guard row.outcome == .chosen(candidate.entry) else { continue }
       if candidate.entry.digest == Batch.null.digest {
         results.append(.accepted(.preparedNullKept, Values(.n, n.number)))
       }
       return results
     }
-    results.append(result(.nullBelow, n, row.unprepared.count, quorum))
+    results.append(result(.nullBelow, n, row.unpreparedReplicas.count, quorum))
     if row.outcome == .null, n > proposedRows.last?.sequence ?? .zero {
       results.append(.notYet(.preparedNullKept, Values(.n, n.number)))
     }
@@ -250,11 +264,11 @@ public struct ClaimDecision: Hashable, Sendable {
   }
 
   private func result(
-    _ rule: Rule, _ n: SequenceNumber, _ have: Int, _ need: Int, in view: View? = nil
+    _ rule: Rule, _ n: SequenceNumber, _ voteCount: Int, _ requiredCount: Int, in view: View? = nil
   ) -> RuleResult {
     RuleResult(
-      rule, have >= need ? .accepted : .notYet,
-      view.map { Values(.n, n.number, .view, $0.number, .have, have, .need, need) }
-        ?? Values(.n, n.number, .have, have, .need, need))
+      rule, voteCount >= requiredCount ? .accepted : .notYet,
+      view.map { Values(.n, n.number, .view, $0.number, .have, voteCount, .need, requiredCount) }
+        ?? Values(.n, n.number, .have, voteCount, .need, requiredCount))
   }
 }

@@ -18,13 +18,13 @@ struct MACState: EmptyByDefault {
 /// A replica's state for refreshing its MAC keys; the keys themselves are in its ``Signer``.
 struct KeyRefreshState: EmptyByDefault {
   /// The token of the key-refresh timer, while it runs.
-  var token: Int?
+  var timerToken: Int?
   /// The counter of the last NEW-KEY (session key announcement) from each replica, by replica
   /// number; missing entries are 0.
-  var counters: [Int] = []
+  var newKeyCounters: [Int] = []
   /// The value of `lastExecuted` when the replica last refreshed its keys, or nil if it was not
   /// missing any messages at that time.
-  var stalledAt: SequenceNumber?
+  var stalledAtSequence: SequenceNumber?
   /// The replicas to which this replica will resend its STATUS (a retransmission request) once, if
   /// a key change may have invalidated that message or its answers.
   var pendingStatusReceivers: ReplicaSet = ReplicaSet()
@@ -37,20 +37,20 @@ public struct UnverifiedProposal: Hashable, Sendable {
 }
 
 extension Replica {
-  var macs: MACState {
-    get { epochState.macs.value }
-    _modify { yield &epochState.macs.value }
+  var macState: MACState {
+    get { epochState.macState.value }
+    _modify { yield &epochState.macState.value }
   }
 
   /// The VIEW-CHANGE-ACKs received for views that this replica has not entered.
-  public var acknowledgements: [ViewChangeAck] { macs.acknowledgements }
+  public var acknowledgements: [ViewChangeAck] { macState.acknowledgements }
 
   /// The NEW-VIEWs that name a VIEW-CHANGE which this replica cannot verify yet.
-  public var unconfirmedNewViews: [NewView] { macs.unconfirmedNewViews }
+  public var unconfirmedNewViews: [NewView] { macState.unconfirmedNewViews }
 
   /// The PRE-PREPAREs with a request that this replica cannot authenticate, buffered until enough
   /// other backups send matching PREPAREs.
-  public var unverifiedProposals: [UnverifiedProposal] { macs.unverifiedProposals }
+  public var unverifiedProposals: [UnverifiedProposal] { macState.unverifiedProposals }
 
   /// The counter of the last NEW-KEY message in which this replica announced fresh session keys.
   public var keyCounter: Int { signer.keyCounter }

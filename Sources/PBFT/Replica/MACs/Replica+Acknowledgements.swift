@@ -4,7 +4,7 @@ extension Replica {
   /// Acknowledges an accepted VIEW-CHANGE to the primary of the requested view.
   mutating func acknowledge(_ viewChange: ViewChange, _ effects: inout [Effect]) {
     keepAcknowledgedViewChange(of: viewChange.replica)
-    let h: SequenceNumber = viewChange.low
+    let h: SequenceNumber = viewChange.lowWatermark
     reportDetail(
       .accepted(.claimsInWindow, Values(.low, h.number, .high, (h + settings.logSize).number)),
       &effects)
@@ -23,35 +23,40 @@ extension Replica {
   ///
   /// The replica keeps messages for these two views even after their sender moves to a later view.
   /// The limit of two views bounds memory.
-  private func isUpcomingView(_ other: View) -> Bool {
-    canEnter(other) && other <= view.next && !settings.usesLegacy(.forgettingAcknowledgements)
+  private func isUpcomingView(_ otherView: View) -> Bool {
+    canEnter(otherView) && otherView <= view.next
+      && !settings.usesLegacy(.forgettingAcknowledgements)
   }
 
   /// Saves a sender's acknowledged VIEW-CHANGE before a later VIEW-CHANGE replaces it.
   private mutating func keepAcknowledgedViewChange(of sender: ReplicaID) {
-    guard let stored = viewChanges.first(where: { $0.replica == sender }),
-      isUpcomingView(stored.view),
-      !macs.replacedViewChanges.contains(where: { $0.replica == sender && $0.view == stored.view })
+    guard let storedViewChange = viewChanges.first(where: { $0.replica == sender }),
+      isUpcomingView(storedViewChange.view),
+      !macState.replacedViewChanges.contains(where: {
+        $0.replica == sender && $0.view == storedViewChange.view
+      })
     else { return }
-    macs.replacedViewChanges.append(stored)
+    macState.replacedViewChanges.append(storedViewChange)
   }
 
   /// Updates the acknowledgements after the replica's view has changed.
   ///
   /// The replica drops obsolete VIEW-CHANGEs, and acknowledges stored VIEW-CHANGEs whose view has
   /// become its current or next view.
-  mutating func updateAcknowledgements(after previous: View, _ effects: inout [Effect]) {
-    macs.replacedViewChanges = macs.replacedViewChanges.filter { isUpcomingView($0.view) }
-    for stored in viewChanges
-    where stored.replica != id && stored.view > previous.next && isUpcomingView(stored.view) {
-      let newPrimary: ReplicaID = settings.primary(of: stored.view)
-      if newPrimary != id { acknowledge(stored, to: newPrimary, &effects) }
+  mutating func updateAcknowledgements(after previousView: View, _ effects: inout [Effect]) {
+    macState.replacedViewChanges = macState.replacedViewChanges.filter { isUpcomingView($0.view) }
+    for storedViewChange in viewChanges
+    where storedViewChange.replica != id && storedViewChange.view > previousView.next
+      && isUpcomingView(storedViewChange.view)
+    {
+      let newPrimary: ReplicaID = settings.primary(of: storedViewChange.view)
+      if newPrimary != id { acknowledge(storedViewChange, to: newPrimary, &effects) }
     }
   }
 
   /// The VIEW-CHANGEs received directly from their senders, including some that a later VIEW-CHANGE
   /// from the same sender has superseded.
-  package var verifiedViewChanges: [ViewChange] { macs.replacedViewChanges + viewChanges }
+  package var verifiedViewChanges: [ViewChange] { macState.replacedViewChanges + viewChanges }
 
   private func acknowledge(
     _ viewChange: ViewChange, to receiver: ReplicaID, _ effects: inout [Effect]
@@ -71,11 +76,11 @@ extension Replica {
   /// view.
   func resendAcknowledgements(to receiver: ReplicaID, _ effects: inout [Effect]) {
     guard !isPrimary else { return }
-    let stored: [ViewChange] =
+    let viewChangesToAcknowledge: [ViewChange] =
       isActive
       ? newView?.viewChanges ?? []
       : verifiedViewChanges.filter { $0.view == view && $0.replica != id }
-    for viewChange in stored { acknowledge(viewChange, to: receiver, &effects) }
+    for viewChange in viewChangesToAcknowledge { acknowledge(viewChange, to: receiver, &effects) }
   }
 
   mutating func receive(_ ack: ViewChangeAck, _ effects: inout [Effect]) -> RuleResult {
@@ -87,13 +92,15 @@ extension Replica {
       return .refused(.viewChangeAck, values)
     }
     guard canEnter(ack.view), store(ack) else { return .nothingNew(.viewChangeAck, values) }
-    let have: Int = acknowledgers(of: ack.subject, ack.view, ack.digest).count
-    let need: Int =
-      settings.primary(of: ack.view) == id ? acknowledgementsNeeded : needs.weakQuorum - 1
+    let ackCount: Int = acknowledgers(of: ack.subject, ack.view, ack.digest).count
+    let requiredAckCount: Int =
+      settings.primary(of: ack.view) == id ? acknowledgementsNeeded : voteThresholds.weakQuorum - 1
     sendNewView(&effects)
     return .accepted(
       .viewChangeAck,
-      Values(.replica, ack.subject.index, .view, ack.view.number, .have, have, .need, need))
+      Values(
+        .replica, ack.subject.index, .view, ack.view.number, .have, ackCount, .need,
+        requiredAckCount))
   }
 
   /// Stores an acknowledgement unless it is a duplicate or obsolete, and returns whether it was
@@ -105,19 +112,19 @@ extension Replica {
     let isSamePair: (ViewChangeAck) -> Bool = {
       $0.replica == ack.replica && $0.subject == ack.subject
     }
-    let stored: [ViewChangeAck] = acknowledgements.filter(isSamePair)
-    let latest: View = stored.map(\.view).reduce(ack.view, max)
+    let storedAcks: [ViewChangeAck] = acknowledgements.filter(isSamePair)
+    let latestView: View = storedAcks.map(\.view).reduce(ack.view, max)
     let isKept: (ViewChangeAck) -> Bool = { [self] in
-      $0.view == latest || needsAcknowledgements(for: $0.view)
+      $0.view == latestView || needsAcknowledgements(for: $0.view)
     }
-    guard isKept(ack), !stored.contains(where: { $0.view == ack.view }) else { return false }
-    macs.acknowledgements = acknowledgements.filter { !isSamePair($0) || isKept($0) } + [ack]
+    guard isKept(ack), !storedAcks.contains(where: { $0.view == ack.view }) else { return false }
+    macState.acknowledgements = acknowledgements.filter { !isSamePair($0) || isKept($0) } + [ack]
     return true
   }
 
-  private func needsAcknowledgements(for other: View) -> Bool {
-    isUpcomingView(other)
-      || (unconfirmedNewViews.contains { $0.view == other }
+  private func needsAcknowledgements(for otherView: View) -> Bool {
+    isUpcomingView(otherView)
+      || (unconfirmedNewViews.contains { $0.view == otherView }
         && !settings.usesLegacy(.forgettingAcknowledgements))
   }
 
@@ -125,7 +132,9 @@ extension Replica {
   ///
   /// Together with the VIEW-CHANGE's sender and the new primary, the acknowledging replicas form a
   /// quorum.
-  public var acknowledgementsNeeded: Int { isOff(.viewChangeAck) ? 0 : max(0, needs.quorum - 2) }
+  public var acknowledgementsNeeded: Int {
+    isOff(.viewChangeAck) ? 0 : max(0, voteThresholds.quorum - 2)
+  }
 
   /// Returns the replicas from which this replica has an acknowledgement of `viewChange`, excluding
   /// that message's sender and the new primary.
@@ -133,24 +142,28 @@ extension Replica {
     acknowledgers(of: viewChange.replica, viewChange.view, viewChange.digest)
   }
 
-  private func acknowledgers(of subject: ReplicaID, _ view: View, _ digest: Digest) -> [ReplicaID] {
-    acknowledgements.filter { $0.subject == subject && $0.view == view && $0.digest == digest }
-      .map(\.replica).filter { $0 != subject && $0 != settings.primary(of: view) }.sorted()
+  private func acknowledgers(of viewChangeSender: ReplicaID, _ view: View, _ digest: Digest)
+    -> [ReplicaID]
+  {
+    acknowledgements.filter {
+      $0.subject == viewChangeSender && $0.view == view && $0.digest == digest
+    }
+    .map(\.replica).filter { $0 != viewChangeSender && $0 != settings.primary(of: view) }.sorted()
   }
 
   /// The VIEW-CHANGEs that the new primary may use: its own, followed by those that enough replicas
   /// have acknowledged (the set *S* of TOCS 2002).
   public var acknowledgedViewChanges: [ViewChange] {
-    let matching: [ViewChange] = viewChanges.filter { $0.view == view }
-    return matching.filter { $0.replica == id }
-      + matching.filter {
+    let currentViewChanges: [ViewChange] = viewChanges.filter { $0.view == view }
+    return currentViewChanges.filter { $0.replica == id }
+      + currentViewChanges.filter {
         $0.replica != id && acknowledgers(of: $0).count >= acknowledgementsNeeded
       }
   }
 
   /// Returns the VIEW-CHANGEs in a NEW-VIEW that this replica cannot yet verify independently of
   /// the new primary.
-  public func unconfirmed(in newView: NewView) -> [ViewChange] {
+  public func unconfirmedViewChanges(in newView: NewView) -> [ViewChange] {
     isOff(.ownWords) ? [] : newView.viewChanges.filter { !isConfirmed($0, in: newView) }
   }
 
@@ -170,16 +183,19 @@ extension Replica {
     }
     // If f + 1 replicas, counting the new primary, confirm the VIEW-CHANGE, then at least one
     // correct replica has authenticated it.
-    return isConfirmedByAuthor || acknowledgers(of: viewChange).count + 1 >= needs.weakQuorum
+    return isConfirmedByAuthor
+      || acknowledgers(of: viewChange).count + 1 >= voteThresholds.weakQuorum
   }
 
   /// Buffers a NEW-VIEW if this replica cannot yet authenticate all the VIEW-CHANGEs in it;
   /// otherwise returns nil.
-  mutating func holdUnlessConfirmed(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult? {
-    let missing: [ViewChange] = unconfirmed(in: newView)
-    let count: Int = newView.viewChanges.count
-    guard let first = missing.first else {
-      let values: Values = Values(.view, newView.view.number, .have, count, .need, count)
+  mutating func bufferUnlessConfirmed(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult?
+  {
+    let unconfirmedMessages: [ViewChange] = unconfirmedViewChanges(in: newView)
+    let viewChangeCount: Int = newView.viewChanges.count
+    guard let firstUnconfirmed = unconfirmedMessages.first else {
+      let values: Values = Values(
+        .view, newView.view.number, .have, viewChangeCount, .need, viewChangeCount)
       if isOn(.ownWords) { reportDetail(.accepted(.ownWords, values), &effects) }
       return nil
     }
@@ -191,23 +207,24 @@ extension Replica {
     // Broadcast a STATUS (a retransmission request), which makes the other replicas send their
     // VIEW-CHANGE-ACKs.
     if !unconfirmedNewViews.contains(where: { $0.view == newView.view }) {
-      effects.append(.broadcast(.status(status)))
+      effects.append(.broadcast(.status(statusMessage)))
     }
-    macs.unconfirmedNewViews.removeAll { $0.replica == newView.replica }
-    macs.unconfirmedNewViews.append(newView)
+    macState.unconfirmedNewViews.removeAll { $0.replica == newView.replica }
+    macState.unconfirmedNewViews.append(newView)
     return .kept(
       .ownWords,
       Values(
-        .replica, first.replica.index, .view, newView.view.number, .have, count - missing.count,
-        .need, count))
+        .replica, firstUnconfirmed.replica.index, .view, newView.view.number, .have,
+        viewChangeCount - unconfirmedMessages.count,
+        .need, viewChangeCount))
   }
 
   /// Processes each buffered NEW-VIEW whose VIEW-CHANGEs have all been authenticated, and drops
   /// NEW-VIEWs for past views.
   mutating func retryUnconfirmedNewViews(_ effects: inout [Effect]) {
     for newView in unconfirmedNewViews
-    where !canEnter(newView.view) || unconfirmed(in: newView).isEmpty {
-      macs.unconfirmedNewViews.removeAll { $0 == newView }
+    where !canEnter(newView.view) || unconfirmedViewChanges(in: newView).isEmpty {
+      macState.unconfirmedNewViews.removeAll { $0 == newView }
       guard canEnter(newView.view) else { continue }
       processDeferred(.newView(newView), &effects) { replica, effects in
         replica.receive(newView, &effects)

@@ -4,19 +4,22 @@ extension Replica {
   /// The prepared (*P*), pre-prepared (*Q*) and checkpoint (*C*) sets that this replica would
   /// report in a VIEW-CHANGE.
   public var claims: Claims {
-    let h: SequenceNumber = stable.sequence
-    let isClaimed: (Claims.Entry) -> Bool = { $0.sequence > h && isInWindow($0.sequence, above: h) }
+    let h: SequenceNumber = stableProof.sequence
+    let isInLogWindow: (Claims.Entry) -> Bool = {
+      $0.sequence > h && isInWindow($0.sequence, above: h)
+    }
     let laterCheckpoints: [Claims.Entry] = ownCheckpoints.filter { $0.sequence > h }
       .suffix(settings.logSize).map { Claims.Entry($0.sequence, $0.digest) }
-    let prepared: [Claims.Entry] = log.slots.compactMap { slot in
-      ((isActive ? slot.proof(in: settings) : nil) ?? slot.certificate).map {
+    let preparedEntries: [Claims.Entry] = log.slots.compactMap { slot in
+      ((isActive ? slot.preparedProof(in: settings) : nil) ?? slot.certificate).map {
         Claims.Entry($0.sequence, $0.digest, in: $0.view)
       }
     }
     return Claims(
-      low: h, checkpoints: [Claims.Entry(h, stable.digest ?? Snapshot().digest)] + laterCheckpoints,
-      prepared: isOff(.proofsInViewChange) ? [] : prepared.filter(isClaimed),
-      prePrepared: macs.prePrepared.filter(isClaimed)
+      low: h,
+      checkpoints: [Claims.Entry(h, stableProof.digest ?? Snapshot().digest)] + laterCheckpoints,
+      prepared: isOff(.proofsInViewChange) ? [] : preparedEntries.filter(isInLogWindow),
+      prePrepared: macState.prePrepared.filter(isInLogWindow)
         .sorted { ($0.sequence, $0.view) < ($1.sequence, $1.view) })
   }
 
@@ -26,10 +29,10 @@ extension Replica {
   mutating func recordPrePrepared(_ entry: Claims.Entry) {
     let n: SequenceNumber = entry.sequence
     let keepsOtherDigests: Bool = isOn(.prePreparedSet)
-    macs.prePrepared.removeAll {
+    macState.prePrepared.removeAll {
       $0.sequence == n && ($0.digest == entry.digest || !keepsOtherDigests)
     }
-    macs.prePrepared.append(entry)
+    macState.prePrepared.append(entry)
   }
 
   mutating func recordPrePrepared(_ prePrepare: PrePrepare) {
@@ -37,7 +40,7 @@ extension Replica {
   }
 
   /// Multicasts the VIEW-CHANGE used with MACs, which describes the replica's log without proofs.
-  mutating func sendViewChangeWithClaims(after previous: View, _ effects: inout [Effect]) {
+  mutating func sendViewChangeWithClaims(after previousView: View, _ effects: inout [Effect]) {
     // This call only reports the prepared certificates to observers. With MACs, the VIEW-CHANGE
     // does not include them.
     _ = preparedCertificates(&effects)
@@ -48,7 +51,7 @@ extension Replica {
       reportDetail(RuleResult(.prePreparedSet, verdict, values), &effects)
     }
     multicast(ViewChange(view: view, claims: claims, replica: id, by: signer), &effects)
-    updateAcknowledgements(after: previous, &effects)
+    updateAcknowledgements(after: previousView, &effects)
   }
 
   /// Returns a rejection if the sets P, Q and C of a VIEW-CHANGE with MACs are malformed, otherwise
@@ -57,8 +60,8 @@ extension Replica {
   /// Whether their entries are true cannot be checked here: ``ClaimDecision`` compares them with
   /// those of the other replicas.
   func rejectionOfClaims(in viewChange: ViewChange) -> RuleResult? {
-    let h: SequenceNumber = viewChange.low
-    func refused(_ n: SequenceNumber) -> RuleResult {
+    let h: SequenceNumber = viewChange.lowWatermark
+    func rejection(_ n: SequenceNumber) -> RuleResult {
       .refused(
         .claimsInWindow,
         Values(.n, n.number, .low, h.number, .high, (h + settings.logSize).number))
@@ -66,17 +69,19 @@ extension Replica {
     guard let claims = viewChange.claims, h >= .zero,
       claims.checkpoints.contains(where: { $0.sequence == h }),
       claims.checkpoints.count <= settings.logSize + 1
-    else { return refused(h) }
+    else { return rejection(h) }
     if let checkpointBelowLow = claims.checkpoints.first(where: { $0.sequence < h }) {
-      return refused(checkpointBelowLow.sequence)
+      return rejection(checkpointBelowLow.sequence)
     }
     for entry in claims.prepared + claims.prePrepared {
       guard entry.sequence > h, isInWindow(entry.sequence, above: h),
         entry.view >= View(0, in: viewChange.view.epoch), entry.view < viewChange.view
-      else { return refused(entry.sequence) }
+      else { return rejection(entry.sequence) }
     }
     // P has at most one entry for each sequence number.
-    var seen: Set<SequenceNumber> = []
-    return claims.prepared.first { !seen.insert($0.sequence).inserted }.map { refused($0.sequence) }
+    var seenSequences: Set<SequenceNumber> = []
+    return claims.prepared.first { !seenSequences.insert($0.sequence).inserted }.map {
+      rejection($0.sequence)
+    }
   }
 }

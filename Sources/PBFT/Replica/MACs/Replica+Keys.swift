@@ -25,9 +25,9 @@ extension Replica {
     }
     // The MAC uses an outdated key, so announce the current key to the sender again. Rejecting the
     // message may leave this replica behind.
-    effects.append(.send(newKey, to: .replica(sender)))
+    effects.append(.send(newKeyMessage, to: .replica(sender)))
     isBehind = true
-    if clearPendingStatus(to: sender) { resend(.status(status), to: sender, &effects) }
+    if clearPendingStatus(to: sender) { resend(.status(statusMessage), to: sender, &effects) }
     // Answer a STATUS from another membership epoch despite its outdated key, because the two
     // replicas may never exchange another STATUS. This is safe because reconfiguration proofs are
     // signed.
@@ -43,28 +43,30 @@ extension Replica {
   /// Older keys are rejected, since an attacker may have learnt them (TOCS 2002, §5.2.2).
   func isCurrent(key: Int) -> Bool { key == signer.currentKeyNumber || isOff(.keyCurrent) }
 
-  private var newKey: Message { .newKey(NewKey(counter: keyCounter, replica: id, by: signer)) }
+  private var newKeyMessage: Message {
+    .newKey(NewKey(counter: keyCounter, replica: id, by: signer))
+  }
 
   /// Starts the key-refresh timer at the first use of a key, so that an idle cluster has no timer
   /// running.
   private mutating func startKeyTimer(_ effects: inout [Effect]) {
-    guard let period = settings.keyRefresh, keys.value.token == nil else { return }
+    guard let period = settings.keyRefresh, keyRefreshState.value.timerToken == nil else { return }
     // A key change invalidates the messages in flight, so on slow links repeated changes could
     // prevent all progress. Wait for progress first (not in the paper).
-    guard keys.value.stalledAt != lastExecuted else { return }
-    let token: Int = nextToken()
-    keys.value.token = token
+    guard keyRefreshState.value.stalledAtSequence != lastExecuted else { return }
+    let token: Int = nextTimerToken()
+    keyRefreshState.value.timerToken = token
     effects.append(.setTimer(.keyRefresh, token: token, after: period))
   }
 
   mutating func keyTimerFired(_ token: Int, _ effects: inout [Effect]) {
     guard settings.usesMACs,
-      isCurrentTimer(token, running: keys.value.token)
+      isCurrentTimer(token, running: keyRefreshState.value.timerToken)
     else { return effects.report(.staleTimer) }
     refreshKeys(&effects)
     // Ask again for missing messages, because answers that are still in flight use the old keys and
     // will be rejected.
-    if isAwaitingRetransmission { effects.append(.broadcast(.status(status))) }
+    if isAwaitingRetransmission { effects.append(.broadcast(.status(statusMessage))) }
     if !settings.usesLegacy(.recoveringOnlyByTimer) { fetchState(&effects) }
   }
 
@@ -74,37 +76,37 @@ extension Replica {
   /// Such a replica asks again at each key change. Otherwise every attempt could fail if the keys
   /// change as often as the resend timer expires.
   private var isAwaitingRetransmission: Bool {
-    isMember && periodsWithoutProgress > 0 && isSomethingMissing
+    isMember && periodsWithoutProgress > 0 && isMissingMessages
   }
 
   /// Chooses new MAC keys for incoming messages, and announces them in a signed NEW-KEY.
   mutating func refreshKeys(_ effects: inout [Effect]) {
-    keys.value.token = nil
+    keyRefreshState.value.timerToken = nil
     if !settings.usesLegacy(.refreshingKeysWhileStalled) {
-      keys.value.stalledAt = isSomethingMissing ? lastExecuted : nil
+      keyRefreshState.value.stalledAtSequence = isMissingMessages ? lastExecuted : nil
     }
     signer.keyCounter += 1
     effects.report(.accepted(.keyCurrent, Values(.need, signer.currentKeyNumber)))
-    effects.append(.broadcast(newKey))
+    effects.append(.broadcast(newKeyMessage))
   }
 
   mutating func receive(_ newKey: NewKey, _ effects: inout [Effect]) -> RuleResult {
     let sender: ReplicaID = newKey.replica
     let values: Values = Values(
       .replica, sender.index, .have, newKey.counter % Authenticator.keyCount)
-    var counters: [Int] = keys.value.counters
+    var counters: [Int] = keyRefreshState.value.newKeyCounters
     while counters.count <= sender.index { counters.append(0) }
     guard settings.usesMACs, sender != id, newKey.counter > counters[sender.index] else {
       return .nothingNew(.keyCurrent, values)
     }
     counters[sender.index] = newKey.counter
-    keys.value.counters = counters
+    keyRefreshState.value.newKeyCounters = counters
     signer.useKey(newKey.counter, for: sender)
     // Resend the messages that are still needed, because the NEW-KEY's sender will reject any that
     // are in flight under its old key.
-    if isMember, settings.members.contains(sender) { resendUndecided(to: sender, &effects) }
+    if isMember, settings.members.contains(sender) { resendPendingMessages(to: sender, &effects) }
     if clearPendingStatus(to: sender) || isAwaitingRetransmission {
-      resend(.status(status), to: sender, &effects)
+      resend(.status(statusMessage), to: sender, &effects)
     }
     if !settings.usesLegacy(.recoveringOnlyByTimer) { fetchState(onlyFrom: sender, &effects) }
     return .accepted(.keyCurrent, values)
@@ -114,15 +116,15 @@ extension Replica {
   /// be repeated if its MAC key was outdated.
   mutating func recordPendingStatus(to receivers: [ReplicaID]) {
     guard settings.usesMACs, !settings.usesLegacy(.recoveringOnlyByTimer) else { return }
-    for receiver in receivers { keys.value.pendingStatusReceivers.insert(receiver) }
+    for receiver in receivers { keyRefreshState.value.pendingStatusReceivers.insert(receiver) }
   }
 
   /// Clears the record of a STATUS sent to `receiver`, and returns whether the caller should repeat
   /// that STATUS.
   private mutating func clearPendingStatus(to receiver: ReplicaID) -> Bool {
-    guard keys.value.pendingStatusReceivers.contains(receiver) else { return false }
-    keys.value.pendingStatusReceivers = ReplicaSet(
-      keys.value.pendingStatusReceivers.replicas.filter { $0 != receiver })
+    guard keyRefreshState.value.pendingStatusReceivers.contains(receiver) else { return false }
+    keyRefreshState.value.pendingStatusReceivers = ReplicaSet(
+      keyRefreshState.value.pendingStatusReceivers.replicas.filter { $0 != receiver })
     return true
   }
 

@@ -10,14 +10,14 @@ extension Replica {
   /// Sends the new primary's NEW-VIEW, if the acknowledged VIEW-CHANGEs suffice to choose a batch
   /// or null request for every sequence number.
   mutating func sendNewViewFromClaims(_ effects: inout [Effect]) {
-    let acknowledged: [ViewChange] = acknowledgedViewChanges
-    guard acknowledged.count >= needs.newView else {
+    let usableViewChanges: [ViewChange] = acknowledgedViewChanges
+    guard usableViewChanges.count >= voteThresholds.newView else {
       let values: Values = Values(
-        .view, view.number, .have, acknowledged.count, .need, needs.newView)
+        .view, view.number, .have, usableViewChanges.count, .need, voteThresholds.newView)
       reportDetail(.notYet(.viewChangeAck, values), &effects)
       return
     }
-    let decision: ClaimDecision = decision(on: acknowledged)
+    let decision: ClaimDecision = decision(on: usableViewChanges)
     guard case .decided(let selection) = decision.choice else {
       for result in decision.ruleResults where result.verdict != .accepted {
         reportDetail(result, &effects)
@@ -27,17 +27,17 @@ extension Replica {
     // The primary re-proposes only batches that it holds (not in the paper). It must fetch a
     // missing batch rather than choose another, because the backups recompute the choice without
     // knowing which batches the primary holds.
-    let missing: [Selection.Row] = missingBatches(of: selection)
-    for row in missing {
+    let rowsToFetch: [Selection.Row] = missingBatches(of: selection)
+    for row in rowsToFetch {
       reportDetail(.notYet(.bodyHeld, Values(.n, row.sequence.number)), &effects)
       let fetch: Fetch = Fetch(.batch(row.sequence, row.digest), replica: id, by: signer)
       effects.append(.broadcast(.fetch(fetch)))
     }
-    guard missing.isEmpty else { return }
+    guard rowsToFetch.isEmpty else { return }
     for row in selection.rows where needsBatch(row) {
       reportDetail(.accepted(.bodyHeld, Values(.n, row.sequence.number)), &effects)
     }
-    multicastNewView(acknowledged, selection, &effects)
+    multicastNewView(usableViewChanges, selection, &effects)
   }
 
   /// Checks the sets V and O of a NEW-VIEW with MACs, and buffers the message until each
@@ -51,13 +51,14 @@ extension Replica {
     case .waits(let shortage):
       return reject(
         newView,
-        with: .invalidViewChanges(for: newView.view, have: shortage.have, need: shortage.need),
+        with: .invalidViewChanges(
+          for: newView.view, have: shortage.actualCount, need: shortage.requiredCount),
         &effects)
     case .decided(let selection):
       if let result = checkPrePrepares(in: newView, against: selection) {
         return reject(newView, with: result, &effects)
       }
-      return holdUnlessConfirmed(newView, &effects) ?? accept(newView, selection, &effects)
+      return bufferUnlessConfirmed(newView, &effects) ?? accept(newView, selection, &effects)
     }
   }
 
@@ -65,8 +66,8 @@ extension Replica {
   ///
   /// With MACs there is no such check: the NEW-VIEW's own MACs cover O, and VIEW-CHANGE-ACKs
   /// authenticate V.
-  func isAuthenticInNewView(_ part: some Signed) -> Bool {
-    settings.usesMACs || part.isAuthentic(for: id)
+  func isAuthenticInNewView(_ embeddedMessage: some Signed) -> Bool {
+    settings.usesMACs || embeddedMessage.isAuthentic(for: id)
   }
 
   /// Rejects an invalid NEW-VIEW with MACs, and starts the next view change at once (TOCS 2002,
@@ -88,9 +89,9 @@ extension Replica {
   }
 
   mutating func startFromClaimedCheckpoint(
-    of selection: Selection, after previous: View, _ effects: inout [Effect]
+    of selection: Selection, after previousView: View, _ effects: inout [Effect]
   ) {
-    updateAcknowledgements(after: previous, &effects)
+    updateAcknowledgements(after: previousView, &effects)
     recordStartingCheckpoint(of: selection)
     fetchStartingCheckpoint(&effects)
   }
@@ -143,29 +144,34 @@ extension Replica {
   /// The f + 1 VIEW-CHANGEs that list the checkpoint show only that one correct replica holds it.
   /// If that replica discarded its log, the others might never gather enough evidence to catch up.
   private mutating func recordStartingCheckpoint(of selection: Selection) {
-    macs.startingCheckpoint = selection.stable.digest.map { Claims.Entry(selection.minS, $0) }
-    macs.acknowledgements.removeAll { [view] in $0.view <= view }
+    macState.startingCheckpoint = selection.stableProof.digest.map {
+      Claims.Entry(selection.minS, $0)
+    }
+    macState.acknowledgements.removeAll { [view] in $0.view <= view }
   }
 
   /// Fetches the state that the current view starts from, unless the replica already has that
   /// state.
   mutating func fetchStartingCheckpoint(_ effects: inout [Effect]) {
-    guard let start = macs.startingCheckpoint, start.sequence > low else { return }
+    guard let startCheckpoint = macState.startingCheckpoint, startCheckpoint.sequence > lowWatermark
+    else { return }
     let holders: [ReplicaID] = (newView?.viewChanges ?? [])
-      .filter { $0.claims?.checkpoints.contains(start) == true }.map(\.replica)
-    repairState(at: start.sequence, start.digest, from: holders, &effects)
+      .filter { $0.claims?.checkpoints.contains(startCheckpoint) == true }.map(\.replica)
+    repairState(at: startCheckpoint.sequence, startCheckpoint.digest, from: holders, &effects)
   }
 
   /// Rejects a proposal at or below the checkpoint that the view starts from, which may be above h.
-  func rejectionBelowStart(_ n: SequenceNumber) -> RuleResult? {
-    guard let start = macs.startingCheckpoint?.sequence, n <= start else { return nil }
-    return .outsideWatermarks(n, low: start, high: high)
+  func rejectionBelowStartingCheckpoint(_ n: SequenceNumber) -> RuleResult? {
+    guard let startSequence = macState.startingCheckpoint?.sequence, n <= startSequence else {
+      return nil
+    }
+    return .outsideWatermarks(n, low: startSequence, high: highWatermark)
   }
 
   /// Trims the pre-prepared set *Q* after the watermarks move, and accepts the NEW-VIEW's
   /// PRE-PREPAREs that have entered the window.
   mutating func updateClaimsForNewWatermarks(_ effects: inout [Effect]) {
-    macs.prePrepared.removeAll { [low] in $0.sequence <= low }
+    macState.prePrepared.removeAll { [lowWatermark] in $0.sequence <= lowWatermark }
     guard isActive, let newView, newView.view == view else { return }
     let reproposals: [PrePrepare] = newView.prePrepares.filter {
       isWithinWatermarks($0.sequence) && $0.sequence <= epochEnd
@@ -180,12 +186,14 @@ extension Replica {
 
   /// Restores the pre-prepared set *Q* and the view's starting checkpoint after a crash.
   mutating func restoreClaims(from disk: StableStorage) {
-    for entry in disk.entries where entry.sequence > low {
-      for replaced in entry.replacedDigests where replaced.view.epoch == view.epoch {
-        recordPrePrepared(replaced)
+    for entry in disk.entries where entry.sequence > lowWatermark {
+      for replacedEntry in entry.replacedDigests where replacedEntry.view.epoch == view.epoch {
+        recordPrePrepared(replacedEntry)
       }
-      if let accepted = entry.accepted, accepted.view.epoch == view.epoch {
-        recordPrePrepared(accepted)
+      if let acceptedPrePrepare = entry.acceptedPrePrepare,
+        acceptedPrePrepare.view.epoch == view.epoch
+      {
+        recordPrePrepared(acceptedPrePrepare)
       }
     }
     if let newView, case .decided(let selection) = decision(on: newView.viewChanges).choice {

@@ -3,7 +3,7 @@ extension Replica {
   /// Buffers or rejects a PRE-PREPARE with a request that this replica cannot authenticate.
   ///
   /// Returns nil if a correct replica is known to have authenticated the request.
-  mutating func checkUnverified(
+  mutating func checkUnverifiedRequest(
     _ request: Request, in batch: Batch, of prePrepare: PrePrepare, _ effects: inout [Effect]
   ) -> RuleResult? {
     let n: SequenceNumber = prePrepare.sequence
@@ -12,7 +12,7 @@ extension Replica {
       return .forgedRequest(request)
     }
     if !unverifiedProposals.contains(where: { $0.prePrepare.sequence == n }) {
-      macs.unverifiedProposals.append(UnverifiedProposal(prePrepare: prePrepare, batch: batch))
+      macState.unverifiedProposals.append(UnverifiedProposal(prePrepare: prePrepare, batch: batch))
     }
     // Create an empty log slot, so that the replica will ask for the missing messages for n to be
     // retransmitted.
@@ -25,12 +25,12 @@ extension Replica {
     _ request: Request, in batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> Bool {
     guard settings.requestsUseMACs else { return false }
-    if waiting.contains(where: { $0.request.digest == request.digest }) { return true }
+    if waitingRequests.contains(where: { $0.request.digest == request.digest }) { return true }
     // A new view re-proposes only what f + 1 replicas have pre-prepared.
     if let slot = log[n], slot.prePrepare?.digest == batch.digest, isReproposed(slot) {
       return true
     }
-    guard isOn(.requestVouched), voucherCount(for: batch, at: n) >= needs.weakQuorum else {
+    guard isOn(.requestVouched), voucherCount(for: batch, at: n) >= voteThresholds.weakQuorum else {
       return false
     }
     reportDetail(
@@ -49,7 +49,7 @@ extension Replica {
     Values(
       .client, Int(request.client.number), .n, n.number, .have, voucherCount(for: batch, at: n),
       .need,
-      needs.weakQuorum)
+      voteThresholds.weakQuorum)
   }
 
   /// Processes each buffered PRE-PREPARE that f + 1 replicas support, and drops obsolete
@@ -57,11 +57,12 @@ extension Replica {
   mutating func retryUnverifiedProposals(_ effects: inout [Effect]) {
     for proposal in unverifiedProposals {
       let n: SequenceNumber = proposal.prePrepare.sequence
-      let isObsolete: Bool = n <= low || log[n]?.prePrepare != nil
-      guard isObsolete || voucherCount(for: proposal.batch, at: n) >= needs.weakQuorum else {
+      let isObsolete: Bool = n <= lowWatermark || log[n]?.prePrepare != nil
+      guard isObsolete || voucherCount(for: proposal.batch, at: n) >= voteThresholds.weakQuorum
+      else {
         continue
       }
-      macs.unverifiedProposals.removeAll { $0 == proposal }
+      macState.unverifiedProposals.removeAll { $0 == proposal }
       guard !isObsolete else { continue }
       processDeferred(.prePrepare(proposal.prePrepare, proposal.batch), &effects) {
         replica, effects in
@@ -75,10 +76,10 @@ extension Replica {
   /// A former primary would otherwise force one view change after another for a request that only
   /// it can verify. A correct client sends its request again.
   mutating func dropUnverifiedRequests() {
-    macs.unverifiedProposals.removeAll()
+    macState.unverifiedProposals.removeAll()
     guard settings.requestsUseMACs, isActive, isPrimary else { return }
-    let unprepared: [Request] = log.slots.filter { $0.handledPhase < .prepared }
+    let unpreparedRequests: [Request] = log.slots.filter { $0.handledPhase < .prepared }
       .flatMap { $0.batch?.requests ?? [] }
-    waiting.removeAll { unprepared.contains($0.request) }
+    waitingRequests.removeAll { unpreparedRequests.contains($0.request) }
   }
 }

@@ -14,7 +14,7 @@ extension Replica {
   ) {
     ownCheckpoints.removeAll { $0.sequence >= checkpoint.sequence }
     ownCheckpoints.append(OwnCheckpoint(message: checkpoint, snapshot: snapshot))
-    if checkpoint.sequence > low {
+    if checkpoint.sequence > lowWatermark {
       checkpoints.removeAll { [id] in $0.replica == id && $0.sequence >= checkpoint.sequence }
       checkpoints.append(checkpoint)
     }
@@ -31,7 +31,9 @@ extension Replica {
     guard satisfies(.changeAtCheckpoint, isCheckpoint(n)) else {
       return .notACheckpoint(n, interval: settings.checkpointInterval)
     }
-    guard satisfies(.checkpointNew, n > low) else { return .oldCheckpoint(n, low: low) }
+    guard satisfies(.checkpointNew, n > lowWatermark) else {
+      return .oldCheckpoint(n, low: lowWatermark)
+    }
     if let result = checkEpoch(of: checkpoint) { return result }
     // The CHECKPOINTs must come from different replicas.
     if isOn(.oneVote), isOn(.checkpointCounts),
@@ -41,10 +43,10 @@ extension Replica {
     }
     makeRoomForCheckpoint(from: i)
     checkpoints.append(checkpoint)
-    let have: Int = votes(for: n, d)
+    let matchingCount: Int = checkpointVoteCount(for: n, d)
     stabilise(n, &effects)
-    fetchStateIfBehind(checkpoint, votes: have, &effects)
-    return .checkpointCounted(n, have: have, need: thresholds(at: n).stable)
+    fetchStateIfBehind(checkpoint, votes: matchingCount, &effects)
+    return .checkpointCounted(n, have: matchingCount, need: thresholds(at: n).stableCheckpoint)
   }
 
   /// Whether a checkpoint is taken after n: when it is divisible by K (§4.3).
@@ -52,47 +54,50 @@ extension Replica {
   func isCheckpoint(_ n: SequenceNumber) -> Bool {
     n > .zero
       && (n.number % settings.checkpointInterval == 0 || isOff(.checkpointInterval)
-        || (isOff(.changeAtCheckpoint) && state.epochs.last?.since == n))
+        || (isOff(.changeAtCheckpoint) && state.memberships.last?.since == n))
   }
 
   /// Limits the CHECKPOINTs kept per sender to as many as fit between the watermarks, plus two (not
   /// in the paper).
   private mutating func makeRoomForCheckpoint(from sender: ReplicaID) {
-    let limit: Int = settings.logSize / settings.checkpointInterval + 2
-    while checkpoints.count(where: { $0.replica == sender }) >= limit {
-      let fromSender = checkpoints.enumerated().filter { $0.element.replica == sender }
-      let aboveWindow = fromSender.filter {
-        $0.element.sequence > high && $0.element.sequence.number < .max
+    let maxCountPerSender: Int = settings.logSize / settings.checkpointInterval + 2
+    while checkpoints.count(where: { $0.replica == sender }) >= maxCountPerSender {
+      let senderCheckpoints = checkpoints.enumerated().filter { $0.element.replica == sender }
+      let checkpointsAboveWindow = senderCheckpoints.filter {
+        $0.element.sequence > highWatermark && $0.element.sequence.number < .max
       }
       checkpoints.remove(
-        at: (aboveWindow.min { $0.element.sequence < $1.element.sequence } ?? fromSender[0]).offset)
+        at: (checkpointsAboveWindow.min { $0.element.sequence < $1.element.sequence }
+          ?? senderCheckpoints[0]).offset)
     }
   }
 
   /// Returns the number of logged CHECKPOINTs for n with this digest.
   @inline(__always)
-  func votes(for n: SequenceNumber, _ digest: Digest) -> Int {
+  func checkpointVoteCount(for n: SequenceNumber, _ digest: Digest) -> Int {
     checkpoints.count { $0.sequence == n && $0.digest == digest }
   }
 
   /// Makes the checkpoint at n stable if the replica has 2f + 1 CHECKPOINTs for n with the same
   /// digest (§4.3).
   mutating func stabilise(_ n: SequenceNumber, _ effects: inout [Effect]) {
-    guard n > low, n > deferredStableProof?.sequence ?? .zero else { return }
+    guard n > lowWatermark, n > deferredStableProof?.sequence ?? .zero else { return }
     // The replica's own CHECKPOINT must be in the quorum (TOCS 2002, §4.4; the 1999 paper does not
     // require that).
     guard let ownCheckpoint = ownCheckpoints.first(where: { $0.sequence == n })?.message else {
       guard let digest = quorumDigest(at: n) else { return }
       if isOff(.ownCheckpoint) { return stabilise(unreached: n, digest, &effects) }
-      return reportDetail(.checkpointNotReached(n, executed: lastExecuted, high: high), &effects)
+      return reportDetail(
+        .checkpointNotReached(n, executed: lastExecuted, high: highWatermark), &effects)
     }
-    let matching: [Checkpoint] = checkpoints.filter {
+    let matchingCheckpoints: [Checkpoint] = checkpoints.filter {
       $0.sequence == n && $0.digest == ownCheckpoint.digest
         && ($0.isSigned || !ownCheckpoint.isSigned)
     }
-    let need: Int = thresholds(at: n).stable
-    guard matching.count >= need else {
-      reportDetail(.stability(of: n, have: matching.count, need: need), &effects)
+    let requiredCount: Int = thresholds(at: n).stableCheckpoint
+    guard matchingCheckpoints.count >= requiredCount else {
+      reportDetail(
+        .checkpointStability(of: n, have: matchingCheckpoints.count, need: requiredCount), &effects)
       // If a quorum agrees on another digest, this replica's state is corrupt and must be fetched
       // (not in the paper).
       if let agreedDigest = quorumDigest(at: n), agreedDigest != ownCheckpoint.digest {
@@ -100,10 +105,11 @@ extension Replica {
       }
       return
     }
-    effects.report(.stability(of: n, have: matching.count, need: need))
+    effects.report(
+      .checkpointStability(of: n, have: matchingCheckpoints.count, need: requiredCount))
     // These 2f + 1 messages are the proof of the checkpoint.
     let proof: [Checkpoint] =
-      [ownCheckpoint] + matching.filter { $0.replica != id }.prefix(need - 1)
+      [ownCheckpoint] + matchingCheckpoints.filter { $0.replica != id }.prefix(requiredCount - 1)
     moveWatermarks(
       StableProof(sequence: n, digest: ownCheckpoint.digest, checkpoints: proof), &effects)
     propose(&effects)
@@ -111,16 +117,19 @@ extension Replica {
 
   /// The digest that 2f + 1 replicas give for the checkpoint at n, if any.
   func quorumDigest(at n: SequenceNumber) -> Digest? {
-    checkpoints.first { $0.sequence == n && votes(for: n, $0.digest) >= thresholds(at: n).stable }?
-      .digest
+    checkpoints.first {
+      $0.sequence == n
+        && checkpointVoteCount(for: n, $0.digest) >= thresholds(at: n).stableCheckpoint
+    }?
+    .digest
   }
 
   /// Discards the log up to a stable checkpoint and moves h and H (§4.3).
   mutating func moveWatermarks(_ proof: StableProof, _ effects: inout [Effect]) {
-    guard proof.sequence > low, proof.digest != nil else { return }
+    guard proof.sequence > lowWatermark, proof.digest != nil else { return }
     guard isOn(.garbageCollection) else { return keepLog(despite: proof, &effects) }
     deferredStableProof = nil
-    stable = proof
+    stableProof = proof
     // h becomes n, and H = h + L. All messages up to n and all earlier checkpoints are discarded.
     log.advance(to: proof.sequence)
     epochState.sendersAboveWindow = 0
@@ -128,9 +137,9 @@ extension Replica {
     ownCheckpoints.removeAll { $0.sequence < proof.sequence }
     if lastAssigned < proof.sequence { lastAssigned = proof.sequence }
     if reporting.contains(.writes) { effects.append(.write(.stable(proof))) }
-    effects.observe(.stable(proof, low: low, high: high))
-    if settings.hasOptimisations { trimOptimisations() }
-    if !state.epochs.isEmpty { handOver(&effects) }
+    effects.observe(.stable(proof, low: lowWatermark, high: highWatermark))
+    if settings.hasOptimisations { trimOptimisationState() }
+    if !state.memberships.isEmpty { completeReconfiguration(&effects) }
     if settings.usesMACs { updateClaimsForNewWatermarks(&effects) }
   }
 }

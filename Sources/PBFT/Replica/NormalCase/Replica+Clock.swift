@@ -12,41 +12,44 @@ extension Replica {
   ///
   /// A reading that correct replicas have already accepted is not checked again.
   func checkClock(in batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) -> RuleResult? {
-    guard isOn(.clockNear), !isClockSettled(of: batch, at: n), let proposed = batch.clock else {
+    guard isOn(.clockNear), !isClockAlreadyAccepted(of: batch, at: n),
+      let proposedClock = batch.clock
+    else {
       return nil
     }
     if let result = rejectionOfClock(in: batch) { return result }
-    reportDetail(.accepted(.clockNear, Values(.clock, proposed, .ownClock, clock)), &effects)
+    reportDetail(.accepted(.clockNear, Values(.clock, proposedClock, .ownClock, clock)), &effects)
     return nil
   }
 
   /// Returns the reason why the clock value in a proposal is rejected, or nil.
   func rejectionOfClock(in batch: Batch) -> RuleResult? {
-    guard let bound = settings.clockBound, let proposed = batch.clock else { return nil }
-    let (distance, didOverflow) = proposed.subtractingReportingOverflow(clock)
+    guard let bound = settings.clockBound, let proposedClock = batch.clock else { return nil }
+    let (distance, didOverflow) = proposedClock.subtractingReportingOverflow(clock)
     guard didOverflow || distance.magnitude > bound.microseconds / 1_000 else { return nil }
-    return .refused(.clockNear, Values(.clock, proposed, .ownClock, clock))
+    return .refused(.clockNear, Values(.clock, proposedClock, .ownClock, clock))
   }
 
   /// Stores the batch's clock reading in the service state, keeping time monotonic: *time(n) =
   /// max(clock, time(n − 1) + 1)*.
   mutating func advanceTime(by batch: Batch) {
     guard let clock = batch.clock else { return }
-    let last = Timestamp(state.store[Self.timeKey].flatMap { Int($0) } ?? -1)
-    _ = state.store.execute(.put(key: Self.timeKey, value: "\(max(clock, last.next.number))"))
+    let previousTime = Timestamp(state.store[Self.timeKey].flatMap { Int($0) } ?? -1)
+    _ = state.store.execute(
+      .put(key: Self.timeKey, value: "\(max(clock, previousTime.next.number))"))
   }
 
   /// Returns whether correct replicas have already accepted the batch's clock reading, so that it
   /// need not be close to the current time.
   ///
   /// That is so if the batch has 2f + 1 COMMITs or was re-proposed in the NEW-VIEW.
-  func isClockSettled(of batch: Batch, at n: SequenceNumber) -> Bool {
+  func isClockAlreadyAccepted(of batch: Batch, at n: SequenceNumber) -> Bool {
     guard !settings.usesLegacy(.recheckingCommittedClocks), isOn(.clockOnce), let slot = log[n]
     else {
       return false
     }
     if slot.prePrepare?.digest == batch.digest, isReproposed(slot) { return true }
-    return slot.commitVotes.count { $0.digest == batch.digest } >= needs.quorum
+    return slot.commitVotes.count { $0.digest == batch.digest } >= voteThresholds.quorum
   }
 
   /// Returns whether the NEW-VIEW re-proposed the slot's batch.

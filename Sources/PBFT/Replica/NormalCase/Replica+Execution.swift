@@ -47,7 +47,7 @@ extension Replica {
   mutating func didExecute(_ n: SequenceNumber, _ effects: inout [Effect]) {
     // A checkpoint is produced when n is divisible by K (§4.3).
     if isCheckpoint(n) { takeCheckpoint(&effects) }
-    if !pendingMembers.isNil { handOver(&effects) }
+    if !pendingMembers.isNil { completeReconfiguration(&effects) }
   }
 
   /// Executes each request of a batch and replies to its client (§4.2).
@@ -56,31 +56,33 @@ extension Replica {
   mutating func execute(_ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) {
     if settings.clockBound != nil { advanceTime(by: batch) }
     for (index, request) in batch.requests.enumerated() {
-      guard let outcome = run(request, at: n, &effects) else {
+      guard let outcome = applyRequest(request, at: n, &effects) else {
         postpone(request)
         continue
       }
-      finish(request, n, index: index, outcome, &effects)
+      finishExecution(request, n, index: index, outcome, &effects)
       reply(to: request, with: outcome, &effects)
     }
     report(.phases, .executedBatch(n, batch.digest), &effects)
   }
 
   /// Applies a request to the state; nil if an earlier request of its client must come first.
-  mutating func run(_ request: Request, at n: SequenceNumber, _ effects: inout [Effect]) -> Outcome?
+  mutating func applyRequest(_ request: Request, at n: SequenceNumber, _ effects: inout [Effect])
+    -> Outcome?
   {
     let (o, t, c) = (request.operation, request.timestamp, request.client)
     // Exactly once: a request is skipped unless t is above that of the last reply to c (§4.2).
-    if isOn(.exactlyOnce), state.replies.hasExecuted(request), let last = state.replies[c] {
-      return (last.result(of: t) ?? last.result, isSkipped: true)
+    if isOn(.exactlyOnce), state.replies.hasExecuted(request), let lastReply = state.replies[c] {
+      return (lastReply.result(of: t) ?? lastReply.result, isSkipped: true)
     }
-    if settings.outstanding > 1, !mayExecute(request, &effects) { return nil }
+    if settings.maxOutstanding > 1, !mayExecute(request, &effects) { return nil }
     let result: String =
       switch o {
-      case .members(let members): executeReconfiguration(members, by: c, at: n, &effects)
+      case .members(let membershipChange):
+        executeReconfiguration(membershipChange, by: c, at: n, &effects)
       default: state.store.execute(o)
       }
-    if settings.outstanding > 1 {
+    if settings.maxOutstanding > 1 {
       storeAmongLastReplies(result, to: request)
     } else {
       state.replies[c] = ReplyTable.Entry(timestamp: t, result: result)
@@ -90,7 +92,7 @@ extension Replica {
 
   /// Reports that a request's execution is final, and removes the request from the waiting queue.
   @inline(__always)
-  mutating func finish(
+  mutating func finishExecution(
     _ request: Request, _ n: SequenceNumber, index: Int, _ outcome: Outcome,
     _ effects: inout [Effect]
   ) {
@@ -100,7 +102,7 @@ extension Replica {
       .executed(n, index: index, request, result: result, skipped: isSkipped), &effects)
     // Executing a new request resets the exponential back-off of the view-change timeout (§4.5.2).
     if !isSkipped { (consecutiveTimeouts, lastExecutionView) = (0, view) }
-    dropAnswered(request.client)
+    dropAnsweredRequests(request.client)
   }
 
   /// Sends the reply to the client, unless the request is a duplicate whose result is no longer
@@ -128,18 +130,18 @@ extension Replica {
   /// Drops a client's waiting requests that the last-reply table shows to be executed or
   /// superseded.
   @inline(__always)
-  mutating func dropAnswered(_ client: ClientID) {
-    guard let last = state.replies.lastTimestamp(of: client) else { return }
-    if isOff(.requestNewest) || settings.outstanding > 1 {
-      waiting.removeAll { [replies = state.replies] in
+  mutating func dropAnsweredRequests(_ client: ClientID) {
+    guard let lastTimestamp = state.replies.lastTimestamp(of: client) else { return }
+    if isOff(.requestNewest) || settings.maxOutstanding > 1 {
+      waitingRequests.removeAll { [replies = state.replies] in
         $0.request.client == client && replies.hasExecuted($0.request)
       }
       return
     }
     // Only each client's newest request is queued, so there is at most one to remove.
-    guard let index = waiting.firstIndex(where: { $0.request.client == client }),
-      waiting[index].request.timestamp <= last
+    guard let index = waitingRequests.firstIndex(where: { $0.request.client == client }),
+      waitingRequests[index].request.timestamp <= lastTimestamp
     else { return }
-    waiting.remove(at: index)
+    waitingRequests.remove(at: index)
   }
 }

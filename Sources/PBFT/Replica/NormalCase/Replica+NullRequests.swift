@@ -9,7 +9,7 @@ extension Replica {
     guard let interval = settings.idleInterval else { return }
     if isActive, isPrimary, transfer == nil, isOn(.idleNull) {
       guard idleToken == nil else { return }
-      let token = nextToken()
+      let token = nextTimerToken()
       idleToken = token
       effects.append(.setTimer(.idle, token: token, after: interval))
     } else if idleToken != nil {
@@ -23,7 +23,7 @@ extension Replica {
     idleToken = nil
     guard isActive, isPrimary, transfer == nil, isOn(.idleNull) else { return }
     let n = nextSequence
-    let values = Values(.n, n.number, .executed, lastExecuted.number, .high, high.number)
+    let values = Values(.n, n.number, .executed, lastExecuted.number, .high, highWatermark.number)
     // Flow control applies to the null request as to any other batch (§4.2).
     guard mayAssign(n), !isBatchMissing else { return effects.report(.notYet(.idleNull, values)) }
     effects.report(.accepted(.idleNull, values))

@@ -8,7 +8,7 @@ extension Replica {
   @inline(__always)
   func shareQueueEntry(_ first: Request, _ second: Request) -> Bool {
     first.client == second.client
-      && (settings.outstanding == 1 || first.timestamp == second.timestamp)
+      && (settings.maxOutstanding == 1 || first.timestamp == second.timestamp)
   }
 
   /// Returns a rejection if a request's timestamp is too far ahead of its client's last executed
@@ -16,13 +16,13 @@ extension Replica {
   ///
   /// The limit bounds the last-reply table, and a client that skips timestamps blocks only itself.
   func checkTimestampJump(_ request: Request, _ effects: inout [Effect]) -> RuleResult? {
-    let last: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
-    assert(settings.outstanding > 1)
+    let lastTimestamp: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
+    assert(settings.maxOutstanding > 1)
     let values = Values(
-      .timestamp, request.timestamp.number, .lastTimestamp, last.number, .need,
-      settings.outstanding)
-    if hasTimestampBelowOne(request) { return .oldRequest(request.timestamp, last: last) }
-    guard settings.isWithinClientWindow(request.timestamp, of: last) else {
+      .timestamp, request.timestamp.number, .lastTimestamp, lastTimestamp.number, .need,
+      settings.maxOutstanding)
+    if hasTimestampBelowOne(request) { return .oldRequest(request.timestamp, last: lastTimestamp) }
+    guard settings.isWithinClientWindow(request.timestamp, of: lastTimestamp) else {
       return .refused(.clientWindow, values)
     }
     reportDetail(.accepted(.clientWindow, values), &effects)
@@ -33,23 +33,23 @@ extension Replica {
   /// never reach it.
   @inline(__always)
   func hasTimestampBelowOne(_ request: Request) -> Bool {
-    settings.outstanding > 1 && settings.keepsOrder && request.timestamp.number < 1
+    settings.maxOutstanding > 1 && settings.keepsOrder && request.timestamp.number < 1
       && !settings.usesLegacy(.waitingOnUnexecutableRequests)
   }
 
   /// Returns whether a pipelined request may execute, given the last executed timestamp of its
   /// client.
   func mayExecute(_ request: Request, _ effects: inout [Effect]) -> Bool {
-    let last: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
-    assert(settings.outstanding > 1)
+    let lastTimestamp: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
+    assert(settings.maxOutstanding > 1)
     guard settings.keepsOrder else {
-      return settings.isWithinClientWindow(request.timestamp, of: last)
+      return settings.isWithinClientWindow(request.timestamp, of: lastTimestamp)
     }
     if isOff(.clientOrder) { return true }
     let values = Values(
       .client, Int(request.client.number), .timestamp, request.timestamp.number,
-      .lastTimestamp, last.number)
-    let isNext = request.timestamp == last.next
+      .lastTimestamp, lastTimestamp.number)
+    let isNext = request.timestamp == lastTimestamp.next
     reportDetail(isNext ? .accepted(.clientOrder, values) : .notYet(.clientOrder, values), &effects)
     return isNext
   }
@@ -58,9 +58,9 @@ extension Replica {
   /// view-change timer (§4.4).
   @inline(__always)
   var oldestExecutable: Request? {
-    if settings.outstanding == 1 { return waiting.first?.request }
-    return waiting.first { [settings, waiting, replies = state.replies] in
-      settings.isExecutable($0.request, after: replies, among: waiting)
+    if settings.maxOutstanding == 1 { return waitingRequests.first?.request }
+    return waitingRequests.first { [settings, waitingRequests, replies = state.replies] in
+      settings.isExecutable($0.request, after: replies, among: waitingRequests)
     }?.request
   }
 
@@ -70,20 +70,20 @@ extension Replica {
   /// three periods of the resend timer, in case other replicas have executed the earlier request.
   @inline(__always)
   var waitsForRequests: Bool {
-    !waiting.isEmpty && (periodsWithoutProgress < 3 || !oldestExecutable.isNil)
+    !waitingRequests.isEmpty && (periodsWithoutProgress < 3 || !oldestExecutable.isNil)
   }
 
   /// Returns whether the primary may assign a sequence number to a pipelined request.
   ///
   /// If timestamp order is kept, the client's previous request must already have a sequence number.
   func mayPropose(_ request: Request) -> Bool {
-    assert(settings.outstanding > 1)
+    assert(settings.maxOutstanding > 1)
     guard settings.keepsOrder, isOn(.clientOrder) else {
-      return settings.isExecutable(request, after: state.replies, among: waiting)
+      return settings.isExecutable(request, after: state.replies, among: waitingRequests)
     }
-    let last = state.replies[request.client]?.timestamp ?? Timestamp(0)
-    return request.timestamp <= last.next
-      || waiting.contains {
+    let lastTimestamp = state.replies[request.client]?.timestamp ?? Timestamp(0)
+    return request.timestamp <= lastTimestamp.next
+      || waitingRequests.contains {
         $0.isAssigned && $0.request.client == request.client
           && $0.request.timestamp.next == request.timestamp
       }
@@ -94,7 +94,7 @@ extension Replica {
   ///
   /// A request that was assigned n but could not execute there then needs a new sequence number.
   func isSequenceConsumed(_ n: SequenceNumber) -> Bool {
-    settings.outstanding > 1 && n <= lastExecuted
+    settings.maxOutstanding > 1 && n <= lastExecuted
       && !settings.usesLegacy(.waitingOnUnexecutableRequests)
   }
 
@@ -104,8 +104,8 @@ extension Replica {
   /// All replicas skip the request at the same point.
   mutating func postpone(_ request: Request) {
     enqueue(request)
-    for index in waiting.indices where waiting[index].request == request {
-      waiting[index].isAssigned = false
+    for index in waitingRequests.indices where waitingRequests[index].request == request {
+      waitingRequests[index].isAssigned = false
     }
   }
 
@@ -115,7 +115,7 @@ extension Replica {
     let entry: ReplyTable.Entry =
       state.replies[request.client] ?? ReplyTable.Entry(timestamp: Timestamp(0), result: "")
     state.replies[request.client] = entry.adding(
-      request.timestamp, result, keeping: settings.outstanding, inOrder: settings.keepsOrder)
+      request.timestamp, result, keeping: settings.maxOutstanding, inOrder: settings.keepsOrder)
   }
 }
 
@@ -124,9 +124,10 @@ extension Settings {
   /// client may have outstanding.
   ///
   /// A Byzantine client may use any timestamp, so the addition is checked for overflow.
-  fileprivate func isWithinClientWindow(_ timestamp: Timestamp, of last: Timestamp) -> Bool {
-    let (limit, didOverflow) = last.number.addingReportingOverflow(outstanding)
-    return didOverflow || timestamp.number <= limit
+  fileprivate func isWithinClientWindow(_ timestamp: Timestamp, of lastTimestamp: Timestamp) -> Bool
+  {
+    let (maxTimestamp, didOverflow) = lastTimestamp.number.addingReportingOverflow(maxOutstanding)
+    return didOverflow || timestamp.number <= maxTimestamp
   }
 
   /// Returns whether a correct primary could get `request` executed, given a replica's stored
@@ -137,13 +138,13 @@ extension Settings {
     _ request: Request, after replies: ReplyTable, among waiting: [Replica.WaitingRequest]
   ) -> Bool {
     if usesLegacy(.waitingOnUnexecutableRequests) { return true }
-    var last: Timestamp = replies[request.client]?.timestamp ?? Timestamp(0)
-    guard keepsOrder else { return isWithinClientWindow(request.timestamp, of: last) }
-    while last.next < request.timestamp, !rulesOff.contains(.clientOrder) {
-      last = last.next
+    var lastTimestamp: Timestamp = replies[request.client]?.timestamp ?? Timestamp(0)
+    guard keepsOrder else { return isWithinClientWindow(request.timestamp, of: lastTimestamp) }
+    while lastTimestamp.next < request.timestamp, !rulesOff.contains(.clientOrder) {
+      lastTimestamp = lastTimestamp.next
       guard
         waiting.contains(where: {
-          $0.request.client == request.client && $0.request.timestamp == last
+          $0.request.client == request.client && $0.request.timestamp == lastTimestamp
         })
       else { return false }
     }

@@ -13,12 +13,12 @@ extension Replica {
     if let result = checkViewAndWatermarks(.prePrepare(prePrepare, attachedBatch), v, n, i) {
       return result
     }
-    if settings.usesMACs, let result = rejectionBelowStart(n) { return result }
+    if settings.usesMACs, let result = rejectionBelowStartingCheckpoint(n) { return result }
     // The primary ignores its own PRE-PREPARE when another replica sends it back.
     if i == id, log[n]?.prePrepare == prePrepare { return .ownPrePrepare(n) }
     // Only the primary of v proposes.
-    guard satisfies(.fromPrimary, i == votingPrimary && i != id) else {
-      return .notFromPrimary(i, primary: votingPrimary, in: view)
+    guard satisfies(.fromPrimary, i == primaryOfEnteredView && i != id) else {
+      return .notFromPrimary(i, primary: primaryOfEnteredView, in: view)
     }
     // Check that d is the digest of the batch, and that the clients have signed its requests.
     let batch: Batch? = attachedBatch ?? localBatch(with: d)
@@ -34,7 +34,8 @@ extension Replica {
       }
       log[at: n].removeVotes(of: id)
     }
-    let result: RuleResult = .prePrepareAccepted(n, in: view, low: low, high: high)
+    let result: RuleResult = .prePrepareAccepted(
+      n, in: view, low: lowWatermark, high: highWatermark)
     accept(prePrepare, batch, &effects)
     return result
   }
@@ -48,7 +49,7 @@ extension Replica {
     for request in batch.requests where !satisfies(.requestsAuthentic, request.isAuthentic(for: id))
     {
       guard settings.requestsUseMACs else { return .forgedRequest(request) }
-      if let result = checkUnverified(request, in: batch, of: prePrepare, &effects) {
+      if let result = checkUnverifiedRequest(request, in: batch, of: prePrepare, &effects) {
         return result
       }
     }

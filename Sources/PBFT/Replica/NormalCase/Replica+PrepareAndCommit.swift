@@ -6,10 +6,10 @@ extension Replica {
     // Check that the replica is in view v, and that h < n ≤ H.
     if let result = checkViewAndWatermarks(.prepare(prepare), v, n, i) { return result }
     // Only backups send PREPAREs. The primary's PRE-PREPARE is its vote.
-    guard satisfies(.notFromPrimary, i != votingPrimary) else {
+    guard satisfies(.notFromPrimary, i != primaryOfEnteredView) else {
       return .prepareFromPrimary(i, in: view)
     }
-    return count(prepare.vote, in: .prepare, &effects)
+    return countVote(prepare.vote, in: .prepare, &effects)
   }
 
   /// ⟨COMMIT, v, n, d, i⟩: the batch is prepared at replica i (§4.2).
@@ -17,11 +17,11 @@ extension Replica {
     let (v, n, i) = (commit.view, commit.sequence, commit.replica)
     // Check that the replica is in view v, and that h < n ≤ H.
     if let result = checkViewAndWatermarks(.commit(commit), v, n, i) { return result }
-    return count(commit.vote, in: .commit, &effects)
+    return countVote(commit.vote, in: .commit, &effects)
   }
 
   /// Logs a PREPARE or COMMIT, and acts if it completes a quorum (§4.2).
-  private mutating func count(_ vote: Vote, in round: Round, _ effects: inout [Effect])
+  private mutating func countVote(_ vote: Vote, in round: Round, _ effects: inout [Effect])
     -> RuleResult
   {
     let (n, d, i) = (vote.sequence, vote.digest, vote.replica)
@@ -41,22 +41,23 @@ extension Replica {
     if isOn(.voteForOtherDigest), d != acceptedDigest {
       return .otherDigest(n, logged: acceptedDigest, received: d)
     }
-    let have: Int = log[at: n].matchingVotes(in: round)
+    let matchingCount: Int = log[at: n].matchingVoteCount(in: round)
     advancePhase(of: n, &effects)
     return .voteCounted(
-      round, n, have: have, need: round == .prepare ? needs.prepares : needs.quorum)
+      round, n, have: matchingCount,
+      need: round == .prepare ? voteThresholds.prepares : voteThresholds.quorum)
   }
 
   /// Rejects a sender's second vote, or returns nil if the vote may count.
   ///
   /// With the rule `one-pre-prepare` disabled, a sender may vote once for each digest.
   private mutating func checkSecondVote(_ vote: Vote, in round: Round) -> RuleResult? {
-    let earlier: Vote? = log[at: vote.sequence][round].first {
+    let earlierVote: Vote? = log[at: vote.sequence][round].first {
       $0.replica == vote.replica && (isOn(.onePrePrepare) || $0.digest == vote.digest)
     }
-    guard isOn(.oneVote), let earlier else { return nil }
+    guard isOn(.oneVote), let earlierVote else { return nil }
     return .secondVote(
-      from: vote.replica, vote.sequence, logged: earlier.digest, received: vote.digest)
+      from: vote.replica, vote.sequence, logged: earlierVote.digest, received: vote.digest)
   }
 
   /// Acts once on each phase (pre-prepared, prepared, committed) that sequence number n has newly
@@ -65,10 +66,11 @@ extension Replica {
   /// ``Slot/phase(in:)`` implements the paper's predicates for these phases.
   @inline(__always)
   mutating func advancePhase(of n: SequenceNumber, _ effects: inout [Effect]) {
-    if let phase = log[at: n].unhandledPhase(in: settings) { act(on: phase, of: n, &effects) }
+    if let phase = log[at: n].unhandledPhase(in: settings) { handlePhase(phase, of: n, &effects) }
   }
 
-  private mutating func act(on phase: Phase, of n: SequenceNumber, _ effects: inout [Effect]) {
+  private mutating func handlePhase(_ phase: Phase, of n: SequenceNumber, _ effects: inout [Effect])
+  {
     log[at: n].handledPhase = phase
     reportPhase(phase, of: n, &effects)
     if phase == .prepared {
@@ -91,25 +93,25 @@ extension Replica {
 
   /// Multicasts ⟨PREPARE, v, n, d, i⟩ for the accepted PRE-PREPARE, once, and adds it to the log (§4.2).
   mutating func sendPrepare(for n: SequenceNumber, _ effects: inout [Effect]) {
-    guard let accepted = log[at: n].prePrepare, !log[at: n].hasVote(from: id, in: .prepare) else {
+    guard let prePrepare = log[at: n].prePrepare, !log[at: n].hasVote(from: id, in: .prepare) else {
       return
     }
     let prepare = Prepare(
-      view: accepted.view, sequence: n, digest: accepted.digest, replica: id, by: signer)
+      view: prePrepare.view, sequence: n, digest: prePrepare.digest, replica: id, by: signer)
     log[at: n].add(prepare.vote, in: .prepare, settings)
-    if settings.usesMACs { recordPrePrepared(accepted) }
-    write(.durablePrePrepared, .prePrepared(accepted, log[at: n].batch), &effects)
+    if settings.usesMACs { recordPrePrepared(prePrepare) }
+    write(.durablePrePrepared, .prePrepared(prePrepare, log[at: n].batch), &effects)
     effects.append(.broadcast(.prepare(prepare)))
   }
 
   /// Multicasts ⟨COMMIT, v, n, d, i⟩, once, and adds it to the log (§4.2).
   private mutating func sendCommit(for n: SequenceNumber, _ effects: inout [Effect]) {
     assert(log[at: n].phase(in: settings) >= .prepared)
-    guard let accepted = log[at: n].prePrepare, !log[at: n].hasVote(from: id, in: .commit) else {
+    guard let prePrepare = log[at: n].prePrepare, !log[at: n].hasVote(from: id, in: .commit) else {
       return
     }
     let commit = Commit(
-      view: accepted.view, sequence: n, digest: accepted.digest, replica: id, by: signer)
+      view: prePrepare.view, sequence: n, digest: prePrepare.digest, replica: id, by: signer)
     log[at: n].add(commit.vote, in: .commit, settings)
     write(.durablePrepared, log[at: n].preparedRecord(in: settings), &effects)
     effects.append(.broadcast(.commit(commit)))

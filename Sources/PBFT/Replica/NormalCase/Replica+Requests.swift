@@ -7,17 +7,20 @@ extension Replica {
     let (t, c) = (request.timestamp, request.client)
     let isFromClient: Bool = if case .client = link { true } else { false }
     // If the request has been executed, the replica only resends the reply.
-    if isOn(.requestFresh), state.replies.hasExecuted(request), let last = state.replies[c] {
-      guard let result = last.result(of: t) else { return .oldRequest(t, last: last.timestamp) }
+    if isOn(.requestFresh), state.replies.hasExecuted(request), let lastReply = state.replies[c] {
+      guard let result = lastReply.result(of: t) else {
+        return .oldRequest(t, last: lastReply.timestamp)
+      }
       reply(t, to: c, result, &effects)
-      return .replyResent(t, last: last.timestamp)
+      return .replyResent(t, last: lastReply.timestamp)
     }
     if settings.executesTentatively, isFromClient { repeatTentativeReply(to: request, &effects) }
-    if settings.outstanding > 1, let result = checkTimestampJump(request, &effects) {
+    if settings.maxOutstanding > 1, let result = checkTimestampJump(request, &effects) {
       return result
     }
     if isOn(.requestNewest),
-      let queuedRequest = waiting.first(where: { shareQueueEntry($0.request, request) })?.request,
+      let queuedRequest = waitingRequests.first(where: { shareQueueEntry($0.request, request) })?
+        .request,
       queuedRequest.timestamp >= t
     {
       // If the client asks again, the primary may have missed the request.
@@ -58,12 +61,13 @@ extension Replica {
     if state.replies.hasExecuted(request), !evenIfExecuted { return }
     if hasTimestampBelowOne(request) { return }
     if isOff(.requestNewest) {
-      if waiting.contains(where: { $0.request == request }) { return }
-    } else if let index = waiting.firstIndex(where: { shareQueueEntry($0.request, request) }) {
-      guard waiting[index].request.timestamp < request.timestamp else { return }
-      waiting.remove(at: index)
+      if waitingRequests.contains(where: { $0.request == request }) { return }
+    } else if let index = waitingRequests.firstIndex(where: { shareQueueEntry($0.request, request) }
+    ) {
+      guard waitingRequests[index].request.timestamp < request.timestamp else { return }
+      waitingRequests.remove(at: index)
     }
-    waiting.append(WaitingRequest(request: request, isAssigned: false))
+    waitingRequests.append(WaitingRequest(request: request, isAssigned: false))
   }
 
   /// Passes a request on to the primary (§4.1).
@@ -80,7 +84,7 @@ extension Replica {
     guard isActive, isPrimary, transfer.isNil, isOn(.requestAtPrimary) else { return }
     // Wait for re-proposed batches that are still being fetched, because they may already contain
     // the waiting requests.
-    guard !waiting.isEmpty || isFillingEpoch, !isFetchingReproposals else { return }
+    guard !waitingRequests.isEmpty || isFillingEpoch, !isFetchingReproposals else { return }
     while mayAssign(nextSequence), let batch = takeNextBatch() ?? nullRequestToFillEpoch(&effects) {
       assign(nextSequence, to: batch, &effects)
     }
@@ -90,17 +94,19 @@ extension Replica {
   /// there are none.
   private mutating func takeNextBatch() -> Batch? {
     var requests: [Request] = []
-    for index in waiting.indices where !waiting[index].isAssigned {
-      guard settings.outstanding == 1 || mayPropose(waiting[index].request) else { continue }
-      waiting[index].isAssigned = true
-      requests.append(waiting[index].request)
+    for index in waitingRequests.indices where !waitingRequests[index].isAssigned {
+      guard settings.maxOutstanding == 1 || mayPropose(waitingRequests[index].request) else {
+        continue
+      }
+      waitingRequests[index].isAssigned = true
+      requests.append(waitingRequests[index].request)
       if requests.count == settings.batchSize { break }
     }
     return requests.isEmpty ? nil : Batch(requests, clock: clockToPropose)
   }
 
   @inline(__always)
-  var nextSequence: SequenceNumber { max(lastAssigned, low).next }
+  var nextSequence: SequenceNumber { max(lastAssigned, lowWatermark).next }
 
   /// Returns whether the primary may assign n, which must not exceed H or the last executed
   /// sequence number plus `assignAhead`.
@@ -109,16 +115,18 @@ extension Replica {
     // Sequence numbers saturate at `Int.max`, where n no longer exceeds `lastAssigned`.
     guard n > lastAssigned, n <= epochEnd else { return false }
     if isOff(.flowControl) { return true }
-    return n <= lastExecuted + settings.assignAhead && (settings.ignoresHighWatermark || n <= high)
+    return n <= lastExecuted + settings.assignAhead
+      && (settings.ignoresHighWatermark || n <= highWatermark)
   }
 
   /// The primary multicasts ⟨⟨PRE-PREPARE, v, n, d⟩, m⟩ and appends it to its log (§4.2).
   mutating func assign(_ n: SequenceNumber, to batch: Batch, _ effects: inout [Effect]) {
-    assert(n > lastAssigned && n > low, "a sequence number is assigned once in a view")
+    assert(n > lastAssigned && n > lowWatermark, "a sequence number is assigned once in a view")
     lastAssigned = n
     idleToken = nil
     reportDetail(
-      .assigned(n, low: low, high: high, interval: settings.checkpointInterval), &effects)
+      .assigned(n, low: lowWatermark, high: highWatermark, interval: settings.checkpointInterval),
+      &effects)
     let prePrepare = PrePrepare(
       view: view, sequence: n, digest: batch.digest, replica: id, by: signer)
     log.addSlotIfMissing(n)

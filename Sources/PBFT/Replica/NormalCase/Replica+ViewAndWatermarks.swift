@@ -12,13 +12,16 @@ extension Replica {
     // or COMMIT (§4.4).
     guard (v == view && isActive) || disabledRuleAdmits(v) else {
       if v >= view { return buffer(message(), for: v, from: i) }
-      if v.epoch < view.epoch { return .otherEpoch(v, ownView: view, isRedundant: n <= low) }
+      if v.epoch < view.epoch {
+        return .otherEpoch(v, ownView: view, isRedundant: n <= lowWatermark)
+      }
       return isActive ? .otherView(v, ownView: view) : .changingView(v, ownView: view)
     }
     // The sequence number must lie between the watermarks: h < n ≤ H (§4.2).
     guard isWithinWatermarks(n) else {
-      if n > high { recordVoteAboveWindow(from: i) }
-      return .outsideWatermarks(n, low: low, high: high, isRedundant: n > .zero && n <= low)
+      if n > highWatermark { recordVoteAboveWindow(from: i) }
+      return .outsideWatermarks(
+        n, low: lowWatermark, high: highWatermark, isRedundant: n > .zero && n <= lowWatermark)
     }
     return checkEndOfEpoch(n)
   }
@@ -26,18 +29,18 @@ extension Replica {
   /// The primary of the view that the logged votes belong to: the current view, or the last view
   /// entered during a view change.
   @inline(__always)
-  var votingPrimary: ReplicaID { settings.primary(of: isActive ? view : enteredView) }
+  var primaryOfEnteredView: ReplicaID { settings.primary(of: isActive ? view : enteredView) }
 
   /// Buffers a message that arrived before its view's NEW-VIEW, up to a limit per sender (not in
   /// the paper).
   mutating func buffer(_ message: Message, for v: View, from i: ReplicaID) -> RuleResult {
     assert(canEnter(v))
     guard isOn(.higherViewKept) else { return .laterViewDropped(v, ownView: view) }
-    let (bufferedCount, limit) = (
+    let (bufferedCount, maxBufferedCount) = (
       bufferedMessages.count { $0.author == .replica(i) }, 4 * settings.logSize
     )
-    guard satisfies(.bufferBound, bufferedCount < limit) else {
-      return .bufferFull(for: i, have: bufferedCount, limit: limit)
+    guard satisfies(.bufferBound, bufferedCount < maxBufferedCount) else {
+      return .bufferFull(for: i, have: bufferedCount, limit: maxBufferedCount)
     }
     guard satisfies(.oneVote, !bufferedMessages.contains(message)) else {
       return .alreadyBuffered(from: i)

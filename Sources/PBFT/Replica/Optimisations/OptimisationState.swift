@@ -1,21 +1,21 @@
 /// A replica's state for tentative execution, read-only requests and forwarding committed batches
 /// to lagging replicas.
 struct OptimisationState: EmptyByDefault {
-  var tentative: TentativeExecution?
+  var tentativeExecution: TentativeExecution?
   /// The service state after the tentative execution; `Replica.state` reflects only committed
   /// batches.
   var tentativeState: Snapshot?
-  var rolledBack: TentativeExecution?
+  var rolledBackExecution: TentativeExecution?
   /// The sequence number that must be executed before the replica answers read-only requests.
   ///
   /// A client may have accepted a tentative result for that sequence number, which the replica has
   /// since rolled back.
-  var readFloor: SequenceNumber = .zero
+  var minExecutedForReads: SequenceNumber = .zero
   var pendingReads: [ReadRequest] = []
-  var decisions: [Decided] = []
+  var forwardedDecisions: [Decided] = []
   /// The batches executed above the low watermark h, in order; kept only if they may be forwarded
   /// to lagging replicas.
-  var executed: [ExecutedBatch] = []
+  var executedBatches: [ExecutedBatch] = []
 
   struct ExecutedBatch: Hashable, Sendable {
     let sequence: SequenceNumber
@@ -51,10 +51,10 @@ extension Replica {
   }
 
   /// The batch after ``lastExecuted``, if it has been executed tentatively.
-  public var tentative: TentativeExecution? { optimisations.tentative }
+  public var tentativeExecution: TentativeExecution? { optimisations.tentativeExecution }
 
   /// The last tentative execution that was undone, until its sequence number is executed again.
-  public var rolledBack: TentativeExecution? { optimisations.rolledBack }
+  public var rolledBack: TentativeExecution? { optimisations.rolledBackExecution }
 
   /// The read-only requests that the replica cannot answer yet; only the newest from each client is
   /// kept.
@@ -62,13 +62,13 @@ extension Replica {
 
   /// The received DECIDED messages, which forward committed batches, for sequence numbers that the
   /// replica has not executed.
-  public var decisions: [Decided] { optimisations.decisions }
+  public var forwardedDecisions: [Decided] { optimisations.forwardedDecisions }
 
   /// Retries deferred work after each event: messages that await authentication, read-only requests
   /// and tentative execution.
   @inline(never)
   mutating func retryDeferredWork(_ effects: inout [Effect]) {
-    if !epochState.macs.isEmpty {
+    if !epochState.macState.isEmpty {
       retryUnconfirmedNewViews(&effects)
       retryUnverifiedProposals(&effects)
     }
@@ -86,33 +86,37 @@ extension Replica {
 
   /// Drops the optimisation state for sequence numbers that have been executed or
   /// garbage-collected.
-  mutating func trimOptimisations() {
-    let (low, lastExecuted): (SequenceNumber, SequenceNumber) = (low, lastExecuted)
-    var trimmed: OptimisationState = optimisations
-    trimmed.decisions.removeAll { [view] in $0.sequence <= lastExecuted || $0.epoch != view.epoch }
-    trimmed.executed.removeAll { $0.sequence <= low || $0.sequence > lastExecuted }
-    if trimmed.rolledBack?.sequence ?? .zero <= lastExecuted { trimmed.rolledBack = nil }
-    if trimmed.readFloor <= lastExecuted { trimmed.readFloor = .zero }
-    optimisations = trimmed
+  mutating func trimOptimisationState() {
+    let (low, lastExecuted): (SequenceNumber, SequenceNumber) = (lowWatermark, lastExecuted)
+    var trimmedState: OptimisationState = optimisations
+    trimmedState.forwardedDecisions.removeAll { [view] in
+      $0.sequence <= lastExecuted || $0.epoch != view.epoch
+    }
+    trimmedState.executedBatches.removeAll { $0.sequence <= low || $0.sequence > lastExecuted }
+    if trimmedState.rolledBackExecution?.sequence ?? .zero <= lastExecuted {
+      trimmedState.rolledBackExecution = nil
+    }
+    if trimmedState.minExecutedForReads <= lastExecuted { trimmedState.minExecutedForReads = .zero }
+    optimisations = trimmedState
   }
 
   /// Restores, after a crash, the executed batches and the sequence number that read-only requests
   /// must wait for.
   mutating func restoreOptimisations(from disk: StableStorage) {
     if settings.forwardsDecisions {
-      optimisations.executed = disk.entries.compactMap { entry in
-        entry.executed.map {
+      optimisations.executedBatches = disk.entries.compactMap { entry in
+        entry.executedBatch.map {
           OptimisationState.ExecutedBatch(
-            sequence: entry.sequence, batch: $0, wasForwarded: entry.committed == nil)
+            sequence: entry.sequence, batch: $0, wasForwarded: entry.committedBatch == nil)
         }
       }
     }
     // The disk does not record tentative executions. If the next batch had prepared, it may have
     // executed tentatively, so reads must wait for it.
-    if settings.executesTentatively, disk[lastExecuted.next]?.prepared != nil {
-      optimisations.readFloor = lastExecuted.next
+    if settings.executesTentatively, disk[lastExecuted.next]?.preparedProof != nil {
+      optimisations.minExecutedForReads = lastExecuted.next
     }
-    trimOptimisations()
+    trimOptimisationState()
   }
 
   /// Executes a committed batch unless that was done tentatively, and keeps it for lagging replicas.
@@ -123,9 +127,9 @@ extension Replica {
       execute(batch, at: n, &effects)
     }
     if settings.forwardsDecisions {
-      optimisations.executed.append(
+      optimisations.executedBatches.append(
         OptimisationState.ExecutedBatch(sequence: n, batch: batch, wasForwarded: wasForwarded))
     }
-    trimOptimisations()
+    trimOptimisationState()
   }
 }

@@ -5,56 +5,57 @@
 extension Replica {
   /// Sends the batches that a lagging replica has not executed.
   mutating func forwardDecisions(to status: Status, _ effects: inout [Effect]) {
-    for executed in optimisations.executed {
-      let isNew: Bool = executed.sequence > status.lastExecuted
+    for executedBatch in optimisations.executedBatches {
+      let isNewToReceiver: Bool = executedBatch.sequence > status.lastExecuted
       // This replica executed a forwarded batch without committing it. The lagging replica may need
       // this replica's votes for that batch, so request the missing messages.
-      if executed.wasForwarded, log[executed.sequence]?.handledPhase ?? .committed < .committed,
-        isNew || status.missing.contains(where: { $0.sequence == executed.sequence })
+      if executedBatch.wasForwarded,
+        log[executedBatch.sequence]?.handledPhase ?? .committed < .committed,
+        isNewToReceiver || status.missing.contains(where: { $0.sequence == executedBatch.sequence })
       {
         isBehind = true
       }
-      guard isNew, isOn(.decisionVouched),
-        executed.sequence <= status.lowWatermark + settings.logSize
+      guard isNewToReceiver, isOn(.decisionVouched),
+        executedBatch.sequence <= status.lowWatermark + settings.logSize
       else { continue }
-      let decided: Decided = Decided(
-        sequence: executed.sequence, batch: executed.batch, replica: id, in: view.epoch,
+      let decision: Decided = Decided(
+        sequence: executedBatch.sequence, batch: executedBatch.batch, replica: id, in: view.epoch,
         by: signer.addressing(status.replica))
-      effects.append(.send(.decided(decided), to: .replica(status.replica)))
+      effects.append(.send(.decided(decision), to: .replica(status.replica)))
     }
   }
 
-  mutating func receive(_ decided: Decided, _ effects: inout [Effect]) -> RuleResult {
-    let n: SequenceNumber = decided.sequence
+  mutating func receive(_ decision: Decided, _ effects: inout [Effect]) -> RuleResult {
+    let n: SequenceNumber = decision.sequence
     guard settings.forwardsDecisions, isOn(.decisionVouched) else {
       return .refused(.decisionVouched, Values(.n, n.number))
     }
-    guard decided.epoch == view.epoch, n <= epochEnd else {
-      return .otherEpoch(View(0, in: decided.epoch), ownView: view)
+    guard decision.epoch == view.epoch, n <= epochEnd else {
+      return .otherEpoch(View(0, in: decision.epoch), ownView: view)
     }
     guard n > lastExecuted,
-      !decisions.contains(where: { $0.sequence == n && $0.replica == decided.replica })
+      !forwardedDecisions.contains(where: { $0.sequence == n && $0.replica == decision.replica })
     else { return .nothingNew(.decisionVouched, Values(.n, n.number)) }
     guard isWithinWatermarks(n) else {
-      return .outsideWatermarks(n, low: low, high: high)
+      return .outsideWatermarks(n, low: lowWatermark, high: highWatermark)
     }
     // The digest does not cover signatures, so a Byzantine sender could replace them.
     if !settings.requestsUseMACs, isOn(.requestsAuthentic),
-      let forged = decided.batch.requests.first(where: { !$0.isAuthentic(for: id) })
+      let forgedRequest = decision.batch.requests.first(where: { !$0.isAuthentic(for: id) })
     {
-      return .forgedRequest(forged)
+      return .forgedRequest(forgedRequest)
     }
-    optimisations.decisions.append(decided)
-    let have: Int = decisionCount(agreeingWith: decided)
+    optimisations.forwardedDecisions.append(decision)
+    let matchingCount: Int = decisionCount(agreeingWith: decision)
     execute(&effects)
     return RuleResult(
-      .decisionVouched, have >= needs.weakQuorum ? .accepted : .kept,
-      Values(.n, n.number, .have, have, .need, needs.weakQuorum))
+      .decisionVouched, matchingCount >= voteThresholds.weakQuorum ? .accepted : .kept,
+      Values(.n, n.number, .have, matchingCount, .need, voteThresholds.weakQuorum))
   }
 
-  private func decisionCount(agreeingWith decided: Decided) -> Int {
-    decisions.count {
-      $0.sequence == decided.sequence && $0.digest == decided.digest && $0.epoch == view.epoch
+  private func decisionCount(agreeingWith decision: Decided) -> Int {
+    forwardedDecisions.count {
+      $0.sequence == decision.sequence && $0.digest == decision.digest && $0.epoch == view.epoch
     }
   }
 
@@ -65,13 +66,13 @@ extension Replica {
   mutating func executeForwardedDecision(_ effects: inout [Effect]) -> Bool {
     let n: SequenceNumber = lastExecuted.next
     guard n <= epochEnd,
-      let decided = decisions.first(where: {
-        $0.sequence == n && decisionCount(agreeingWith: $0) >= needs.weakQuorum
+      let decision = forwardedDecisions.first(where: {
+        $0.sequence == n && decisionCount(agreeingWith: $0) >= voteThresholds.weakQuorum
       })
     else { return false }
     lastExecuted = n
-    write(.durableExecuted, .decided(n, decided.batch), &effects)
-    executeWithOptimisations(decided.batch, at: n, wasForwarded: true, &effects)
+    write(.durableExecuted, .decided(n, decision.batch), &effects)
+    executeWithOptimisations(decision.batch, at: n, wasForwarded: true, &effects)
     didExecute(n, &effects)
     return true
   }
@@ -81,7 +82,7 @@ extension Replica {
   var lacksVotes: Bool {
     @inline(never) get {
       log.slots.contains {
-        $0.sequence > low && $0.handledPhase < .committed && !wasForwarded($0.sequence)
+        $0.sequence > lowWatermark && $0.handledPhase < .committed && !wasForwarded($0.sequence)
       }
     }
   }
@@ -90,6 +91,6 @@ extension Replica {
   /// so that no votes are needed for it.
   package func wasForwarded(_ n: SequenceNumber) -> Bool {
     settings.forwardsDecisions
-      && optimisations.executed.contains { $0.sequence == n && $0.wasForwarded }
+      && optimisations.executedBatches.contains { $0.sequence == n && $0.wasForwarded }
   }
 }

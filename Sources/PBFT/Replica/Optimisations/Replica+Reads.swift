@@ -27,24 +27,30 @@ extension Replica {
   public var reasonToDeferReads: RuleResult? {
     // After a reconfiguration, the new members may already have accepted writes that this replica
     // will never see.
-    if let end = pendingMembers?.since, lastExecuted >= end, isOn(.noReadsAtChange) {
-      return .kept(.noReadsAtChange, Values(.n, end.number))
+    if let lastSequenceOfEpoch = pendingMembers?.since, lastExecuted >= lastSequenceOfEpoch,
+      isOn(.noReadsAtChange)
+    {
+      return .kept(.noReadsAtChange, Values(.n, lastSequenceOfEpoch.number))
     }
     // A replica answers a read-only request only from committed state (§5.1).
-    if let tentative, isOn(.readCommitted) {
+    if let tentativeExecution, isOn(.readCommitted) {
       return .kept(
-        .readCommitted, Values(.n, tentative.sequence.number, .executed, lastExecuted.number))
+        .readCommitted,
+        Values(.n, tentativeExecution.sequence.number, .executed, lastExecuted.number))
     }
-    if let awaitedCheckpoint = transfer?.sequence ?? (lastExecuted < low ? low : nil) {
+    if let awaitedCheckpoint = transfer?.sequence
+      ?? (lastExecuted < lowWatermark ? lowWatermark : nil)
+    {
       return .kept(
         .stateTransfer, Values(.n, awaitedCheckpoint.number, .executed, lastExecuted.number))
     }
     guard isOn(.readAfterRollBack) else { return nil }
     // A client may have accepted a tentative result that this replica has since rolled back, so
     // wait until that sequence number is executed again.
-    let floor: SequenceNumber = optimisations.readFloor
-    if floor > tentative?.sequence ?? lastExecuted {
-      return .kept(.readAfterRollBack, Values(.n, floor.number, .executed, lastExecuted.number))
+    let requiredSequence: SequenceNumber = optimisations.minExecutedForReads
+    if requiredSequence > tentativeExecution?.sequence ?? lastExecuted {
+      return .kept(
+        .readAfterRollBack, Values(.n, requiredSequence.number, .executed, lastExecuted.number))
     }
     return isActive ? nil : .kept(.readAfterRollBack, Values(.ownView, view.number))
   }
@@ -73,11 +79,11 @@ extension Replica {
       _ = state.store.execute(request.operation)
       optimisations.tentativeState?.store = store
     }
-    let lastApplied: SequenceNumber = tentative?.sequence ?? lastExecuted
+    let lastApplied: SequenceNumber = tentativeExecution?.sequence ?? lastExecuted
     effects.observe(.answeredRead(request, result: result, after: lastApplied))
     reply(
       .read, to: request, result, mayDigest: !read.wantsFullReplies,
-      version: version(of: request.operation.key, after: lastApplied), &effects)
+      version: lastWriteSequence(of: request.operation.key, after: lastApplied), &effects)
   }
 
   /// Returns the last sequence number that may have written `key`, or that of the last checkpoint
@@ -85,14 +91,17 @@ extension Replica {
   ///
   /// Every replica that has executed up to `n` holds the batches since that checkpoint, so all
   /// compute the same value.
-  private func version(of key: String, after n: SequenceNumber) -> SequenceNumber {
-    func writes(_ batch: Batch) -> Bool {
+  private func lastWriteSequence(of key: String, after n: SequenceNumber) -> SequenceNumber {
+    func writesKey(_ batch: Batch) -> Bool {
       (batch.clock != nil && key == Self.timeKey)
         || batch.requests.contains { !$0.operation.isReadOnly && $0.operation.key == key }
     }
-    if let tentative, writes(tentative.batch) { return tentative.sequence }
-    let checkpoint: SequenceNumber = SequenceNumber(
+    if let tentativeExecution, writesKey(tentativeExecution.batch) {
+      return tentativeExecution.sequence
+    }
+    let lastCheckpoint: SequenceNumber = SequenceNumber(
       n.number - n.number % settings.checkpointInterval)
-    return max(checkpoint, optimisations.executed.last { writes($0.batch) }?.sequence ?? .zero)
+    return max(
+      lastCheckpoint, optimisations.executedBatches.last { writesKey($0.batch) }?.sequence ?? .zero)
   }
 }

@@ -7,22 +7,22 @@ extension Replica {
     guard isActive, transfer.isNil, n <= epochEnd, isOn(.executeInOrder),
       log.hasSlot(n), !log[at: n].isExecutedEarly,
       log[at: n].handledPhase >= (isOff(.tentativePrepared) ? .prePrepared : .prepared),
-      tentative == nil, let batch = log[at: n].batch, allowsTentativeExecution(batch)
+      tentativeExecution == nil, let batch = log[at: n].batch, allowsTentativeExecution(batch)
     else { return }
     let committedState: Snapshot = state
     if settings.clockBound != nil { advanceTime(by: batch) }
     var outcomes: [TentativeExecution.Outcome] = []
     for request in batch.requests {
-      let outcome: Outcome? = run(request, at: n, &effects)
+      let outcome: Outcome? = applyRequest(request, at: n, &effects)
       outcomes.append(
         TentativeExecution.Outcome(
           request: request, result: outcome?.result, isSkipped: outcome?.isSkipped ?? false))
     }
     let execution: TentativeExecution = TentativeExecution(
       sequence: n, view: view, batch: batch, outcomes: outcomes)
-    optimisations.tentative = execution
+    optimisations.tentativeExecution = execution
     optimisations.tentativeState = state
-    optimisations.rolledBack = nil
+    optimisations.rolledBackExecution = nil
     state = committedState
     effects.observe(.executedTentatively(execution))
     reportDetail(.accepted(.tentativePrepared, Values(.n, n.number)), &effects)
@@ -55,22 +55,23 @@ extension Replica {
   mutating func confirmTentative(
     _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> Bool {
-    guard let tentative, let tentativeState = optimisations.tentativeState, tentative.sequence == n,
-      tentative.batch.digest == batch.digest
+    guard let tentativeExecution, let tentativeState = optimisations.tentativeState,
+      tentativeExecution.sequence == n,
+      tentativeExecution.batch.digest == batch.digest
     else {
       rollBack(&effects)
       return false
     }
     state = tentativeState
-    optimisations.tentative = nil
+    optimisations.tentativeExecution = nil
     optimisations.tentativeState = nil
     reportDetail(.notYet(.rollBack, Values(.n, n.number)), &effects)
-    for (index, outcome) in tentative.outcomes.enumerated() {
+    for (index, outcome) in tentativeExecution.outcomes.enumerated() {
       guard let result = outcome.result else {
         postpone(outcome.request)
         continue
       }
-      finish(outcome.request, n, index: index, (result, outcome.isSkipped), &effects)
+      finishExecution(outcome.request, n, index: index, (result, outcome.isSkipped), &effects)
       // Only requests skipped as duplicates need a reply here; the others already got a tentative
       // reply.
       if outcome.isSkipped { reply(to: outcome.request, with: (result, true), &effects) }
@@ -84,23 +85,25 @@ extension Replica {
   ///
   /// The replica discards its tentative copy of the state, whereas §5.1 reverts to a checkpoint.
   mutating func rollBack(_ effects: inout [Effect]) {
-    guard let tentative, let tentativeState = optimisations.tentativeState else { return }
-    optimisations.tentative = nil
+    guard let tentativeExecution, let tentativeState = optimisations.tentativeState else { return }
+    optimisations.tentativeExecution = nil
     optimisations.tentativeState = nil
     guard isOn(.rollBack) else {
       state = tentativeState
       return
     }
-    optimisations.rolledBack = tentative
-    optimisations.readFloor = max(optimisations.readFloor, tentative.sequence)
-    effects.observe(.rolledBack(tentative))
-    let values: Values = Values(.n, tentative.sequence.number, .view, tentative.view.number)
+    optimisations.rolledBackExecution = tentativeExecution
+    optimisations.minExecutedForReads = max(
+      optimisations.minExecutedForReads, tentativeExecution.sequence)
+    effects.observe(.rolledBack(tentativeExecution))
+    let values: Values = Values(
+      .n, tentativeExecution.sequence.number, .view, tentativeExecution.view.number)
     reportDetail(.accepted(.rollBack, values), &effects)
   }
 
   /// Repeats the tentative reply, in full, to a client that asks again.
   func repeatTentativeReply(to request: Request, _ effects: inout [Effect]) {
-    let outcome: TentativeExecution.Outcome? = tentative?.outcomes.first {
+    let outcome: TentativeExecution.Outcome? = tentativeExecution?.outcomes.first {
       $0.request.digest == request.digest && !$0.isSkipped
     }
     guard let result = outcome?.result else { return }

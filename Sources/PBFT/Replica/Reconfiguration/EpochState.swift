@@ -13,7 +13,7 @@ struct EpochState: Hashable, Sendable {
   var viewChanges: [ViewChange] = []
   var newView: NewView?
   var consecutiveTimeouts: Int = 0
-  var successorsWithState: ReplicaSet?
+  var newMembersWithState: ReplicaSet?
   /// A bit mask in which bit i is set if replica i has sent a vote above the high watermark since
   /// the watermarks last moved.
   var sendersAboveWindow: UInt16 = 0
@@ -22,15 +22,15 @@ struct EpochState: Hashable, Sendable {
   var deferredProofs: [EpochProof] = []
   /// The replicas that have been asked for reconfiguration proofs since the resend timer last
   /// fired.
-  var askedForProofs: ReplicaSet = ReplicaSet()
-  var macs: Boxed<MACState> = .empty
+  var replicasAskedForProofs: ReplicaSet = ReplicaSet()
+  var macState: Boxed<MACState> = .empty
 
   /// Creates the state for view 0 of a membership, with an empty log above `low`.
   init(_ members: Membership, low: SequenceNumber, window: Int) {
     view = View(0, in: members.epoch)
     enteredView = view
     lastAssigned = max(low, members.since)
-    log = Log(window: window)
+    log = Log(windowSize: window)
     log.advance(to: low)
   }
 }
@@ -99,8 +99,8 @@ extension Replica {
   /// has removed.
   ///
   /// The value is nil at other replicas, and once those members form a quorum.
-  public internal(set) var successorsWithState: ReplicaSet? {
-    @inline(__always) get { epochState.successorsWithState }
-    @inline(__always) _modify { yield &epochState.successorsWithState }
+  public internal(set) var newMembersWithState: ReplicaSet? {
+    @inline(__always) get { epochState.newMembersWithState }
+    @inline(__always) _modify { yield &epochState.newMembersWithState }
   }
 }

@@ -38,8 +38,8 @@ extension Replica {
     else { return }
     // Ask each sender once per resend period. Otherwise a Byzantine sender could answer with more
     // later-epoch messages and multiply the traffic without limit.
-    guard !epochState.askedForProofs.contains(sender) else { return }
-    epochState.askedForProofs.insert(sender)
+    guard !epochState.replicasAskedForProofs.contains(sender) else { return }
+    epochState.replicasAskedForProofs.insert(sender)
     _ = reconcileEpoch(messageEpoch, of: message.author, &effects)
   }
 
@@ -72,7 +72,7 @@ extension Replica {
     }
     let previousEpoch = view.epoch
     if let result = applyEpochProofs(message.proofs, &effects) { return result }
-    if message.number == view.epoch { recordSuccessor(message.sender, &effects) }
+    if message.number == view.epoch { recordNewMemberWithState(message.sender, &effects) }
     let values = Values(.n, settings.members.since.number, .view, view.number)
     return view.epoch > previousEpoch
       ? .accepted(.epochProof, values) : .nothingNew(.epochProof, values)
@@ -101,17 +101,19 @@ extension Replica {
     let values = Values(
       .n, proof.members.since.number, .view, View(0, in: proof.members.epoch).number, .have,
       signerCount,
-      .need, needs.stable)
-    guard signerCount >= needs.stable else { return .refused(.epochProof, values) }
+      .need, voteThresholds.stableCheckpoint)
+    guard signerCount >= voteThresholds.stableCheckpoint else {
+      return .refused(.epochProof, values)
+    }
     // A member may still reach the epoch's last checkpoint by normal execution, so it defers the
     // proof until its resend timer fires.
     guard lastExecuted >= proof.members.since || !isMember || periodsWithoutProgress > 0 else {
       isBehind = true
       return .kept(.epochProof, values)
     }
-    let stable = proof.startingCheckpoint(after: earlierMemberships)
+    let startProof = proof.startingCheckpoint(after: earlierMemberships)
     storeEpochProof(proof, &effects)
-    beginEpoch(proof.members, from: stable, &effects)
+    beginEpoch(proof.members, from: startProof, &effects)
     announceEpoch(&effects)
     return nil
   }

@@ -5,24 +5,25 @@ extension Replica {
   /// building its proof and beginning the next epoch.
   ///
   /// Until then, this replica remains a full member of the current epoch.
-  mutating func handOver(_ effects: inout [Effect]) {
-    if let next = pendingMembers {
+  mutating func completeReconfiguration(_ effects: inout [Effect]) {
+    if let nextMembers = pendingMembers {
       let skipsStableCheckpoint = isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
-      let values = Values(.n, next.since.number, .executed, lastExecuted.number)
+      let values = Values(.n, nextMembers.since.number, .executed, lastExecuted.number)
       // The reconfiguration proof is built from the checkpoint's state, which the replica may still
       // be fetching.
-      if next.since <= lastExecuted,
-        skipsStableCheckpoint || (next.since <= low && holdsState(at: next.since))
+      if nextMembers.since <= lastExecuted,
+        skipsStableCheckpoint
+          || (nextMembers.since <= lowWatermark && holdsState(at: nextMembers.since))
       {
         effects.report(.accepted(.stableHandOver, values))
         // Write the proof to disk before sending any message in the new epoch.
-        buildEpochProof(next, &effects)
-        beginEpoch(next, from: nil, &effects)
+        buildEpochProof(nextMembers, &effects)
+        beginEpoch(nextMembers, from: nil, &effects)
         announceEpoch(&effects)
-      } else if lastExecuted >= next.since {
+      } else if lastExecuted >= nextMembers.since {
         reportDetail(.notYet(.stableHandOver, values), &effects)
       } else {
-        reportDetail(.notYet(.changeAtCheckpoint, Values(.n, next.since.number)), &effects)
+        reportDetail(.notYet(.changeAtCheckpoint, Values(.n, nextMembers.since.number)), &effects)
       }
     }
     // If the user has disabled reconfiguration rules, the epoch may have begun without its proof,
@@ -30,7 +31,7 @@ extension Replica {
     if epochProofs.count < view.epoch, buildEpochProof(settings.members, &effects) {
       announceEpoch(&effects)
     }
-    if isOff(.stayUntilTakenOver), successorsWithState != nil { stopServingState() }
+    if isOff(.stayUntilTakenOver), newMembersWithState != nil { stopServingState() }
   }
 
   /// Begins an epoch in view 0, whether or not this replica is a member.
@@ -38,50 +39,50 @@ extension Replica {
   /// A member adopts `checkpoint`, the previous epoch's last checkpoint, before it proposes or
   /// votes.
   mutating func beginEpoch(
-    _ next: Membership, from checkpoint: StableProof?, _ effects: inout [Effect]
+    _ nextMembers: Membership, from checkpoint: StableProof?, _ effects: inout [Effect]
   ) {
-    let servesState: Bool = isMember || !successorsWithState.isNil
+    let servesState: Bool = isMember || !newMembersWithState.isNil
     let previousEpoch: EpochState = epochState
     stopTimer(&effects)
     if settings.hasOptimisations { rollBack(&effects) }
-    epochState = EpochState(next, low: low, window: settings.logWindow)
-    carryOver(from: previousEpoch, endingAt: next.since, &effects)
-    signer = signer.advanced(toEpoch: next.epoch)
+    epochState = EpochState(nextMembers, low: lowWatermark, window: settings.logWindow)
+    carryOverRequests(from: previousEpoch, endingAt: nextMembers.since, &effects)
+    signer = signer.advanced(toEpoch: nextMembers.epoch)
     updateMembership()
-    if settings.hasOptimisations { trimOptimisations() }
+    if settings.hasOptimisations { trimOptimisationState() }
     effects.report(.accepted(.oldKeysErased, Values(.view, view.number)))
     effects.report(.accepted(.sameEpoch, Values(.view, view.number)))
-    effects.observe(.epoch(next))
+    effects.observe(.epoch(nextMembers))
     guard isMember else {
-      for entry in waiting { relay(entry.request, &effects) }
+      for entry in waitingRequests { relay(entry.request, &effects) }
       // A non-member never uses `lastAssigned`. It is set only so that state fingerprints match
       // those in old session files (format 1).
-      lastAssigned = max(low, min(lastExecuted, next.since))
-      waiting.removeAll()
+      lastAssigned = max(lowWatermark, min(lastExecuted, nextMembers.since))
+      waitingRequests.removeAll()
       bufferedMessages.removeAll()
       // A removed replica stops voting, but answers state transfer requests until the new members
       // hold the state.
-      if servesState { successorsWithState = ReplicaSet() }
+      if servesState { newMembersWithState = ReplicaSet() }
       return
     }
     if settings.usesLegacy(.keepingSlotsAcrossEpochs) {
       // Release 0.2 adopted the checkpoint only after processing the buffered messages. To make
       // that order safe, drop the buffered messages for the old epoch's sequence numbers.
       bufferedMessages.removeAll {
-        $0.kind != .viewChange && $0.sequence ?? next.since.next <= next.since
+        $0.kind != .viewChange && $0.sequence ?? nextMembers.since.next <= nextMembers.since
       }
     } else if let checkpoint {
-      adopt(checkpoint, &effects)
+      adoptStableCheckpoint(checkpoint, &effects)
     }
     resumeRequests(&effects)
     receiveBufferedMessages(&effects)
     propose(&effects)
     if settings.usesLegacy(.keepingSlotsAcrossEpochs), let checkpoint {
-      adopt(checkpoint, &effects)
+      adoptStableCheckpoint(checkpoint, &effects)
     }
     // Ask for retransmissions again, because a STATUS sent in an earlier epoch is answered only
     // with reconfiguration proofs.
-    if hasRequestedCatchUp { effects.append(.broadcast(.status(status))) }
+    if hasRequestedCatchUp { effects.append(.broadcast(.status(statusMessage))) }
   }
 
   /// Requeues the requests that were proposed beyond the previous epoch's last sequence number, and
@@ -89,23 +90,24 @@ extension Replica {
   ///
   /// No replica has executed those requests, because execution is in order. Their log slots are
   /// kept only if the user has disabled a reconfiguration rule.
-  private mutating func carryOver(
-    from previousEpoch: EpochState, endingAt end: SequenceNumber, _ effects: inout [Effect]
+  private mutating func carryOverRequests(
+    from previousEpoch: EpochState, endingAt lastSequence: SequenceNumber, _ effects: inout [Effect]
   ) {
     if isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
       || settings.usesLegacy(.keepingSlotsAcrossEpochs)
     {
       // Keep the old epoch's CHECKPOINTs and executed slots, because its last checkpoint may not be
       // stable yet.
-      checkpoints = previousEpoch.checkpoints.filter { $0.sequence <= end }
+      checkpoints = previousEpoch.checkpoints.filter { $0.sequence <= lastSequence }
       log.slots = previousEpoch.log.slots.filter {
-        $0.sequence <= min(end, lastExecuted) && $0.handledPhase == .committed
+        $0.sequence <= min(lastSequence, lastExecuted) && $0.handledPhase == .committed
       }
     }
-    let slotsAboveEnd: [Slot] = previousEpoch.log.slots.filter { $0.sequence > end }
+    let slotsAboveEnd: [Slot] = previousEpoch.log.slots.filter { $0.sequence > lastSequence }
     guard isOn(.oldVotesVoid), isOn(.changeAtCheckpoint) else { return log.slots += slotsAboveEnd }
     for slot in slotsAboveEnd { for request in slot.batch?.requests ?? [] { enqueue(request) } }
-    effects.report(.accepted(.oldVotesVoid, Values(.n, end.number, .have, slotsAboveEnd.count)))
+    effects.report(
+      .accepted(.oldVotesVoid, Values(.n, lastSequence.number, .have, slotsAboveEnd.count)))
   }
 
   /// Returns whether the replica has executed up to n and is not replacing that state by a
@@ -118,13 +120,13 @@ extension Replica {
   /// returns whether it did.
   @discardableResult
   private mutating func buildEpochProof(_ members: Membership, _ effects: inout [Effect]) -> Bool {
-    guard stable.sequence == members.since,
+    guard stableProof.sequence == members.since,
       let ownCheckpoint = ownCheckpoints.first(where: { $0.sequence == members.since })
     else { return false }
     storeEpochProof(
       EpochProof(
         members: members, service: ownCheckpoint.snapshot.serviceDigest,
-        checkpoints: stable.checkpoints),
+        checkpoints: stableProof.checkpoints),
       &effects)
     return true
   }
@@ -164,6 +166,6 @@ extension Replica {
   /// The last CHECKPOINT before a reconfiguration is signed even if MACs are in use, because it
   /// must prove the new membership to third parties.
   var checkpointSigner: Signer {
-    state.epochs.last?.since == lastExecuted ? signer.usingSignatures : signer
+    state.memberships.last?.since == lastExecuted ? signer.usingSignatures : signer
   }
 }

@@ -3,18 +3,18 @@
 /// A removed replica answers state transfer requests until the new members hold the state.
 extension Replica {
   mutating func stopServingState() {
-    successorsWithState = nil
+    newMembersWithState = nil
     ownCheckpoints.removeAll()
   }
 
   /// Records, at a removed replica, that a new member holds the service state.
   ///
   /// Once a quorum of new members does, the removed replica discards its checkpoints.
-  mutating func recordSuccessor(_ sender: Principal, _ effects: inout [Effect]) {
-    guard case .replica(let replica) = sender, var holders = successorsWithState else { return }
+  mutating func recordNewMemberWithState(_ sender: Principal, _ effects: inout [Effect]) {
+    guard case .replica(let replica) = sender, var holders = newMembersWithState else { return }
     if settings.members.contains(replica) { holders.insert(replica) }
-    successorsWithState = holders
-    let values = Values(.have, holders.count, .need, needs.quorum)
+    newMembersWithState = holders
+    let values = Values(.have, holders.count, .need, voteThresholds.quorum)
     guard settings.members.isQuorum(holders) else {
       return reportDetail(.notYet(.stayUntilTakenOver, values), &effects)
     }
@@ -24,24 +24,24 @@ extension Replica {
 
   /// Resends a removed replica's reconfiguration proofs to each new member that has not confirmed
   /// that it holds the state.
-  func notifySuccessors(_ effects: inout [Effect]) {
-    guard let successorsWithState else { return }
-    for member in settings.members.replicas where !successorsWithState.contains(member) {
+  func notifyNewMembers(_ effects: inout [Effect]) {
+    guard let newMembersWithState else { return }
+    for member in settings.members.replicas where !newMembersWithState.contains(member) {
       effects.append(.send(epochMessage, to: .replica(member)))
       // The member's confirmation may have been lost. A STATUS message prompts the member to repeat
       // it.
       if !settings.usesLegacy(.noRecoveryAcrossEpochs) {
-        effects.append(.send(.status(status), to: .replica(member)))
+        effects.append(.send(.status(statusMessage), to: .replica(member)))
       }
     }
   }
 
   /// Makes a removed replica, after a restart, check again which new members hold the state.
-  mutating func resumeServing() {
-    if !settings.usesLegacy(.noRecoveryAcrossEpochs), successorsWithState.isNil, view.epoch > 0,
+  mutating func resumeServingState() {
+    if !settings.usesLegacy(.noRecoveryAcrossEpochs), newMembersWithState.isNil, view.epoch > 0,
       !ownCheckpoints.isEmpty
     {
-      successorsWithState = ReplicaSet()
+      newMembersWithState = ReplicaSet()
     }
   }
 
@@ -50,7 +50,7 @@ extension Replica {
   mutating func receiveAsNonMember(_ message: Message, _ effects: inout [Effect]) -> RuleResult? {
     switch message {
     case .epoch, .status, .fetch, .data, .newKey: return nil
-    case .checkpoint(let checkpoint) where checkpoint.sequence <= low: return nil
+    case .checkpoint(let checkpoint) where checkpoint.sequence <= lowWatermark: return nil
     case .request, .read:
       // The client's membership is out of date, so send it the epoch proofs.
       if view.epoch > 0 { _ = reconcileEpoch(0, of: message.author, &effects) }

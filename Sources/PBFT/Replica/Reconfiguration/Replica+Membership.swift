@@ -8,12 +8,12 @@ extension Replica {
   /// The next membership, if a reconfiguration request has been executed but has not taken effect
   /// yet.
   public var pendingMembers: Membership? {
-    state.epochs.last.flatMap { $0.epoch > view.epoch ? $0 : nil }
+    state.memberships.last.flatMap { $0.epoch > view.epoch ? $0 : nil }
   }
 
   /// Whether the replica knows of no reconfiguration.
   @inline(__always)
-  var hasInitialMembership: Bool { state.epochs.isEmpty && epochProofs.isEmpty }
+  var hasInitialMembership: Bool { state.memberships.isEmpty && epochProofs.isEmpty }
 
   /// Returns the membership that orders sequence number n.
   @inline(__always)
@@ -38,11 +38,11 @@ extension Replica {
   /// oldest first.
   var membershipHistory: [Membership] {
     let longestHistory: [Membership] =
-      state.epochs.count >= epochProofs.count ? state.epochs : epochProofs.map(\.members)
+      state.memberships.count >= epochProofs.count ? state.memberships : epochProofs.map(\.members)
     guard longestHistory.count < view.epoch else { return longestHistory }
     // If the user has disabled reconfiguration rules, an epoch can begin without its proof. Both
     // `state.memberships` and `epochProofs` may then be incomplete, so merge them.
-    let candidates: [Membership] = epochProofs.map(\.members) + state.epochs
+    let candidates: [Membership] = epochProofs.map(\.members) + state.memberships
     return (1...view.epoch).map { epoch in
       candidates.first { $0.epoch == epoch } ?? settings.members
     }
@@ -52,7 +52,7 @@ extension Replica {
   @inline(__always)
   func thresholds(at n: SequenceNumber) -> Thresholds {
     hasInitialMembership
-      ? needs : Thresholds(lookUpMembers(at: n).cluster, without: settings.rulesOff)
+      ? voteThresholds : Thresholds(lookUpMembers(at: n).cluster, without: settings.rulesOff)
   }
 
   /// Updates the current epoch's membership and last sequence number, and recounts the votes if the
@@ -78,7 +78,7 @@ extension Replica {
   mutating func executeReconfiguration(
     _ change: MembershipChange, by client: ClientID, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> String {
-    let members = state.epochs.last ?? settings.initialMembers
+    let members = state.memberships.last ?? settings.initialMembers
     if let (result, reason) = rejection(of: change, by: client, at: n, members) {
       reportDetail(result, &effects)
       return "refused: \(reason)"
@@ -86,18 +86,20 @@ extension Replica {
     // The change takes effect at the next checkpoint, which is the same at every replica. It lies
     // within the watermarks, because the log size is a multiple of the checkpoint interval.
     let interval = settings.checkpointInterval
-    let checkpoint = SequenceNumber((n.number + interval - 1) / interval * interval)
-    let next = members.applying(change, since: isOff(.changeAtCheckpoint) ? n : checkpoint)
-    state.epochs.append(next)
+    let nextCheckpoint = SequenceNumber((n.number + interval - 1) / interval * interval)
+    let nextMembers = members.applying(
+      change, since: isOff(.changeAtCheckpoint) ? n : nextCheckpoint)
+    state.memberships.append(nextMembers)
     updateMembership()
     reportDetail(
-      .accepted(.changeAtCheckpoint, Values(.n, next.since.number, .interval, interval)), &effects)
+      .accepted(.changeAtCheckpoint, Values(.n, nextMembers.since.number, .interval, interval)),
+      &effects)
     reportDetail(.notYet(.oldKeysErased, Values(.view, view.number)), &effects)
     if isPrimary {
-      let rule = next.since == n ? Rule.fillToCheckpoint : .pendingWaits
-      reportDetail(.notYet(rule, Values(.n, next.since.number)), &effects)
+      let rule = nextMembers.since == n ? Rule.fillToCheckpoint : .pendingWaits
+      reportDetail(.notYet(rule, Values(.n, nextMembers.since.number)), &effects)
     }
-    return "epoch \(next.epoch) after n = \(next.since.number)"
+    return "epoch \(nextMembers.epoch) after n = \(nextMembers.since.number)"
   }
 
   /// Why a membership change is impossible, as a rule result and as text; nil if it is allowed.
@@ -133,11 +135,11 @@ extension Replica {
     if let nonMember = change.leaving.first(where: { !members.contains($0) }) {
       return (.refused(.changeForEpoch, epochValues), "\(nonMember) is no member")
     }
-    let count = members.cluster.replicaCount + change.joining.count - change.leaving.count
-    guard count >= (isOff(.leastMembers) ? 1 : 4) else {
+    let newMemberCount = members.cluster.replicaCount + change.joining.count - change.leaving.count
+    guard newMemberCount >= (isOff(.leastMembers) ? 1 : 4) else {
       return (
-        .refused(.leastMembers, Values(.have, count, .need, 4)),
-        "\(count) members would tolerate no fault"
+        .refused(.leastMembers, Values(.have, newMemberCount, .need, 4)),
+        "\(newMemberCount) members would tolerate no fault"
       )
     }
     return nil

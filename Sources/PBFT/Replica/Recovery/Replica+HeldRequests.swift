@@ -10,12 +10,12 @@ extension Replica {
   /// A batch with a clock value cannot be rebuilt from its requests.
   func localBatch(with digest: Digest) -> Batch? {
     guard !settings.usesLegacy(.fetchingHeldRequests) else { return nil }
-    if let logged = log.slots.lazy.flatMap(\.batches).first(where: { $0.digest == digest }) {
-      return logged
+    if let loggedBatch = log.slots.lazy.flatMap(\.batches).first(where: { $0.digest == digest }) {
+      return loggedBatch
     }
-    let requests: [Request] = waiting.map(\.request)
+    let requests: [Request] = waitingRequests.map(\.request)
     var candidates: [[Request]] = requests.map { [$0] }
-    var remaining: Int = Self.maxCandidateBatches
+    var remainingCandidateCount: Int = Self.maxCandidateBatches
     for _ in 0..<settings.batchSize {
       if let match = candidates.lazy.map({ Batch($0) }).first(where: { $0.digest == digest }) {
         return match
@@ -23,8 +23,8 @@ extension Replica {
       let extendedCandidates = candidates.lazy.flatMap { partialBatch in
         requests.filter { !partialBatch.contains($0) }.map { partialBatch + [$0] }
       }
-      candidates = Array(extendedCandidates.prefix(remaining))
-      remaining -= candidates.count
+      candidates = Array(extendedCandidates.prefix(remainingCandidateCount))
+      remainingCandidateCount -= candidates.count
     }
     return nil
   }
@@ -32,8 +32,8 @@ extension Replica {
   /// Resumes each accepted PRE-PREPARE whose missing requests have since arrived.
   mutating func completeBatches(_ effects: inout [Effect]) {
     for n in log.sequenceNumbers {
-      guard log.hasSlot(n), let accepted = log[at: n].prePrepare,
-        !log[at: n].hasBatch, let batch = localBatch(with: accepted.digest), batch.clock == nil
+      guard log.hasSlot(n), let prePrepare = log[at: n].prePrepare,
+        !log[at: n].hasBatch, let batch = localBatch(with: prePrepare.digest), batch.clock == nil
       else { continue }
       _ = installBatch(batch, at: n, &effects)
     }

@@ -10,60 +10,64 @@ extension Replica {
   ) {
     self.init(id, settings: settings, signer: signer, telling: reporting)
     view = disk.view
-    epochProofs = disk.epochs
+    epochProofs = disk.epochProofs
     isActive = disk.isActive
     newView = disk.newView
     enteredView = disk.newView?.view ?? View(0)
     if let ownViewChange = disk.viewChange { viewChanges = [ownViewChange] }
     lastExecutionView = disk.lastExecutionView
-    stable = disk.stable
-    log.advance(to: stable.sequence)
-    ownCheckpoints = disk.checkpoints.filter { $0.sequence >= stable.sequence }
-    checkpoints = ownCheckpoints.map(\.message).filter { $0.sequence > low }
+    stableProof = disk.stableProof
+    log.advance(to: stableProof.sequence)
+    ownCheckpoints = disk.checkpoints.filter { $0.sequence >= stableProof.sequence }
+    checkpoints = ownCheckpoints.map(\.message).filter { $0.sequence > lowWatermark }
     replayExecution(from: disk)
     resumeEpoch()
     for entry in disk.entries where log.contains(entry.sequence) { restore(entry) }
     if settings.usesMACs { restoreClaims(from: disk) }
     if settings.hasOptimisations { restoreOptimisations(from: disk) }
     lastAssigned = max(
-      low, newView?.prePrepares.last?.sequence ?? low, macs.startingCheckpoint?.sequence ?? low,
-      log.slots.last { $0.prePrepare != nil }?.sequence ?? low)
+      lowWatermark, newView?.prePrepares.last?.sequence ?? lowWatermark,
+      macState.startingCheckpoint?.sequence ?? lowWatermark,
+      log.slots.last { $0.prePrepare != nil }?.sequence ?? lowWatermark)
     restoreWaitingRequests()
     // Resume fetching the stable checkpoint if the replica has not executed up to it, or if its own
     // state has a different digest.
-    if lastExecuted < low || holdsWrongState, let digest = stable.digest {
-      let sources = stable.checkpoints.map(\.replica).filter { $0 != id }
+    if lastExecuted < lowWatermark || holdsWrongState, let digest = stableProof.digest {
+      let sources = stableProof.checkpoints.map(\.replica).filter { $0 != id }
       if !sources.isEmpty, isOn(.stateTransfer) {
-        transfer = Transfer(sequence: low, digest: digest, sources: sources, attempt: 0)
+        transfer = Transfer(sequence: lowWatermark, digest: digest, sources: sources, attempt: 0)
       }
     }
   }
 
   private var holdsWrongState: Bool {
     !settings.usesLegacy(.cancellingStateRepair)
-      && ownCheckpoints.contains { $0.sequence == low && $0.digest != stable.digest }
+      && ownCheckpoints.contains { $0.sequence == lowWatermark && $0.digest != stableProof.digest }
   }
 
   /// Loads the last checkpoint on the disk and re-executes the later batches in order.
   private mutating func replayExecution(from disk: StableStorage) {
-    if let last = disk.checkpoints.last {
-      state = last.snapshot
-      lastExecuted = last.sequence
+    if let lastCheckpoint = disk.checkpoints.last {
+      state = lastCheckpoint.snapshot
+      lastExecuted = lastCheckpoint.sequence
     }
     // These effects were already reported before the crash.
     var discardedEffects: [Effect] = []
-    while let batch = disk[lastExecuted.next]?.executed, lastExecuted.next > lastExecuted {
+    while let batch = disk[lastExecuted.next]?.executedBatch, lastExecuted.next > lastExecuted {
       lastExecuted = lastExecuted.next
       if settings.clockBound != nil { advanceTime(by: batch) }
-      for request in batch.requests { _ = run(request, at: lastExecuted, &discardedEffects) }
+      for request in batch.requests {
+        _ = applyRequest(request, at: lastExecuted, &discardedEffects)
+      }
     }
   }
 
   /// Re-enters the latest epoch whose starting checkpoint is stable on the disk.
   private mutating func resumeEpoch() {
-    if let last = state.epochs.last(where: { $0.since <= stable.sequence }), last.epoch > view.epoch
+    if let latestMembers = state.memberships.last(where: { $0.since <= stableProof.sequence }),
+      latestMembers.epoch > view.epoch
     {
-      view = View(0, in: last.epoch)
+      view = View(0, in: latestMembers.epoch)
       (enteredView, isActive, newView) = (view, true, nil)
       viewChanges = []
     }
@@ -78,32 +82,36 @@ extension Replica {
     let n: SequenceNumber = entry.sequence
     log.addSlotIfMissing(n)
     for batch in entry.batches { log[at: n].add(batch) }
-    if let proof = entry.prepared, proof.view < view || !isActive,
+    if let proof = entry.preparedProof, proof.view < view || !isActive,
       proof.view.epoch == view.epoch
     {
       log[at: n].certificate = proof
     }
-    guard isActive, let accepted = entry.accepted, accepted.view == view else { return }
-    if accepted.digest == Batch.null.digest { log[at: n].add(.null) }
-    log[at: n].accept(accepted, in: settings)
+    guard isActive, let prePrepare = entry.acceptedPrePrepare, prePrepare.view == view else {
+      return
+    }
+    if prePrepare.digest == Batch.null.digest { log[at: n].add(.null) }
+    log[at: n].accept(prePrepare, in: settings)
     log[at: n].handledPhase = log[at: n].hasBatch ? .prePrepared : .empty
     if !isPrimary {
       log[at: n].add(
-        Prepare(view: view, sequence: n, digest: accepted.digest, replica: id, by: signer).vote,
+        Prepare(view: view, sequence: n, digest: prePrepare.digest, replica: id, by: signer).vote,
         in: .prepare, settings)
     }
-    guard let proof = entry.prepared, proof.view == view, proof.digest == accepted.digest,
+    guard let proof = entry.preparedProof, proof.view == view, proof.digest == prePrepare.digest,
       log[at: n].hasBatch
     else { return }
     for prepare in proof.prepares where prepare.replica != id {
       log[at: n].add(prepare.vote, in: .prepare, settings)
     }
     log[at: n].add(
-      Commit(view: view, sequence: n, digest: accepted.digest, replica: id, by: signer).vote,
+      Commit(view: view, sequence: n, digest: prePrepare.digest, replica: id, by: signer).vote,
       in: .commit, settings)
     log[at: n].handledPhase = .prepared
-    guard let committed = entry.committed, committed.prePrepare == accepted else { return }
-    for commit in committed.commits where commit.replica != id {
+    guard let committedBatch = entry.committedBatch, committedBatch.prePrepare == prePrepare else {
+      return
+    }
+    for commit in committedBatch.commits where commit.replica != id {
       log[at: n].add(commit.vote, in: .commit, settings)
     }
     log[at: n].handledPhase = .committed
@@ -116,8 +124,8 @@ extension Replica {
     for slot in log.slots where slot.sequence > lastExecuted {
       for request in slot.batch?.requests ?? [] {
         enqueue(request)
-        if isPrimary, let index = waiting.firstIndex(where: { $0.request == request }) {
-          waiting[index].isAssigned = true
+        if isPrimary, let index = waitingRequests.firstIndex(where: { $0.request == request }) {
+          waitingRequests[index].isAssigned = true
         }
       }
     }
@@ -137,15 +145,17 @@ extension StableStorage {
     for checkpoint in replica.ownCheckpoints where !checkpoints.contains(checkpoint) {
       results.append(.refused(.durableCheckpoint, Values(.n, checkpoint.sequence.number)))
     }
-    var executed = checkpoints.last?.sequence ?? .zero
-    while self[executed.next]?.executed != nil, executed.next > executed {
-      executed = executed.next
+    var lastExecutedOnDisk = checkpoints.last?.sequence ?? .zero
+    while self[lastExecutedOnDisk.next]?.executedBatch != nil,
+      lastExecutedOnDisk.next > lastExecutedOnDisk
+    {
+      lastExecutedOnDisk = lastExecutedOnDisk.next
     }
-    if executed < replica.lastExecuted {
+    if lastExecutedOnDisk < replica.lastExecuted {
       results.append(
         .refused(
           .durableExecuted,
-          Values(.n, executed.number, .executed, replica.lastExecuted.number)))
+          Values(.n, lastExecutedOnDisk.number, .executed, replica.lastExecuted.number)))
     }
     return results
   }
@@ -154,17 +164,18 @@ extension StableStorage {
     var results: [RuleResult] = []
     let entry = self[slot.sequence]
     let values = Values(.n, slot.sequence.number, .view, replica.view.number)
-    if let accepted = slot.prePrepare,
-      accepted.replica == replica.id || slot.prepares.contains(where: { $0.replica == replica.id }),
-      entry?.accepted != accepted
+    if let prePrepare = slot.prePrepare,
+      prePrepare.replica == replica.id
+        || slot.prepares.contains(where: { $0.replica == replica.id }),
+      entry?.acceptedPrePrepare != prePrepare
     {
       results.append(.refused(.durablePrePrepared, values))
     }
     if let commit = slot.commits.first(where: { $0.replica == replica.id }),
-      entry?.prepared?.view != commit.view || entry?.prepared?.digest != commit.digest
+      entry?.preparedProof?.view != commit.view || entry?.preparedProof?.digest != commit.digest
     {
       results.append(.refused(.durablePrepared, values))
-    } else if let proof = slot.certificate, entry?.prepared?.view ?? View(-1) < proof.view {
+    } else if let proof = slot.certificate, entry?.preparedProof?.view ?? View(-1) < proof.view {
       results.append(
         .refused(
           .durablePrepared, Values(.n, slot.sequence.number, .view, proof.view.number)))

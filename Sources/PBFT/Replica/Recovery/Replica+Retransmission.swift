@@ -3,16 +3,20 @@
 extension Replica {
   /// Whether the replica is waiting for messages or state that other replicas can send.
   @inline(__always)
-  var isSomethingMissing: Bool {
-    if epochState.askedForProofs.mask != 0 { return true }
-    guard isMember else { return !successorsWithState.isNil }
+  var isMissingMessages: Bool {
+    if epochState.replicasAskedForProofs.mask != 0 { return true }
+    guard isMember else { return !newMembersWithState.isNil }
     if !isActive || !transfer.isNil || isBehind || waitsForRequests || !bufferedMessages.isEmpty {
       return true
     }
-    if let last = ownCheckpoints.last, last.sequence > low { return true }
+    if let lastCheckpoint = ownCheckpoints.last, lastCheckpoint.sequence > lowWatermark {
+      return true
+    }
     // Include uncommitted slots that were already executed in an earlier view, because other
     // replicas may need this replica's votes for them in the current view.
-    if log.slots.contains(where: { [low] in $0.sequence > low && $0.handledPhase < .committed }),
+    if log.slots.contains(where: { [lowWatermark] in
+      $0.sequence > lowWatermark && $0.handledPhase < .committed
+    }),
       !settings.forwardsDecisions || lacksVotes
     {
       return true
@@ -37,7 +41,7 @@ extension Replica {
   private mutating func restartResendTimer(_ effects: inout [Effect]) {
     if hasProgressed { periodsWithoutProgress = 0 }
     // Test the common case first, because calling `isMissingMessages` copies the replica.
-    if (isMember && !waiting.isEmpty && periodsWithoutProgress == 0) || isSomethingMissing {
+    if (isMember && !waitingRequests.isEmpty && periodsWithoutProgress == 0) || isMissingMessages {
       setResendTimer(&effects)
     } else if resendToken != nil {
       resendToken = nil
@@ -46,7 +50,7 @@ extension Replica {
   }
 
   private mutating func setResendTimer(_ effects: inout [Effect]) {
-    let token = nextToken()
+    let token = nextTimerToken()
     resendToken = token
     progressAtResendTimerStart = currentProgress
     effects.append(.setTimer(.resend, token: token, after: settings.resendPeriod))
@@ -54,21 +58,23 @@ extension Replica {
 
   @inline(__always)
   private var currentProgress: ProgressMarker {
-    ProgressMarker(view: view, isActive: isActive, lastExecuted: lastExecuted, low: low)
+    ProgressMarker(
+      view: view, isActive: isActive, lastExecuted: lastExecuted, lowWatermark: lowWatermark)
   }
 
   mutating func resendTimerFired(_ token: Int, _ effects: inout [Effect]) {
     guard isCurrentTimer(token, running: resendToken) else { return effects.report(.staleTimer) }
     resendToken = nil
     guard isOn(.resend) else { return }
-    let values = Values(.executed, lastExecuted.number, .low, low.number, .view, view.number)
-    guard isSomethingMissing else {
+    let values = Values(
+      .executed, lastExecuted.number, .low, lowWatermark.number, .view, view.number)
+    guard isMissingMessages else {
       effects.report(.notYet(.resend, values))
       // If the user fired the timer manually, send a STATUS anyway, because other replicas may be
       // further ahead.
       if token == Self.forcedToken, !settings.usesLegacy(.noStatusOnForcedResend) {
         recordCatchUpRequest()
-        effects.append(.broadcast(.status(status)))
+        effects.append(.broadcast(.status(statusMessage)))
       }
       return
     }
@@ -78,8 +84,8 @@ extension Replica {
   }
 
   private mutating func requestMissingMessages(_ effects: inout [Effect]) {
-    epochState.askedForProofs = ReplicaSet()
-    guard isMember else { return notifySuccessors(&effects) }
+    epochState.replicasAskedForProofs = ReplicaSet()
+    guard isMember else { return notifyNewMembers(&effects) }
     isBehind = false
     periodsWithoutProgress += 1
     recordCatchUpRequest()
@@ -92,13 +98,13 @@ extension Replica {
     if !isActive, let ownViewChange = viewChangeToResend {
       effects.append(.broadcast(ownViewChange))
     }
-    if isActive, !isPrimary { for entry in waiting { relay(entry.request, &effects) } }
-    effects.append(.broadcast(.status(status)))
+    if isActive, !isPrimary { for entry in waitingRequests { relay(entry.request, &effects) } }
+    effects.append(.broadcast(.status(statusMessage)))
     // Prefer a later checkpoint, because the sources may have discarded the checkpoint being
     // fetched.
     if let (n, digest) = checkpointAhead, n > transfer?.sequence ?? .zero {
       if !settings.usesLegacy(.askingOneSourceAtATime) { transfer?.attempt += 1 }
-      startTransfer(n, digest, &effects)
+      startStateTransfer(n, digest, &effects)
     } else if transfer != nil {
       transfer?.advanceSource(
         adding: epochProofs.isEmpty ? [] : settings.members.replicas.filter { $0 != id })
@@ -123,7 +129,7 @@ extension Replica {
     effects.report(.accepted(.reconnect, values))
     recordCatchUpRequest()
     recordPendingStatus(to: [peer])
-    effects.append(.send(.status(status), to: .replica(peer)))
+    effects.append(.send(.status(statusMessage), to: .replica(peer)))
   }
 
   /// Records that `sender` has voted above the high watermark H.
@@ -132,20 +138,22 @@ extension Replica {
   mutating func recordVoteAboveWindow(from sender: ReplicaID) {
     if settings.usesLegacy(.ignoringVotesAboveWindow) { return }
     epochState.sendersAboveWindow |= 1 << UInt16(sender.index)
-    if epochState.sendersAboveWindow.nonzeroBitCount >= needs.stateTransfer { isBehind = true }
+    if epochState.sendersAboveWindow.nonzeroBitCount >= voteThresholds.stateTransfer {
+      isBehind = true
+    }
   }
 
   /// A STATUS message with this replica's progress and missing messages.
-  var status: Status {
+  var statusMessage: Status {
     let missing: [MissingMessages] = log.slots.filter {
-      $0.sequence > low && $0.handledPhase < .committed
+      $0.sequence > lowWatermark && $0.handledPhase < .committed
     }.map {
       MissingMessages(
-        sequence: $0.sequence, hasPrePrepare: $0.hasBatch, prepares: $0.prepareVotes.senders,
-        commits: $0.commitVotes.senders)
+        sequence: $0.sequence, hasPrePrepare: $0.hasBatch, prepares: $0.prepareVotes.senderMask,
+        commits: $0.commitVotes.senderMask)
     }
     return Status(
-      view: view, isActive: isActive, lowWatermark: low, lastExecuted: lastExecuted,
+      view: view, isActive: isActive, lowWatermark: lowWatermark, lastExecuted: lastExecuted,
       lacks: missing, periods: periodsWithoutProgress, replica: id, by: signer)
   }
 
@@ -181,8 +189,8 @@ extension Replica {
     }
     // Send the stable checkpoint's whole proof: the log below it is gone, and some of its signers
     // may never respond again (§4.3).
-    if stable.sequence > status.lowWatermark {
-      for checkpoint in stable.checkpoints {
+    if stableProof.sequence > status.lowWatermark {
+      for checkpoint in stableProof.checkpoints {
         if checkpoint.isSigned {
           effects.append(.send(.checkpoint(checkpoint), to: recipient))
         } else {
@@ -191,7 +199,7 @@ extension Replica {
       }
     }
     for checkpoint in ownCheckpoints
-    where checkpoint.sequence > max(status.lowWatermark, stable.sequence) {
+    where checkpoint.sequence > max(status.lowWatermark, stableProof.sequence) {
       resend(.checkpoint(checkpoint.message), to: status.replica, &effects)
     }
     if isActive, status.isActive, status.view == view {
@@ -199,7 +207,7 @@ extension Replica {
     }
     if settings.forwardsDecisions { forwardDecisions(to: status, &effects) }
     if (status.view > view && status.isActive) || status.lastExecuted > lastExecuted
-      || status.lowWatermark > low
+      || status.lowWatermark > lowWatermark
     {
       isBehind = true
     }
@@ -220,11 +228,11 @@ extension Replica {
     let recipient: ReplicaID = status.replica
     let isRepeatedStatus = status.periodsWithoutProgress > 1
     for slot in log.slots {
-      let missing = missingMessages.first { $0.sequence == slot.sequence }
-      guard missing != nil || slot.sequence > status.lastExecuted else { continue }
+      let slotStatus = missingMessages.first { $0.sequence == slot.sequence }
+      guard slotStatus != nil || slot.sequence > status.lastExecuted else { continue }
       // Only the primary resends the PRE-PREPARE of a batch that has not been executed.
       if isPrimary || (isRepeatedStatus && slot.sequence <= lastExecuted),
-        missing?.hasPrePrepare != true,
+        slotStatus?.hasPrePrepare != true,
         let prePrepare = slot.prePrepare, let batch = slot.batch
       {
         resend(.prePrepare(prePrepare, batch), to: recipient, &effects)
@@ -232,10 +240,10 @@ extension Replica {
       func shouldResendVote(_ voter: ReplicaID, _ receivedMask: UInt16?) -> Bool {
         (voter == id || isRepeatedStatus) && (receivedMask ?? 0) & (1 << UInt16(voter.index)) == 0
       }
-      for prepare in slot.prepares where shouldResendVote(prepare.replica, missing?.prepares) {
+      for prepare in slot.prepares where shouldResendVote(prepare.replica, slotStatus?.prepares) {
         resend(.prepare(prepare), to: recipient, &effects)
       }
-      for commit in slot.commits where shouldResendVote(commit.replica, missing?.commits) {
+      for commit in slot.commits where shouldResendVote(commit.replica, slotStatus?.commits) {
         resend(.commit(commit), to: recipient, &effects)
       }
     }
@@ -252,7 +260,7 @@ extension Replica {
 
   /// Resends this replica's messages for the view change in progress, or for all unexecuted
   /// sequence numbers.
-  func resendUndecided(to receiver: ReplicaID, _ effects: inout [Effect]) {
+  func resendPendingMessages(to receiver: ReplicaID, _ effects: inout [Effect]) {
     guard isActive else {
       if let ownViewChange = viewChangeToResend {
         effects.append(.send(ownViewChange, to: .replica(receiver)))
@@ -273,7 +281,7 @@ extension Replica {
   /// Returns whether a backup may have missed the NEW-VIEW: work is pending, nothing has executed
   /// in this view, and the backup has sent no PREPARE.
   private func mayLackNewView(_ backup: ReplicaID) -> Bool {
-    isSomethingMissing && lastExecutionView < view && !settings.usesLegacy(.recoveringOnlyByTimer)
+    isMissingMessages && lastExecutionView < view && !settings.usesLegacy(.recoveringOnlyByTimer)
       && !log.slots.contains { slot in slot.prepares.contains { $0.replica == backup } }
   }
 
@@ -291,9 +299,9 @@ extension Replica {
     }
     guard isMember else {
       resendToken = nil
-      resumeServing()
+      resumeServingState()
       // A reconfiguration may have added this replica while it was down.
-      effects.append(.broadcast(.status(status)))
+      effects.append(.broadcast(.status(statusMessage)))
       return
     }
     viewChangeTimer = nil
@@ -309,7 +317,7 @@ extension Replica {
           &effects)
       }
     }
-    effects.append(.broadcast(.status(status)))
+    effects.append(.broadcast(.status(statusMessage)))
     if transfer != nil { fetchState(&effects) }
     if settings.usesMACs { fetchStartingCheckpoint(&effects) }
     if isActive { fetchMissingBatches(&effects) }

@@ -10,32 +10,34 @@ extension Replica {
   /// forwards committed batches to lagging replicas.
   @inline(__always)
   var checkpointAhead: (SequenceNumber, Digest)? {
-    var best: (SequenceNumber, Digest)?
+    var highestCheckpoint: (SequenceNumber, Digest)?
     // If a state transfer is replacing the state at an earlier checkpoint, the executions after
     // that checkpoint cannot be trusted.
     let lastTrustedSequence = min(lastExecuted, transfer?.sequence ?? lastExecuted)
     for checkpoint in checkpoints
-    where checkpoint.sequence > lastTrustedSequence && checkpoint.sequence > best?.0 ?? .zero {
+    where checkpoint.sequence > lastTrustedSequence
+      && checkpoint.sequence > highestCheckpoint?.0 ?? .zero
+    {
       // f + 1 matching CHECKPOINTs include one from a correct replica (TOCS 2002, §4.4), whereas
       // the 1999 paper's proof needs 2f + 1.
-      let needs = thresholds(at: checkpoint.sequence)
+      let checkpointThresholds = thresholds(at: checkpoint.sequence)
       // If the cluster forwards committed batches, f + 1 CHECKPOINTs always suffice. MACs cannot
       // prove a stable checkpoint to others, and a replica that got its state by transfer has no
       // batches to forward.
-      let needed =
+      let requiredCount =
         isAboveWindow(checkpoint.sequence) || settings.forwardsDecisions
-        ? needs.stateTransfer : needs.stable
-      if votes(for: checkpoint.sequence, checkpoint.digest) >= needed {
-        best = (checkpoint.sequence, checkpoint.digest)
+        ? checkpointThresholds.stateTransfer : checkpointThresholds.stableCheckpoint
+      if checkpointVoteCount(for: checkpoint.sequence, checkpoint.digest) >= requiredCount {
+        highestCheckpoint = (checkpoint.sequence, checkpoint.digest)
       }
     }
-    return best
+    return highestCheckpoint
   }
 
   /// Returns whether n is above the high watermark H and that limit is enforced.
   @inline(__always)
   private func isAboveWindow(_ n: SequenceNumber) -> Bool {
-    n > high && !settings.ignoresHighWatermark
+    n > highWatermark && !settings.ignoresHighWatermark
   }
 
   /// Starts a state transfer if f + 1 replicas vouch for a checkpoint above the high watermark,
@@ -45,10 +47,11 @@ extension Replica {
   mutating func fetchStateIfBehind(
     _ checkpoint: Checkpoint, votes voteCount: Int, _ effects: inout [Effect]
   ) {
-    if isAboveWindow(checkpoint.sequence), voteCount < needs.stateTransfer {
+    if isAboveWindow(checkpoint.sequence), voteCount < voteThresholds.stateTransfer {
       let values = Values(
-        .have, voteCount, .need, needs.stateTransfer, .n, checkpoint.sequence.number, .high,
-        high.number)
+        .have, voteCount, .need, voteThresholds.stateTransfer, .n, checkpoint.sequence.number,
+        .high,
+        highWatermark.number)
       reportDetail(.notYet(.checkpointVouched, values), &effects)
     }
     // With MACs, also fetch the state once the resend timer has expired without progress. Key
@@ -56,10 +59,10 @@ extension Replica {
     // cause a view change.
     let hasWaited: Bool = settings.usesMACs && periodsWithoutProgress > 0
     guard let (n, digest) = checkpointAhead, isAboveWindow(n) || hasWaited else { return }
-    startTransfer(n, digest, &effects)
+    startStateTransfer(n, digest, &effects)
   }
 
-  mutating func startTransfer(
+  mutating func startStateTransfer(
     _ n: SequenceNumber, _ digest: Digest, from sources: [ReplicaID]? = nil,
     _ effects: inout [Effect]
   ) {
@@ -82,7 +85,7 @@ extension Replica {
         .stateTransfer,
         Values(
           .n, n.number, .executed, lastExecuted.number, .have, otherHolders.count, .high,
-          high.number)))
+          highWatermark.number)))
     fetchState(&effects)
   }
 
@@ -127,12 +130,12 @@ extension Replica {
   }
 
   func fetchBatch(at n: SequenceNumber, from sources: [ReplicaID], _ effects: inout [Effect]) {
-    guard let accepted = log[at: n].prePrepare else { return }
+    guard let prePrepare = log[at: n].prePrepare else { return }
     // The slot is not pre-prepared until its batch m is in the log (§4.2).
     reportDetail(
-      .notYet(.prePrepared, Values(.n, accepted.sequence.number, .view, accepted.view.number)),
+      .notYet(.prePrepared, Values(.n, prePrepare.sequence.number, .view, prePrepare.view.number)),
       &effects)
-    let fetch = Fetch(.batch(accepted.sequence, accepted.digest), replica: id, by: signer)
+    let fetch = Fetch(.batch(prePrepare.sequence, prePrepare.digest), replica: id, by: signer)
     for source in sources where source != id {
       effects.append(.send(.fetch(fetch), to: .replica(source)))
     }
@@ -173,9 +176,10 @@ extension Replica {
       guard log.hasSlot(n), log[at: n].prePrepare?.digest == digest,
         !log[at: n].hasBatch
       else {
-        return unrequestedDataResult(n, isDuplicate: log[n]?.batches.contains(batch) ?? (n <= low))
+        return unrequestedDataResult(
+          n, isDuplicate: log[n]?.batches.contains(batch) ?? (n <= lowWatermark))
       }
-      guard batch.digest == digest || isOff(.dataDigest) else { return wrongDigest(data) }
+      guard batch.digest == digest || isOff(.dataDigest) else { return wrongDigestResult(data) }
       // Fetched requests must be signed by their clients, like all other requests (§4.2).
       for request in batch.requests
       where !request.isAuthentic(for: id) && isOn(.requestsAuthentic)
@@ -184,7 +188,7 @@ extension Replica {
         return .forgedRequest(request)
       }
       // Check the batch's clock reading here, because the PRE-PREPARE arrived without its batch.
-      if isOn(.clockNear), !isReproposed(log[at: n]), !isClockSettled(of: batch, at: n),
+      if isOn(.clockNear), !isReproposed(log[at: n]), !isClockAlreadyAccepted(of: batch, at: n),
         let result = rejectionOfClock(in: batch)
       {
         return result
@@ -194,7 +198,7 @@ extension Replica {
       guard let transfer, transfer.sequence == n, transfer.digest == digest else {
         return unrequestedDataResult(n, isDuplicate: n <= lastExecuted)
       }
-      guard snapshot.digest == digest || isOff(.dataDigest) else { return wrongDigest(data) }
+      guard snapshot.digest == digest || isOff(.dataDigest) else { return wrongDigestResult(data) }
       install(snapshot, n, digest, &effects)
       return .accepted(.dataDigest, Values(.n, n.number, .held, digest.integerPrefix))
     default:
@@ -208,7 +212,7 @@ extension Replica {
     RuleResult(.dataWanted, isDuplicate ? .nothingNew : .refused, Values(.n, n.number))
   }
 
-  private func wrongDigest(_ data: DataMessage) -> RuleResult {
+  private func wrongDigestResult(_ data: DataMessage) -> RuleResult {
     .refused(
       .dataDigest,
       Values(
@@ -225,14 +229,14 @@ extension Replica {
     for request in batch.requests {
       enqueue(request)
       if isPrimary, !isSequenceConsumed(n),
-        let index = waiting.firstIndex(where: { $0.request == request })
+        let index = waitingRequests.firstIndex(where: { $0.request == request })
       {
-        waiting[index].isAssigned = true
+        waitingRequests[index].isAssigned = true
       }
     }
     // During a view change, the replica does not vote on proposals from the previous view (§4.4).
     if isActive || isOff(.active) {
-      if votingPrimary != id { sendPrepare(for: n, &effects) }
+      if primaryOfEnteredView != id { sendPrepare(for: n, &effects) }
       advancePhase(of: n, &effects)
     }
     startTimerIfNeeded(&effects)
@@ -249,23 +253,23 @@ extension Replica {
     state = snapshot
     updateMembership()
     lastExecuted = n
-    if settings.hasOptimisations { trimOptimisations() }
+    if settings.hasOptimisations { trimOptimisationState() }
     // A state transfer counts as progress, so reset the timeout back-off.
     consecutiveTimeouts = 0
     effects.observe(.transferred(n, digest))
-    for entry in snapshot.replies.all { dropAnswered(entry.client) }
+    for entry in snapshot.replies.entriesByClient { dropAnsweredRequests(entry.client) }
     let checkpoint = Checkpoint(
       sequence: n, digest: digest, replica: id, in: members(at: n).epoch, by: checkpointSigner)
     publishCheckpoint(checkpoint, snapshot, &effects)
     if !epochProofs.isEmpty { announceEpoch(&effects) }
     // Complete a reconfiguration whose checkpoint became stable before its state arrived.
-    if epochEnd <= low { handOver(&effects) }
+    if epochEnd <= lowWatermark { completeReconfiguration(&effects) }
     execute(&effects)
     updateTimer(&effects)
     propose(&effects)
     // The replica rejected messages above its old high watermark, so it asks for them again.
     if isMember, !settings.usesLegacy(.recoveringOnlyByTimer) {
-      effects.append(.broadcast(.status(status)))
+      effects.append(.broadcast(.status(statusMessage)))
     }
   }
 
@@ -280,7 +284,7 @@ extension Replica {
     else { return }
     ownCheckpoints.removeAll { $0.sequence >= n }
     checkpoints.removeAll { [id] in $0.replica == id && $0.sequence >= n }
-    startTransfer(n, digest, from: sources, &effects)
+    startStateTransfer(n, digest, from: sources, &effects)
   }
 
   /// Checks the replica's own state at n against a stable checkpoint's digest, and repairs the

@@ -22,7 +22,7 @@ public struct Selection: Hashable, Sendable {
   /// *max-s*: the highest sequence number with a prepared certificate in V.
   public let maxS: SequenceNumber
   /// The proof of the checkpoint at min-s.
-  public let stable: StableProof
+  public let stableProof: StableProof
   /// The chosen digest for each sequence number above min-s, up to max-s.
   public let rows: [Row]
   /// The count of sequence numbers up to max-s that have no row because of the `maxRows` limit.
@@ -51,44 +51,47 @@ public struct Selection: Hashable, Sendable {
   public init(from viewChanges: [ViewChange], rulesOff: RuleSet) {
     // min-s is the latest stable checkpoint in V, and max-s is the highest sequence number of any
     // prepared certificate in V (§4.4).
-    var stable = StableProof.start
-    for viewChange in viewChanges where viewChange.stable.sequence > stable.sequence {
-      stable = viewChange.stable
+    var latestStableProof = StableProof.initial
+    for viewChange in viewChanges where viewChange.stable.sequence > latestStableProof.sequence {
+      latestStableProof = viewChange.stable
     }
-    let minS = stable.sequence
+    let minS = latestStableProof.sequence
     let maxS: SequenceNumber = viewChanges.flatMap(\.prepared).map(\.sequence).reduce(minS, max)
     let proofs: [SequenceNumber: [CertificateSummary]] = Self.certificatesBySequence(
       in: viewChanges)
     var rows: [Row] = []
-    let last = min(maxS, minS + Self.maxRows)
-    for number in minS.number..<last.number {
+    let lastSequence = min(maxS, minS + Self.maxRows)
+    for number in minS.number..<lastSequence.number {
       let n = SequenceNumber(number + 1)
       // Choose the certificate for n with the highest view, or the null request if there is none
       // (§4.4).
       let candidates: [CertificateSummary] = proofs[n] ?? []
-      var chosen: CertificateSummary? = candidates.filter { $0.view >= View(0) }.max {
+      var chosenCertificate: CertificateSummary? = candidates.filter { $0.view >= View(0) }.max {
         $0.view < $1.view
       }
       if rulesOff.contains(.highestView) {
-        chosen = candidates.filter { $0.view < View(.max) }.min { $0.view < $1.view }
+        chosenCertificate = candidates.filter { $0.view < View(.max) }.min { $0.view < $1.view }
       }
-      if let chosen {
-        let holders = viewChanges.indices.filter { source in
+      if let chosenCertificate {
+        let holders = viewChanges.indices.filter { viewChangeIndex in
           candidates.contains {
-            $0.source == source && $0.view == chosen.view && $0.digest == chosen.digest
+            $0.viewChangeIndex == viewChangeIndex && $0.view == chosenCertificate.view
+              && $0.digest == chosenCertificate.digest
           }
         }.map { viewChanges[$0].replica }.sorted()
         rows.append(
-          Row(sequence: n, digest: chosen.digest, reason: .proof(chosen.view, from: holders)))
+          Row(
+            sequence: n, digest: chosenCertificate.digest,
+            reason: .proof(chosenCertificate.view, from: holders)))
       } else if !rulesOff.contains(.nullRequest) {
         rows.append(Row(sequence: n, digest: Batch.null.digest, reason: .null))
       }
     }
     self.minS = minS
     self.maxS = maxS
-    self.stable = stable
+    self.stableProof = latestStableProof
     self.rows = rows
-    omittedRowCount = maxS.number - last.number
+    omittedRowCount = maxS.number - lastSequence.number
   }
 }
 
@@ -98,7 +101,7 @@ extension Selection {
     let view: View
     let digest: Digest
     /// The index in V of the VIEW-CHANGE that contains the certificate.
-    let source: Int
+    let viewChangeIndex: Int
   }
 
   /// The certificates for each sequence number, in the order of V.
@@ -106,18 +109,19 @@ extension Selection {
     [CertificateSummary]]
   {
     var certificates: [SequenceNumber: [CertificateSummary]] = [:]
-    for source in viewChanges.indices {
-      for proof in viewChanges[source].prepared {
+    for viewChangeIndex in viewChanges.indices {
+      for proof in viewChanges[viewChangeIndex].prepared {
         certificates[proof.sequence, default: []].append(
-          CertificateSummary(view: proof.view, digest: proof.digest, source: source))
+          CertificateSummary(
+            view: proof.view, digest: proof.digest, viewChangeIndex: viewChangeIndex))
       }
     }
     return certificates
   }
 
   /// Creates a selection from the outcome of a ``ClaimDecision``, for the view change with MACs.
-  init(minS: SequenceNumber, maxS: SequenceNumber, stable: StableProof, rows: [Row]) {
-    (self.minS, self.maxS, self.stable, self.rows) = (minS, maxS, stable, rows)
+  init(minS: SequenceNumber, maxS: SequenceNumber, stableProof: StableProof, rows: [Row]) {
+    (self.minS, self.maxS, self.stableProof, self.rows) = (minS, maxS, stableProof, rows)
     omittedRowCount = 0
   }
 
@@ -157,8 +161,8 @@ extension Selection {
   public struct Shortage: Hashable, Sendable {
     /// The undecided sequence number, or nil if no starting checkpoint has been chosen yet.
     public let sequence: SequenceNumber?
-    public let have: Int
-    public let need: Int
+    public let actualCount: Int
+    public let requiredCount: Int
   }
 
   /// Chooses the new view's re-proposals from VIEW-CHANGEs that have already been validated.

@@ -1,19 +1,19 @@
 /// How the primary and the backups enter a view with a valid NEW-VIEW (§4.4).
 extension Replica {
   mutating func enter(_ newView: NewView, _ selection: Selection, _ effects: inout [Effect]) {
-    let previous: View = view
+    let previousView: View = view
     reset(entering: newView, &effects)
     reportViewEntered(newView, selection, &effects)
     if settings.usesMACs {
-      startFromClaimedCheckpoint(of: selection, after: previous, &effects)
+      startFromClaimedCheckpoint(of: selection, after: previousView, &effects)
     } else {
-      adopt(selection.stable, &effects)
+      adoptStableCheckpoint(selection.stableProof, &effects)
     }
     // Adopting the checkpoint may have completed a reconfiguration, which ends this view.
     guard view == newView.view else { return }
     // The replicas redo the three phases for the PRE-PREPAREs of O, from min-s to max-s. A replica
     // skips any outside its own watermarks (not in the paper).
-    lastAssigned = max(selection.maxS, low)
+    lastAssigned = max(selection.maxS, lowWatermark)
     for prePrepare in newView.prePrepares
     where prePrepare.view == view && isWithinWatermarks(prePrepare.sequence) {
       acceptReproposal(prePrepare, &effects)
@@ -49,18 +49,18 @@ extension Replica {
   /// (§4.4).
   ///
   /// The replica discards its log up to that checkpoint, and fetches the state if needed.
-  mutating func adopt(_ received: StableProof, _ effects: inout [Effect]) {
-    let n: SequenceNumber = received.sequence
-    guard n > low, let digest = received.digest else { return }
+  mutating func adoptStableCheckpoint(_ receivedProof: StableProof, _ effects: inout [Effect]) {
+    let n: SequenceNumber = receivedProof.sequence
+    guard n > lowWatermark, let digest = receivedProof.digest else { return }
     // A Byzantine sender may have added invalid CHECKPOINTs to the proof.
     let proof: StableProof =
       isOn(.stableProof)
-      ? received.keepingValidCheckpoints(from: members(at: n), for: id) : received
+      ? receivedProof.keepingValidCheckpoints(from: members(at: n), for: id) : receivedProof
     let sources: [ReplicaID] = proof.checkpoints.map(\.replica)
     if lastExecuted >= n { verifyState(at: n, digest, from: sources, &effects) }
     moveWatermarks(proof, &effects)
     // Fetch a missing state from a replica that has certified the checkpoint.
-    if lastExecuted < n { startTransfer(n, digest, from: sources, &effects) }
+    if lastExecuted < n { startStateTransfer(n, digest, from: sources, &effects) }
   }
 
   /// Each PRE-PREPARE of O goes into the log, and each backup multicasts a PREPARE for it (§4.4).
@@ -86,10 +86,11 @@ extension Replica {
     let orderedRequests: [Request] = log.slots.filter { !isSequenceConsumed($0.sequence) }.flatMap {
       $0.batch?.requests ?? []
     }
-    for index in waiting.indices {
-      waiting[index].isAssigned = isPrimary && orderedRequests.contains(waiting[index].request)
+    for index in waitingRequests.indices {
+      waitingRequests[index].isAssigned =
+        isPrimary && orderedRequests.contains(waitingRequests[index].request)
     }
-    if !isPrimary { for entry in waiting { relay(entry.request, &effects) } }
+    if !isPrimary { for entry in waitingRequests { relay(entry.request, &effects) } }
     startTimerIfNeeded(&effects)
   }
 }

@@ -3,29 +3,31 @@ extension Replica {
   /// The new primary starts its view once it has 2f VIEW-CHANGEs from other replicas, and its own (§4.4).
   mutating func sendNewView(_ effects: inout [Effect]) {
     guard !isActive, isPrimary else { return }
-    let received: [ViewChange] = viewChanges.filter { $0.view == view }
-    guard received.count >= needs.newView,
-      let ownViewChange = received.first(where: { $0.replica == id })
+    let receivedViewChanges: [ViewChange] = viewChanges.filter { $0.view == view }
+    guard receivedViewChanges.count >= voteThresholds.newView,
+      let ownViewChange = receivedViewChanges.first(where: { $0.replica == id })
     else { return }
     if settings.usesMACs { return sendNewViewFromClaims(&effects) }
     // The chosen VIEW-CHANGEs form V, from which `Selection` computes O.
-    let chosen: [ViewChange] =
-      [ownViewChange] + received.filter { $0.replica != id }.prefix(needs.newView - 1)
-    multicastNewView(chosen, Selection(from: chosen, rulesOff: settings.rulesOff), &effects)
+    let chosenViewChanges: [ViewChange] =
+      [ownViewChange]
+      + receivedViewChanges.filter { $0.replica != id }.prefix(voteThresholds.newView - 1)
+    multicastNewView(
+      chosenViewChanges, Selection(from: chosenViewChanges, rulesOff: settings.rulesOff), &effects)
   }
 
   /// Multicasts ⟨NEW-VIEW, v, V, O⟩ and enters the view (§4.4).
   mutating func multicastNewView(
-    _ chosen: [ViewChange], _ selection: Selection, _ effects: inout [Effect]
+    _ chosenViewChanges: [ViewChange], _ selection: Selection, _ effects: inout [Effect]
   ) {
-    assert(isPrimary && chosen.count >= needs.newView)
+    assert(isPrimary && chosenViewChanges.count >= voteThresholds.newView)
     let prePrepares: [PrePrepare] = selection.rows.map {
       PrePrepare(view: view, sequence: $0.sequence, digest: $0.digest, replica: id, by: signer)
     }
     let newView = NewView(
-      view: view, viewChanges: chosen, prePrepares: prePrepares, replica: id, by: signer)
+      view: view, viewChanges: chosenViewChanges, prePrepares: prePrepares, replica: id, by: signer)
     effects.report(
-      .newViewSent(view, have: viewChanges.count { $0.view == view }, need: needs.newView))
+      .newViewSent(view, have: viewChanges.count { $0.view == view }, need: voteThresholds.newView))
     write(.durableNewView, .newView(newView), &effects)
     effects.append(.broadcast(.newView(newView)))
     enter(newView, selection, &effects)
@@ -53,13 +55,15 @@ extension Replica {
   }
 
   func checkViewChanges(in newView: NewView) -> RuleResult? {
-    let valid: [ViewChange] = newView.viewChanges.filter {
+    let validViewChanges: [ViewChange] = newView.viewChanges.filter {
       $0.view == newView.view && isAuthenticInNewView($0) && settings.members.contains($0.replica)
         && rejection(of: $0) == nil
     }
-    let senders: Int = ReplicaSet(valid.map(\.replica)).count
-    if senders >= needs.newView, senders == newView.viewChanges.count { return nil }
-    return .invalidViewChanges(for: newView.view, have: senders, need: needs.newView)
+    let senderCount: Int = ReplicaSet(validViewChanges.map(\.replica)).count
+    if senderCount >= voteThresholds.newView, senderCount == newView.viewChanges.count {
+      return nil
+    }
+    return .invalidViewChanges(for: newView.view, have: senderCount, need: voteThresholds.newView)
   }
 
   func checkPrePrepares(in newView: NewView, against selection: Selection) -> RuleResult? {
@@ -75,11 +79,13 @@ extension Replica {
     }
   }
 
-  mutating func accept(_ newView: NewView, _ computed: Selection, _ effects: inout [Effect])
+  mutating func accept(
+    _ newView: NewView, _ computedSelection: Selection, _ effects: inout [Effect]
+  )
     -> RuleResult
   {
-    var selection: Selection = computed
-    if isOff(.newViewComputed), !matches(newView, computed) {
+    var selection: Selection = computedSelection
+    if isOff(.newViewComputed), !matches(newView, computedSelection) {
       selection.unverifiedPrePrepares = newView.prePrepares
     }
     write(.durableNewView, .newView(newView), &effects)

@@ -3,19 +3,20 @@ extension Replica {
   /// Leaves the current view, and multicasts ⟨VIEW-CHANGE, v, n, C, P, i⟩ (§4.4).
   mutating func startViewChange(to v: View, _ effects: inout [Effect]) {
     assert(v >= view, "a view change never goes back")
-    let previous: View = view
+    let previousView: View = view
     leaveView(for: v, &effects)
     effects.observe(.view(v, active: false, nil))
     if settings.usesMACs {
-      sendViewChangeWithClaims(after: previous, &effects)
+      sendViewChangeWithClaims(after: previousView, &effects)
     } else {
       // Save the certificates again, so that P includes those whose batch arrived after the replica
       // had left their view.
       log.keepCertificates(in: settings)
       // `stableProof` supplies the message's n (the last stable checkpoint) and C (its proof).
-      let prepared: [PreparedProof] = preparedCertificates(&effects)
+      let preparedProofs: [PreparedProof] = preparedCertificates(&effects)
       multicast(
-        ViewChange(view: v, stable: stable, prepared: prepared, replica: id, by: signer), &effects)
+        ViewChange(view: v, stable: stableProof, prepared: preparedProofs, replica: id, by: signer),
+        &effects)
     }
     actOnViewChanges(&effects)
   }
@@ -36,9 +37,9 @@ extension Replica {
   func preparedCertificates(_ effects: inout [Effect]) -> [PreparedProof] {
     guard isOn(.proofsInViewChange) else { return [] }
     let certificates: [PreparedProof] = log.slots.compactMap(\.certificate).filter {
-      $0.sequence > low && isInWindow($0.sequence, above: low)
+      $0.sequence > lowWatermark && isInWindow($0.sequence, above: lowWatermark)
     }
-    reportDetail(.certificatesSent(certificates.count, above: low, for: view), &effects)
+    reportDetail(.certificatesSent(certificates.count, above: lowWatermark, for: view), &effects)
     return certificates
   }
 
@@ -67,11 +68,11 @@ extension Replica {
     if let result = rejection(of: viewChange) { return result }
     if settings.usesMACs { acknowledge(viewChange, &effects) }
     store(viewChange)
-    let have: Int = viewChanges.count { $0.view == v }
-    joinIfNeeded(&effects)
+    let viewChangeCount: Int = viewChanges.count { $0.view == v }
+    joinViewChangeIfNeeded(&effects)
     actOnViewChanges(&effects)
     startTimerIfNeeded(&effects)
-    return .viewChangeCounted(v, have: have, need: needs.quorum)
+    return .viewChangeCounted(v, have: viewChangeCount, need: voteThresholds.quorum)
   }
 
   /// Whether v is the view that the replica is changing to, or a later one.
@@ -84,11 +85,15 @@ extension Replica {
   }
 
   /// If f + 1 other replicas ask for higher views, the replica joins the lowest of them (§4.5.2).
-  private mutating func joinIfNeeded(_ effects: inout [Effect]) {
+  private mutating func joinViewChangeIfNeeded(_ effects: inout [Effect]) {
     let higherViews: [View] = viewChanges.filter { $0.replica != id && $0.view > view }.map(\.view)
-    guard isOn(.join), let lowest = higherViews.min() else { return }
-    effects.report(.joining(lowest, ownView: view, have: higherViews.count, need: needs.join))
-    if higherViews.count >= needs.join { startViewChange(to: lowest, &effects) }
+    guard isOn(.join), let lowestView = higherViews.min() else { return }
+    effects.report(
+      .joiningViewChange(
+        lowestView, ownView: view, have: higherViews.count, need: voteThresholds.joinViewChange))
+    if higherViews.count >= voteThresholds.joinViewChange {
+      startViewChange(to: lowestView, &effects)
+    }
   }
 
   /// With 2f + 1 VIEW-CHANGEs, each replica starts its timer (§4.5.2), and the primary sends the NEW-VIEW (§4.4).

@@ -8,14 +8,14 @@ extension Replica {
   /// started without this replica.
   @inline(__always)
   public var timeout: Duration {
-    settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : failedViews - 1)
+    settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : failedViewCount - 1)
   }
 
   /// The number of consecutive view-change timeouts, which determines the back-off (§4.5.2).
   ///
   /// Joining other replicas' view change counts as a first timeout.
   @inline(__always)
-  var failedViews: Int {
+  var failedViewCount: Int {
     if settings.usesLegacy(.backOffByViews) { return view.number - lastExecutionView.number }
     return isActive ? consecutiveTimeouts : timeoutsDuringViewChange
   }
@@ -33,18 +33,20 @@ extension Replica {
   /// ``reasonNotToStartTimer`` applies (§4.4).
   mutating func startTimerIfNeeded(_ effects: inout [Effect]) {
     guard isActive, viewChangeTimer.isNil, reasonNotToStartTimer == nil else { return }
-    guard let oldest = isOff(.timerOnRequest) ? firstProposedRequest : oldestExecutable else {
+    guard let oldestRequest = isOff(.timerOnRequest) ? firstProposedRequest : oldestExecutable
+    else {
       return startReconfigurationTimer(&effects)
     }
-    startTimer(.request(oldest), .timerStarted(on: oldest, for: timeout), &effects)
+    startTimer(.request(oldestRequest), .timerStarted(on: oldestRequest, for: timeout), &effects)
   }
 
   /// Starts the timer that waits for the NEW-VIEW, once the replica has 2f + 1 VIEW-CHANGEs for
   /// this view or higher ones (§4.5.2).
   mutating func startNewViewTimerIfNeeded(_ effects: inout [Effect]) {
-    let have: Int = viewChanges.count { $0.view >= view }
+    let viewChangeCount: Int = viewChanges.count { $0.view >= view }
     let result: RuleResult = .newViewTimer(
-      view, have: have, need: needs.quorum, for: timeout, isStarted: reasonNotToStartTimer == nil)
+      view, have: viewChangeCount, need: voteThresholds.quorum, for: timeout,
+      isStarted: reasonNotToStartTimer == nil)
     guard reasonNotToStartTimer == nil else { return reportDetail(result, &effects) }
     if viewChangeTimer?.purpose != .newView {
       startTimer(.newView, result, &effects)
@@ -55,7 +57,7 @@ extension Replica {
     _ purpose: RunningTimer.Purpose, _ reason: RuleResult,
     _ effects: inout [Effect]
   ) {
-    let token = nextToken()
+    let token = nextTimerToken()
     viewChangeTimer = RunningTimer(token: token, purpose: purpose)
     reportDetail(reason, &effects)
     effects.append(.setTimer(.viewChange, token: token, after: timeout))
@@ -72,7 +74,7 @@ extension Replica {
   mutating func updateTimer(_ effects: inout [Effect]) {
     guard isActive else { return }
     if case .request(let request) = viewChangeTimer?.purpose, isOn(.timerStops) {
-      let isDone = !waiting.contains { $0.request == request }
+      let isDone = !waitingRequests.contains { $0.request == request }
       reportDetail(.timedRequest(request, isDone: isDone), &effects)
       if isDone { stopTimer(&effects) }
     }
@@ -91,7 +93,7 @@ extension Replica {
     }
     effects.report(.timedOut(in: view))
     if isOn(.backOff) {
-      effects.report(.backOff(in: view.next, to: nextTimeout, isLonger: failedViews > 0))
+      effects.report(.backOff(in: view.next, to: nextTimeout, isLonger: failedViewCount > 0))
     }
     keepBackOff()
     consecutiveTimeouts += 1

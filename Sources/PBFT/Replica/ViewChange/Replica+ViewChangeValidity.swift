@@ -3,28 +3,31 @@ extension Replica {
   /// Returns why ⟨VIEW-CHANGE, v, n, C, P, i⟩ is invalid, or nil.
   func rejection(of viewChange: ViewChange) -> RuleResult? {
     if settings.usesMACs { return rejectionOfClaims(in: viewChange) }
-    guard case .proofs(let stable, let prepared) = viewChange.evidence else {
-      return .invalidCheckpointProof(.zero, have: 0, need: needs.stable)
+    guard case .proofs(let checkpointProof, let preparedProofs) = viewChange.evidence else {
+      return .invalidCheckpointProof(.zero, have: 0, need: voteThresholds.stableCheckpoint)
     }
-    let n: SequenceNumber = stable.sequence
+    let n: SequenceNumber = checkpointProof.sequence
     guard n >= .zero else { return .negativeCheckpoint(n) }
     // C must have 2f + 1 valid CHECKPOINTs for n. The initial state needs no proof.
     if n > .zero, isOn(.stableProof) {
-      let (have, need) = (validCheckpoints(in: stable), thresholds(at: n).stable)
-      guard have >= need, stable.digest != nil else {
-        return .invalidCheckpointProof(n, have: have, need: need)
+      let (validCount, requiredCount) = (
+        validCheckpointCount(in: checkpointProof), thresholds(at: n).stableCheckpoint
+      )
+      guard validCount >= requiredCount, checkpointProof.digest != nil else {
+        return .invalidCheckpointProof(n, have: validCount, need: requiredCount)
       }
     }
     // P has at most one certificate for each sequence number between the sender's watermarks.
-    var previous: SequenceNumber = n
-    for proof in prepared {
-      guard proof.sequence > previous, isInWindow(proof.sequence, above: n),
+    var previousSequence: SequenceNumber = n
+    for proof in preparedProofs {
+      guard proof.sequence > previousSequence, isInWindow(proof.sequence, above: n),
         satisfies(.preparedProofs, isValid(proof, before: viewChange.view))
       else {
         return .invalidCertificate(
-          proof.sequence, in: proof.view, have: validPrepares(in: proof), need: needs.prepares)
+          proof.sequence, in: proof.view, have: validPrepareCount(in: proof),
+          need: voteThresholds.prepares)
       }
-      previous = proof.sequence
+      previousSequence = proof.sequence
     }
     return nil
   }
@@ -33,13 +36,13 @@ extension Replica {
     settings.ignoresHighWatermark || n.number - low.number <= settings.logSize
   }
 
-  private func validCheckpoints(in proof: StableProof) -> Int {
+  private func validCheckpointCount(in proof: StableProof) -> Int {
     let members: Membership = members(at: proof.sequence)
-    let valid: [Checkpoint] = proof.checkpoints.filter {
+    let matchingCheckpoints: [Checkpoint] = proof.checkpoints.filter {
       $0.isAuthentic(for: id) && $0.sequence == proof.sequence && $0.digest == proof.digest
         && $0.isVote(of: members) && $0.epoch <= view.epoch
     }
-    return countDistinct(valid.map(\.replica))
+    return countDistinct(matchingCheckpoints.map(\.replica))
   }
 
   /// Returns whether a certificate has a PRE-PREPARE from a view before v, signed by that view's
@@ -49,22 +52,22 @@ extension Replica {
     let primary: ReplicaID = members(of: proof.view).primary(of: proof.view)
     return proof.prePrepare.isAuthentic(for: id)
       && satisfies(.fromPrimary, proof.prePrepare.replica == primary)
-      && validPrepares(in: proof) >= needs.prepares
+      && validPrepareCount(in: proof) >= voteThresholds.prepares
   }
 
   /// Counts the certificate's PREPAREs that are signed by different backups and match its view,
   /// sequence number and digest.
-  private func validPrepares(in proof: PreparedProof) -> Int {
+  private func validPrepareCount(in proof: PreparedProof) -> Int {
     guard proof.view >= View(0) else { return 0 }
     let members: Membership = members(of: proof.view)
     let primary: ReplicaID = members.primary(of: proof.view)
-    let valid: [Prepare] = proof.prepares.filter {
+    let matchingPrepares: [Prepare] = proof.prepares.filter {
       $0.isAuthentic(for: id) && members.contains($0.replica)
         && satisfies(.notFromPrimary, $0.replica != primary)
         && $0.view == proof.view && $0.sequence == proof.sequence
         && satisfies(.voteForOtherDigest, $0.digest == proof.digest)
     }
-    return countDistinct(valid.map(\.replica))
+    return countDistinct(matchingPrepares.map(\.replica))
   }
 
   private func countDistinct(_ senders: [ReplicaID]) -> Int {

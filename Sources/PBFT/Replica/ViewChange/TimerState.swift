@@ -42,7 +42,7 @@ extension Replica {
   /// The timeout that the replica would use in the next view if its timer expired now (§4.5.2).
   public var nextTimeout: Duration {
     isOff(.backOff)
-      ? timeout : settings.viewChangeTimeout.doubled(failedViews)
+      ? timeout : settings.viewChangeTimeout.doubled(failedViewCount)
   }
 
   /// The reason not to start the view-change timer, or nil if it may start; checked before every
@@ -51,10 +51,10 @@ extension Replica {
   var reasonNotToStartTimer: TimerState.InactiveReason? {
     guard isActive else {
       // The wait for the NEW-VIEW starts with 2f + 1 VIEW-CHANGEs for this view or higher ones (§4.5.2).
-      let have = viewChanges.count { [view] in $0.view >= view }
-      let need = settings.voteRequirement(for: .quorum)
-      return have >= need.effectiveCount || isOff(.newViewTimer)
-        ? nil : .fewViewChanges(have: have, need: need)
+      let viewChangeCount = viewChanges.count { [view] in $0.view >= view }
+      let requirement = settings.voteRequirement(for: .quorum)
+      return viewChangeCount >= requirement.effectiveCount || isOff(.newViewTimer)
+        ? nil : .fewViewChanges(have: viewChangeCount, need: requirement)
     }
     // In the paper only backups run the timer (§4.4). Here the primary runs it too once f other
     // replicas have requested a higher view, because the remaining backups may have executed the
@@ -65,8 +65,8 @@ extension Replica {
     if !transfer.isNil { return .transfers }
     if epochEnd.number < .max, lastExecuted < epochEnd, isOn(.pendingWaits) { return nil }
     // The timer runs while a request that the replica has received waits to execute (§4.4).
-    if waiting.isEmpty { return .nothingWaits }
-    if settings.outstanding > 1, oldestExecutable.isNil { return .earlierRequestMissing }
+    if waitingRequests.isEmpty { return .nothingWaits }
+    if settings.maxOutstanding > 1, oldestExecutable.isNil { return .earlierRequestMissing }
     return isOff(.timerOnRequest) && firstProposedRequest == nil ? .nothingProposed : nil
   }
 

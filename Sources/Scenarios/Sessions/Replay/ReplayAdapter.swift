@@ -8,26 +8,26 @@ internal import Simulation
 /// event does not happen, the replay records an empty step. If events happen during a wait that had
 /// none in the saved run, they add steps, and later step numbers shift accordingly.
 struct ReplayAdapter: Sendable {
-  private(set) var skipped: [ReplayReport.SkippedCommand] = []
+  private(set) var skippedCommands: [ReplayReport.SkippedCommand] = []
   /// The ranges of replayed steps that the saved run did not have, in order, keyed by branch id.
   private var extraSteps: [Int: [Range<Int>]] = [:]
   /// The branch and step at which the current line started.
-  private var origin: Moment = Moment(branch: 0, step: 0)
+  private var lineStart: Moment = Moment(branch: 0, step: 0)
   /// The total number of steps in all branches when the current line started.
-  private var stepsBefore: Int = 0
+  private var stepCountAtLineStart: Int = 0
 
   func stepMap(of branch: Int, in history: History) -> StepMap {
-    if extraSteps.isEmpty { return StepMap(extra: []) }
+    if extraSteps.isEmpty { return StepMap(extraSteps: []) }
     return StepMap(
-      extra: history.path(of: branch).flatMap { segment in
+      extraSteps: history.path(of: branch).flatMap { segment in
         extraSteps[history.branches[segment.branch].id, default: []].filter {
-          $0.lowerBound <= segment.last
+          $0.lowerBound <= segment.lastStep
         }
       })
   }
 
   mutating func start(_ command: Command, in history: inout History) -> ResumableOperation {
-    markOrigin(in: history)
+    recordLineStart(in: history)
     guard case .run = command, history.endOfIdleRun(command) == nil else {
       return ResumableOperation(again: command)
     }
@@ -38,17 +38,18 @@ struct ReplayAdapter: Sendable {
   }
 
   mutating func start(_ command: TimeCommand, in history: History) -> ResumableOperation {
-    markOrigin(in: history)
-    guard case .goTo(let saved?, let name) = command, saved <= history.stepCount else {
+    recordLineStart(in: history)
+    guard case .goTo(let savedStep?, let name) = command, savedStep <= history.stepCount else {
       return ResumableOperation(command)
     }
     let branch: Int = name.flatMap(history.index(named:)) ?? history.branch
-    return ResumableOperation(.goTo(step: stepMap(of: branch, in: history)[saved], branch: name))
+    return ResumableOperation(
+      .goTo(step: stepMap(of: branch, in: history)[savedStep], branch: name))
   }
 
-  private mutating func markOrigin(in history: History) {
-    origin = Moment(branch: history.branch, step: history.step)
-    stepsBefore = history.stepCount
+  private mutating func recordLineStart(in history: History) {
+    lineStart = Moment(branch: history.branch, step: history.step)
+    stepCountAtLineStart = history.stepCount
   }
 
   /// Completes a replayed command, recording any steps that it added beyond the expected one.
@@ -56,14 +57,14 @@ struct ReplayAdapter: Sendable {
   /// Throws if the command added no step at all.
   mutating func finish(_ line: Session.Line, in history: inout History) throws(CommandError) {
     guard case .command = line.entry else { return }
-    let added: Int = history.stepCount - stepsBefore
-    if added == 0 {
-      history.go(to: origin.branch, step: origin.step)
+    let addedStepCount: Int = history.stepCount - stepCountAtLineStart
+    if addedStepCount == 0 {
+      history.go(to: lineStart.branch, step: lineStart.step)
       throw CommandError("it no longer starts a separate branch")
     }
-    if added > 1 {
+    if addedStepCount > 1 {
       extraSteps[history.branches[history.branch].id, default: []].append(
-        (origin.step + 1)..<history.step)
+        (lineStart.step + 1)..<history.step)
     }
   }
 
@@ -76,22 +77,24 @@ struct ReplayAdapter: Sendable {
     var reason: String = rejection.reason
     switch line.entry {
     case .command(let command): try history.skip(command)
-    case .time(.forward(let count)) where count <= SessionWriter.interval:
-      reason = "the replay has only \(history.step - origin.step) of these events"
-      while history.step < origin.step + count { try history.skip(.step) }
+    case .time(.forward(let count)) where count <= SessionWriter.checkInterval:
+      reason = "the replay has only \(history.step - lineStart.step) of these events"
+      while history.step < lineStart.step + count { try history.skip(.step) }
     case .time(.breakAt), .time(.breakOff), .time(.watch), .time(.watchOff): break
     default: throw rejection
     }
-    skipped.append(ReplayReport.SkippedCommand(line: line, reason: reason))
+    skippedCommands.append(ReplayReport.SkippedCommand(line: line, reason: reason))
   }
 }
 
 /// Translates the saved step numbers of one branch into those of the replay.
 struct StepMap {
   /// The replayed steps that the saved run did not have, in order.
-  let extra: [Range<Int>]
+  let extraSteps: [Range<Int>]
 
-  subscript(saved: Int) -> Int {
-    extra.reduce(saved) { step, range in range.lowerBound <= step ? step + range.count : step }
+  subscript(savedStep: Int) -> Int {
+    extraSteps.reduce(savedStep) { step, range in
+      range.lowerBound <= step ? step + range.count : step
+    }
   }
 }

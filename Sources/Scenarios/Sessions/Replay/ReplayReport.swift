@@ -7,7 +7,7 @@ package struct ReplayReport: Sendable {
   /// Where a branch first differs from the saved run.
   package struct Difference: Sendable {
     let branchID: Int
-    package internal(set) var branch: String
+    package internal(set) var branchName: String
     /// The range of steps that contains the first difference.
     ///
     /// The range is a single step, except in version 1 of the session format, which has hashes only
@@ -18,7 +18,7 @@ package struct ReplayReport: Sendable {
       let location: String =
         steps.count == 1
         ? "step \(steps.lowerBound)" : "a step between \(steps.lowerBound) and \(steps.upperBound)"
-      return "branch \(branch) differs from the saved run, starting at \(location)"
+      return "branch \(branchName) differs from the saved run, starting at \(location)"
     }
   }
 
@@ -29,12 +29,12 @@ package struct ReplayReport: Sendable {
   }
 
   package private(set) var differences: [Difference] = []
-  package private(set) var skipped: [SkippedCommand] = []
+  package private(set) var skippedCommands: [SkippedCommand] = []
   /// The report as text; empty if an intact file replayed as it was saved.
   package internal(set) var lines: [String] = []
 
   /// Whether the replay matches the saved run.
-  package var matches: Bool { differences.isEmpty && skipped.isEmpty }
+  package var matchesSavedRun: Bool { differences.isEmpty && skippedCommands.isEmpty }
 
   package init() {}
 
@@ -43,28 +43,30 @@ package struct ReplayReport: Sendable {
   /// Set `isPartial` if only part of the file was read, so that a missing final checksum is not
   /// reported.
   init(_ replay: SessionReplay, of session: Session, isPartial: Bool) {
-    skipped = replay.adapter.skipped
+    skippedCommands = replay.adapter.skippedCommands
     differences = replay.verifier.differences.map { difference in
-      var renamed: Difference = difference
-      renamed.branch =
-        replay.history.branches.first { $0.id == difference.branchID }?.name ?? difference.branch
-      return renamed
+      var updatedDifference: Difference = difference
+      updatedDifference.branchName =
+        replay.history.branches.first { $0.id == difference.branchID }?.name
+        ?? difference.branchName
+      return updatedDifference
     }
     lines = differences.map(\.text)
     // A truncated last line has its own warning, so do not also report the missing final checksum.
     let isPartial: Bool = isPartial || session.ignoredLine != nil
-    if !matches {
+    if !matchesSavedRun {
       lines.append(session.causeOfDifference(isPartial: isPartial))
-    } else if let damage = session.damage(isPartial: isPartial) {
+    } else if let damage = session.damageDescription(isPartial: isPartial) {
       lines.append(damage)
     }
     if let release = replay.plan.release {
-      let rules: String = release == .first ? "reconnect is disabled" : "compat=\(release.rawValue)"
+      let compatibilityText: String =
+        release == .first ? "reconnect is disabled" : "compat=\(release.rawValue)"
       lines.append(
-        "\(matches ? "" : "probably ")saved by an earlier release, whose rules apply: \(rules)"
+        "\(matchesSavedRun ? "" : "probably ")saved by an earlier release, whose rules apply: \(compatibilityText)"
       )
     }
-    lines += skipped.map {
+    lines += skippedCommands.map {
       "line \($0.line.number): `\($0.line.entry.text)` no longer applies: \($0.reason)"
     }
   }
@@ -75,23 +77,24 @@ extension Session {
   ///
   /// Returns nil if the file is intact, or uses version 1 of the session format, which has no
   /// checksums.
-  func damage(isPartial: Bool) -> String? {
-    if let lines = checksum.mismatch {
+  func damageDescription(isPartial: Bool) -> String? {
+    if let lines = checksum.mismatchedLines {
       return "the file was edited or damaged in lines \(lines.lowerBound) to \(lines.upperBound)"
     }
-    guard lastHeading.version > 1, checksum.hasUncoveredLines, !isPartial else { return nil }
-    return "the file was edited or truncated: no checksum follows line \(checksum.lastLine + 1)"
+    guard lastHeading.formatVersion > 1, checksum.hasUncoveredLines, !isPartial else { return nil }
+    return
+      "the file was edited or truncated: no checksum follows line \(checksum.lastChecksumLine + 1)"
   }
 
   /// Explains why a replay differs from the saved run, based on the file's checksums and engine
   /// revision.
   func causeOfDifference(isPartial: Bool) -> String {
-    guard let engine = lastHeading.engine else {
+    guard let engine = lastHeading.recordedEngineRevision else {
       return
         "either the engine has changed or the file was edited; session format 1 does not record which"
     }
     let fileStatus: String =
-      damage(isPartial: isPartial)
+      damageDescription(isPartial: isPartial)
       ?? (checksum.isIntact ? "the file is intact" : "the file was not read as far as its checksum")
     return engine == engineRevision
       ? fileStatus

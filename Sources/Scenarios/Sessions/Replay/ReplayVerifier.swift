@@ -8,9 +8,9 @@ struct ReplayVerifier: Sendable {
   /// after a known difference.
   private(set) var differences: [ReplayReport.Difference] = []
   /// The last session line whose hash matched the replay.
-  private(set) var lastMatch: Session.Line?
+  private(set) var lastMatchingLine: Session.Line?
   /// Whether a `state` line had a hash that only release 0.1 computed.
-  private(set) var sawFirstRelease: Bool = false
+  private(set) var sawFirstReleaseHash: Bool = false
   /// The last step that matched the saved run, keyed by branch id.
   private var matchedSteps: [Int: Int] = [:]
   /// The index in `differences` of each branch's difference, keyed by branch id.
@@ -19,44 +19,44 @@ struct ReplayVerifier: Sendable {
   /// Compares the replay with the hash in `line`, and returns the current branch's first
   /// difference; nil if the hash matches.
   mutating func compare(
-    _ line: Session.Line, with history: History, _ map: StepMap
+    _ line: Session.Line, with history: History, _ stepMap: StepMap
   ) -> ReplayReport.Difference? {
     let id: Int = history.branches[history.branch].id
-    guard let steps = differingSteps(line.entry, history, map) else {
-      lastMatch = line
+    guard let steps = differingSteps(line.entry, history, stepMap) else {
+      lastMatchingLine = line
       matchedSteps[id] = history.step
       return nil
     }
     for segment in history.path(of: history.branch) {
       guard let index = differenceIndices[history.branches[segment.branch].id] else { continue }
-      if differences[index].steps.upperBound <= segment.last { return differences[index] }
+      if differences[index].steps.upperBound <= segment.lastStep { return differences[index] }
     }
     differenceIndices[id] = differences.count
     differences.append(
       ReplayReport.Difference(
-        branchID: id, branch: history.branches[history.branch].name, steps: steps))
+        branchID: id, branchName: history.branches[history.branch].name, steps: steps))
     return differences.last
   }
 
   private mutating func differingSteps(
-    _ entry: Session.Entry, _ history: History, _ map: StepMap
+    _ entry: Session.Entry, _ history: History, _ stepMap: StepMap
   ) -> ClosedRange<Int>? {
     switch entry {
     case .check(let check):
-      let saved: Int? = check.firstDifference {
-        history.eventHash(at: Moment(branch: history.branch, step: map[$0]))
+      let savedStep: Int? = check.firstDifference {
+        history.eventHash(at: Moment(branch: history.branch, step: stepMap[$0]))
       }
-      return saved.map { map[$0 - 1] + 1 }.map { $0...$0 }
+      return savedStep.map { stepMap[$0 - 1] + 1 }.map { $0...$0 }
     case .state(_, let hash):
       if hash == history.world.stateHash { return nil }
       if hash == history.world.firstReleaseStateHash {
-        sawFirstRelease = true
+        sawFirstReleaseHash = true
         return nil
       }
-      let matched: [Int] = history.path(of: history.branch).map {
-        min(matchedSteps[history.branches[$0.branch].id] ?? 0, $0.last)
+      let lastMatchingSteps: [Int] = history.path(of: history.branch).map {
+        min(matchedSteps[history.branches[$0.branch].id] ?? 0, $0.lastStep)
       }
-      return min((matched.max() ?? 0) + 1, history.step)...history.step
+      return min((lastMatchingSteps.max() ?? 0) + 1, history.step)...history.step
     default: return nil
     }
   }

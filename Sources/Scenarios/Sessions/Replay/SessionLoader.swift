@@ -18,27 +18,30 @@ struct SessionLoader: Sendable {
 
     /// Whether the only failure was a hash mismatch: every command was accepted and the step count
     /// was right.
-    var failedOnHashOnly: Bool { if case .differs = failure { true } else { false } }
+    var failedOnHashOnly: Bool { if case .hashMismatch = failure { true } else { false } }
   }
 
   /// The engine revision of release 0.3.
-  private static let thirdReleaseEngine: Int = 2
+  private static let thirdReleaseEngineRevision: Int = 2
 
   let scenario: Scenario
   private let session: Session
   private let isPartial: Bool
-  private let node: (any Node.Type)?
+  private let nodeType: (any Node.Type)?
   private(set) var replay: SessionReplay
   /// The failed replay attempt that came closest to reproducing the saved run.
-  @CopyOnWrite private var best: FailedPass?
+  @CopyOnWrite private var bestFailedPass: FailedPass?
 
   /// Creates a loader; nil if the scenario has no saved session.
   init?(
-    _ scenario: Scenario, limit: Int, isPartial: Bool = false, playedBy node: (any Node.Type)? = nil
+    _ scenario: Scenario, limit: Int, isPartial: Bool = false,
+    playedBy nodeType: (any Node.Type)? = nil
   ) {
     guard let session = scenario.session else { return nil }
-    (self.scenario, self.session, self.isPartial, self.node) = (scenario, session, isPartial, node)
-    replay = SessionReplay(scenario, plan: SessionReplay.Plan(), limit: limit, playedBy: node)
+    (self.scenario, self.session, self.isPartial, self.nodeType) = (
+      scenario, session, isPartial, nodeType
+    )
+    replay = SessionReplay(scenario, plan: SessionReplay.Plan(), limit: limit, playedBy: nodeType)
   }
 
   /// Returns the replay plan that best reproduces a scenario's saved session.
@@ -47,9 +50,9 @@ struct SessionLoader: Sendable {
     // Use simulated signatures, which produce the same events as real ones and are much faster.
     scenario.configuration.scheme = .ideal
     var loader: SessionLoader? = SessionLoader(scenario, limit: limit)
-    var steps: Int = .max
-    let hasLoaded: Bool = (try? loader?.proceed(for: &steps)) == true
-    return (hasLoaded ? loader?.replay.plan : loader?.best?.plan) ?? SessionReplay.Plan()
+    var remainingSteps: Int = .max
+    let hasLoaded: Bool = (try? loader?.proceed(for: &remainingSteps)) == true
+    return (hasLoaded ? loader?.replay.plan : loader?.bestFailedPass?.plan) ?? SessionReplay.Plan()
   }
 
   var report: ReplayReport { ReplayReport(replay, of: session, isPartial: isPartial) }
@@ -57,14 +60,15 @@ struct SessionLoader: Sendable {
   /// Continues the replay for at most `remainingSteps` steps, and deducts the steps used.
   ///
   /// Returns whether the whole session has been loaded.
-  mutating func proceed(for steps: inout Int) throws(SessionProblem) -> Bool {
+  mutating func proceed(for remainingSteps: inout Int) throws(SessionProblem) -> Bool {
     while !replay.isFinished {
-      guard steps > 0 else { return false }
+      guard remainingSteps > 0 else { return false }
       do throws(SessionReplay.Failure) {
-        try replay.advance(for: &steps)
+        try replay.advance(for: &remainingSteps)
       } catch {
         let plan: SessionReplay.Plan = try nextPlan(after: error)
-        replay = SessionReplay(scenario, plan: plan, limit: replay.history.limit, playedBy: node)
+        replay = SessionReplay(
+          scenario, plan: plan, limit: replay.history.limit, playedBy: nodeType)
       }
     }
     return true
@@ -74,44 +78,55 @@ struct SessionLoader: Sendable {
     after failure: SessionReplay.Failure
   ) throws(SessionProblem) -> SessionReplay.Plan {
     let problem: SessionProblem = SessionProblem(failure, in: replay, session, isPartial: isPartial)
-    if case .refused = failure, replay.history.isFull { throw problem }
+    if case .commandRejected = failure, replay.history.isFull { throw problem }
     guard replay.plan.toleratesDifferencesAfterLine == .max else { throw problem }
     var pass: FailedPass = FailedPass(
       plan: replay.plan, verifier: replay.verifier, problem: problem, failure: failure)
-    if let best, !fitsBetter(earlier: pass, than: best) { pass = best }
-    best = pass
+    if let bestFailedPass, !fitsBetter(earlier: pass, than: bestFailedPass) {
+      pass = bestFailedPass
+    }
+    bestFailedPass = pass
     let line: Int = pass.problem.line
-    let untried: [Release] =
-      replay.plan.release.map { tried in Array(releases.drop { $0 != tried }.dropFirst()) }
-      ?? releases
-    if let release = untried.first, isChecked(line) || setsBreakpoint(line) {
+    let untriedReleases: [Release] =
+      replay.plan.release.map { triedRelease in
+        Array(candidateReleases.drop { $0 != triedRelease }.dropFirst())
+      }
+      ?? candidateReleases
+    if let release = untriedReleases.first, isChecked(line) || setsBreakpoint(line) {
       return SessionReplay.Plan(release: release)
     }
     guard isChecked(line) else { throw pass.problem }
-    guard session.checksum.isIntact || session.lastHeading.engine != engineRevision else {
+    guard session.checksum.isIntact || session.lastHeading.recordedEngineRevision != engineRevision
+    else {
       throw pass.problem
     }
     return SessionReplay.Plan(
       release: pass.plan.release,
-      toleratesDifferencesAfterLine: pass.verifier.lastMatch?.number ?? 0
+      toleratesDifferencesAfterLine: pass.verifier.lastMatchingLine?.number ?? 0
     )
   }
 
   /// Returns whether `legacyPass`, which emulated an earlier release, reproduces the saved run
   /// better than `bestPass`.
-  private func fitsBetter(earlier old: FailedPass, than current: FailedPass) -> Bool {
-    if old.problem.line != current.problem.line { return old.problem.line > current.problem.line }
+  private func fitsBetter(earlier legacyPass: FailedPass, than bestPass: FailedPass) -> Bool {
+    if legacyPass.problem.line != bestPass.problem.line {
+      return legacyPass.problem.line > bestPass.problem.line
+    }
     // Release 0.3 recorded its engine revision in the file, so the heading shows whether that
     // release wrote it.
-    if old.plan.release == .third { return session.heading.engine == Self.thirdReleaseEngine }
-    if old.plan.release == .second {
+    if legacyPass.plan.release == .third {
+      return session.heading.recordedEngineRevision == Self.thirdReleaseEngineRevision
+    }
+    if legacyPass.plan.release == .second {
       // Of the releases that wrote version 1 of the session format, only 0.2 supported standby
       // replicas (`spare`).
       return scenario.configuration.settings.spare > 0
-        || (old.failedOnHashOnly && !current.failedOnHashOnly)
+        || (legacyPass.failedOnHashOnly && !bestPass.failedOnHashOnly)
     }
-    if old.verifier.sawFirstRelease { return true }
-    if old.failedOnHashOnly != current.failedOnHashOnly { return old.failedOnHashOnly }
+    if legacyPass.verifier.sawFirstReleaseHash { return true }
+    if legacyPass.failedOnHashOnly != bestPass.failedOnHashOnly {
+      return legacyPass.failedOnHashOnly
+    }
     // Nothing in the file shows which release wrote it. Release 0.1 is the likelier cause of a
     // mismatch, because its hashes covered invariants that were corrected later. So assume 0.1 if
     // the session restores a link, which that release handled differently.
@@ -137,19 +152,19 @@ struct SessionLoader: Sendable {
 
   /// The earlier releases that could have written this session, given its format and settings,
   /// oldest first.
-  private var releases: [Release] {
+  private var candidateReleases: [Release] {
     let settings: Settings = scenario.configuration.settings
     return Release.allCases.filter {
       switch $0 {
       case .first:
-        session.heading.version == 1 && settings.existedInFirstRelease
+        session.heading.formatVersion == 1 && settings.existedInFirstRelease
           && !settings.rulesOff.contains(.reconnect)
-      case .second: session.heading.version == 1
+      case .second: session.heading.formatVersion == 1
       case .third:
         // Release 0.3 may also have appended to an autosave file that an older release started.
         settings.compatibility == nil
-          && (session.heading.engine == Self.thirdReleaseEngine
-            || session.heading.version < session.lastHeading.version)
+          && (session.heading.recordedEngineRevision == Self.thirdReleaseEngineRevision
+            || session.heading.formatVersion < session.lastHeading.formatVersion)
       }
     }
   }

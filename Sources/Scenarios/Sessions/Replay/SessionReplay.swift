@@ -21,10 +21,10 @@ struct SessionReplay: Sendable {
 
   /// Why a line could not be replayed.
   enum Failure: Error {
-    case refused(CommandError)
+    case commandRejected(CommandError)
     /// The session recorded a hash at step `saved`, but the replay is at a different step.
     case wrongStep(saved: Int)
-    case differs(ReplayReport.Difference)
+    case hashMismatch(ReplayReport.Difference)
     /// The session refers to a pause in the lesson, by number, that the scenario does not have.
     case missingStop(Int)
   }
@@ -36,13 +36,13 @@ struct SessionReplay: Sendable {
   private(set) var verifier: ReplayVerifier = ReplayVerifier()
   private(set) var adapter: ReplayAdapter = ReplayAdapter()
   /// The number of session lines whose replay has begun.
-  private(set) var position: Int = 0
+  private(set) var startedLineCount: Int = 0
   private var stops: [SessionWriter.Stop] = []
   /// The current line's command while it is running; nil between lines.
   private var operation: ResumableOperation?
 
   /// The approximate time needed to hash the simulation's state, measured in simulation steps.
-  private static let costOfStateHash: Int = 100
+  private static let stateHashCostInSteps: Int = 100
 
   init(_ scenario: Scenario, plan: Plan, limit: Int, playedBy node: (any Node.Type)? = nil) {
     var configuration: Configuration = scenario.configuration
@@ -53,73 +53,78 @@ struct SessionReplay: Sendable {
     history = History(configuration, limit: limit, playedBy: node)
   }
 
-  var isFinished: Bool { position == lines.count && operation == nil }
+  var isFinished: Bool { startedLineCount == lines.count && operation == nil }
 
   /// The most recently started line; valid only once the replay has begun.
-  var line: Session.Line { lines[position - 1] }
+  var currentLine: Session.Line { lines[startedLineCount - 1] }
 
   /// The lesson's pauses that the session has reached, omitting those on deleted timeline branches.
   var reachedStops: [ReachedStop] {
     stops.compactMap { stop in
-      history.branches.firstIndex { $0.id == stop.cursor.branch }.map {
+      history.branches.firstIndex { $0.id == stop.cursor.branchID }.map {
         ReachedStop(stop.number, Moment(branch: $0, step: stop.cursor.step))
       }
     }
   }
 
-  private var isTolerant: Bool { line.number > plan.toleratesDifferencesAfterLine }
+  private var toleratesDifferences: Bool { currentLine.number > plan.toleratesDifferencesAfterLine }
 
   /// Replays the current line, or starts the next one, for at most `remainingSteps` steps, and
   /// deducts the steps used.
-  mutating func advance(for steps: inout Int) throws(Failure) {
+  mutating func advance(for remainingSteps: inout Int) throws(Failure) {
     if operation == nil {
-      position += 1
-      steps -= 1
-      try start(&steps)
+      startedLineCount += 1
+      remainingSteps -= 1
+      try startLine(&remainingSteps)
     }
     do throws(CommandError) {
-      guard try operation?.proceed(in: &history, for: &steps) == true else { return }
+      guard try operation?.proceed(in: &history, for: &remainingSteps) == true else { return }
       operation = nil
-      if isTolerant { try adapter.finish(line, in: &history) }
+      if toleratesDifferences { try adapter.finish(currentLine, in: &history) }
     } catch {
       operation = nil
-      guard isTolerant else { throw .refused(error) }
-      do throws(CommandError) { try adapter.recover(from: error, line, in: &history) } catch {
-        throw .refused(error)
+      guard toleratesDifferences else { throw .commandRejected(error) }
+      do throws(CommandError) { try adapter.recover(from: error, currentLine, in: &history) } catch
+      {
+        throw .commandRejected(error)
       }
     }
   }
 
-  private mutating func start(_ steps: inout Int) throws(Failure) {
-    switch line.entry {
+  private mutating func startLine(_ remainingSteps: inout Int) throws(Failure) {
+    switch currentLine.entry {
     case .checksum, .heading: break
     case .state(let step, _):
-      steps -= Self.costOfStateHash
+      remainingSteps -= Self.stateHashCostInSteps
       try verify(step)
     case .check(let check): try verify(check.step)
-    case .reached(0): stops = []
-    case .reached(let stop):
-      guard stop <= stopCount else { throw .missingStop(stop) }
-      stops.append(SessionWriter.Stop(number: stop, cursor: SessionWriter.currentCursor(history)))
+    case .reachedLessonStop(0): stops = []
+    case .reachedLessonStop(let pauseNumber):
+      guard pauseNumber <= stopCount else { throw .missingStop(pauseNumber) }
+      stops.append(
+        SessionWriter.Stop(number: pauseNumber, cursor: SessionWriter.currentCursor(history)))
     case .skipped(let command):
-      do throws(CommandError) { try history.skip(command) } catch { throw .refused(error) }
-    case .command(let saved):
-      let command: Command = saved.decodedFromSession(
+      do throws(CommandError) { try history.skip(command) } catch { throw .commandRejected(error) }
+    case .command(let savedCommand):
+      let command: Command = savedCommand.decodedFromSession(
         clients: history.world.configuration.clientCount)
       operation =
-        isTolerant ? adapter.start(command, in: &history) : ResumableOperation(again: command)
+        toleratesDifferences
+        ? adapter.start(command, in: &history) : ResumableOperation(again: command)
     case .time(let command):
-      operation = isTolerant ? adapter.start(command, in: history) : ResumableOperation(command)
+      operation =
+        toleratesDifferences ? adapter.start(command, in: history) : ResumableOperation(command)
     }
   }
 
-  private mutating func verify(_ saved: Int) throws(Failure) {
-    let steps: StepMap = adapter.stepMap(of: history.branch, in: history)
-    guard saved <= history.step, steps[saved] == history.step else {
-      throw .wrongStep(saved: saved)
+  private mutating func verify(_ savedStep: Int) throws(Failure) {
+    let stepMap: StepMap = adapter.stepMap(of: history.branch, in: history)
+    guard savedStep <= history.step, stepMap[savedStep] == history.step else {
+      throw .wrongStep(saved: savedStep)
     }
-    if let difference = verifier.compare(line, with: history, steps), !isTolerant {
-      throw .differs(difference)
+    if let difference = verifier.compare(currentLine, with: history, stepMap), !toleratesDifferences
+    {
+      throw .hashMismatch(difference)
     }
   }
 }

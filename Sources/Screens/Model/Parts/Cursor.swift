@@ -13,7 +13,7 @@ package struct Cursor: Sendable {
   package internal(set) var sequence: SequenceNumber?
 
   mutating func select(_ id: ReplicaID) { (replica, focus) = (id, .replicas) }
-  mutating func select(copy id: Int?) { (message, focus) = (id, .messages) }
+  mutating func select(messageID id: Int?) { (message, focus) = (id, .messages) }
 }
 
 /// The kind of item that has the keyboard focus.

@@ -9,7 +9,7 @@ package struct Display: Sendable {
   package var isPlainMode: Bool = false
   /// Whether the user asked for the large display, which shows fewer but bigger items; see
   /// ``usesLargeDisplay``.
-  package internal(set) var isLarge: Bool = false
+  package internal(set) var wantsLargeDisplay: Bool = false
   /// The user's choice of whether to show details; if nil, they are shown when the screen is tall
   /// enough.
   var wantsDetails: Bool?
@@ -19,22 +19,23 @@ package struct Display: Sendable {
   /// Whether only the focused pane is shown.
   package internal(set) var isZoomed: Bool = false
   /// Whether consecutive STATUS messages and their answers are collapsed into one line.
-  package internal(set) var foldsStatus: Bool = true
+  package internal(set) var collapsesStatusMessages: Bool = true
   /// Whether the screen is drawn for a recording, whose viewer cannot press keys.
-  var isRecorded: Bool = false
+  var isForRecording: Bool = false
 
   /// A copy with only the settings that are kept when another scenario is opened.
   var persistentSettings: Display {
     Display(
-      size: size, isPlainMode: isPlainMode, isLarge: isLarge, wantsDetails: wantsDetails,
+      size: size, isPlainMode: isPlainMode, wantsLargeDisplay: wantsLargeDisplay,
+      wantsDetails: wantsDetails,
       prefersDiagram: prefersDiagram)
   }
 
   /// Whether the large display is in use, by the user's choice or because the normal one does not
   /// fit.
-  package var isBig: Bool { isLarge || fitsOnlyLargeDisplay }
+  package var usesLargeDisplay: Bool { wantsLargeDisplay || fitsOnlyLargeDisplay }
 
-  var showsDetails: Bool { wantsDetails ?? (size.rows >= 44 && !isBig) }
+  var showsDetails: Bool { wantsDetails ?? (size.rows >= 44 && !usesLargeDisplay) }
 
   /// Whether the terminal is large enough to draw a tab at all.
   var meetsMinimumSize: Bool { fits(minimumBigModeSize) }
@@ -42,7 +43,9 @@ package struct Display: Sendable {
 
   /// Whether the Cluster tab has space to draw the network or the sequence diagram below the
   /// replicas.
-  var fitsNetworkOrDiagram: Bool { size.columns >= 100 && size.rows >= 34 && !isBig && !isZoomed }
+  var fitsNetworkOrDiagram: Bool {
+    size.columns >= 100 && size.rows >= 34 && !usesLargeDisplay && !isZoomed
+  }
 
   /// Whether the network and the diagram fit side by side.
   var fitsNetworkAndDiagram: Bool { fitsNetworkOrDiagram && size.columns >= 160 }

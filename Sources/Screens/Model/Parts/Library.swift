@@ -2,7 +2,7 @@
 package struct Library: Sendable {
   /// The demo files; empty until the program has searched for them.
   package var demos: [DemoFile] = []
-  package var solved: SolvedExercises = SolvedExercises()
+  package var solvedExercises: SolvedExercises = SolvedExercises()
   /// The path of the open file as it is shown to the user; nil for a new cluster.
   var openFile: String?
   /// Whether the session is saved automatically, so that it is not lost when another file is
@@ -11,7 +11,7 @@ package struct Library: Sendable {
 
   /// The names of the scenarios that demonstrate why a protocol rule is needed; nil if none have
   /// been found.
-  var ruleScenarios: [String]? {
+  var ruleScenarioNames: [String]? {
     let scenarios = demos.filter { $0.kind == .rule }.map(\.name)
     return scenarios.isEmpty ? nil : scenarios
   }

@@ -23,7 +23,7 @@ package struct Lookups: Sendable {
   private(set) var costs: MessageCostTracker = MessageCostTracker()
   private(set) var violations: EventArchive = EventArchive(of: .violations)
   /// The past values of the expressions that the user is watching.
-  private(set) var watched: WatchHistory = WatchHistory()
+  private(set) var watchedValues: WatchHistory = WatchHistory()
   /// The past values of the expressions listed in the Values window.
   private(set) var values: WatchHistory = WatchHistory()
 
@@ -46,7 +46,7 @@ package struct Lookups: Sendable {
     case .violations:
       violations.follow(history, atMost: chunkLimit)
       recordProgress(violations.lastVisitedStep(of: history), in: history)
-    case .watched: recordProgress(scanValues(history.watchExpressions, &watched), in: history)
+    case .watched: recordProgress(scanValues(history.watchExpressions, &watchedValues), in: history)
     case .values(let expressions): recordProgress(scanValues(expressions, &values), in: history)
     }
   }

@@ -8,7 +8,7 @@ package struct Playback: Sendable {
   /// The direction of playback; nil while paused.
   package internal(set) var direction: PlaybackDirection?
   /// The animation towards the next event; it keeps its progress while playback is paused.
-  var motion: PlaybackAnimation?
+  var animation: PlaybackAnimation?
   /// The short animation after a manual step.
   var stepAnimation: StepAnimation?
   /// The number of routine events that the last key press skipped.

@@ -6,13 +6,13 @@ package struct Preferences: Sendable {
   package var glyphs: Glyphs
   /// Whether the theme adapts to the terminal's background colour, as it does until the user
   /// chooses a theme.
-  package var followsTerminal: Bool = false
+  package var themeFollowsTerminal: Bool = false
   package internal(set) var keys: KeyMap = .standard
   package internal(set) var speed: Speed = .normal
   /// Whether messages and timer bars move between events.
-  package var hasMotion: Bool = true
+  package var showsAnimations: Bool = true
   /// Whether the program captures the mouse, which disables text selection in the terminal.
-  package var hasMouse: Bool = true
+  package var capturesMouse: Bool = true
   /// Whether the line-based `--plain` mode prints only one sentence for each step.
   var printsBriefly: Bool = true
 }

@@ -8,11 +8,11 @@ package struct WorkQueue: Sendable {
   /// Returns whether the user has asked to interrupt the work.
   ///
   /// It is polled when `runsWorkInSlices` is false.
-  package var isStopped: @Sendable () -> Bool = { false }
+  package var isInterruptRequested: @Sendable () -> Bool = { false }
   /// The pasted lines being executed; nil once all are done.
-  var pasted: PastedLines?
+  var pastedLines: PastedLines?
   /// The number of steps since the work began.
-  var completedSteps: Int = 0
+  var completedStepCount: Int = 0
   @CopyOnWrite var work: PendingWork?
   /// The `search` or `needed` command in progress.
   var search: SearchWork?

@@ -16,7 +16,7 @@ enum ClusterAction: TabAction {
     where context.display.fitsNetworkOrDiagram && !context.display.fitsNetworkAndDiagram:
       context.display.prefersDiagram.toggle()
     case .swapNetworkAndDiagram:
-      context.refuse(
+      context.showError(
         context.display.fitsNetworkOrDiagram
           ? "the network and the diagram are both shown already"
           : "the screen is too small to add a picture; N shows the network, D shows the diagram")
@@ -32,16 +32,21 @@ enum ClusterAction: TabAction {
 /// Maps a click inside a replica's box to a sequence number, its phase, or a log line.
 extension ClusterDrawing {
   func target(at position: Position, in card: ReplicaCard) -> ClickTarget {
-    let row: Int = position.y - card.sequences.y
-    if card.sequences.contains(position), row < card.lines.count, let n = card.lines[row].sequence {
-      guard position.x > card.sequences.x + "\(n.number)".columns, world.supports(.inspection),
+    let row: Int = position.y - card.sequencesRegion.y
+    if card.sequencesRegion.contains(position), row < card.lines.count,
+      let n = card.lines[row].sequence
+    {
+      guard position.x > card.sequencesRegion.x + "\(n.number)".columns,
+        world.supports(.inspection),
         world.queryableSequences(at: card.id).contains(n.number)
       else { return .sequence(n, at: card.id) }
-      return .why(card.id, WhyCell(n, at: card.id, in: world))
+      return .phaseExplanation(card.id, WhyCell(n, at: card.id, in: world))
     }
-    guard card.log.contains(position),
-      let id = visibleLog(of: .replica(card.id), card.log).lines.dropFirst(position.y - card.log.y)
-        .first?.message
+    guard card.logRegion.contains(position),
+      let id = visibleLog(of: .replica(card.id), card.logRegion).lines.dropFirst(
+        position.y - card.logRegion.y
+      )
+      .first?.messageID
     else { return .replica(card.id) }
     return .action(.onTab(ClusterAction.logLine(card.id, message: id)))
   }
@@ -66,20 +71,23 @@ extension ClusterTab {
     let drawing: ClusterDrawing = ClusterDrawing(scene: context.scene)
     if layout.inFlight.contains(position) || display.isZoomed && context.cursor.focus == .messages {
       context.request(.action(distance < 0 ? .up : .down))
-    } else if display.isBig {
-      context.refuse("large panes have no log; - returns to the normal size")
+    } else if display.usesLargeDisplay {
+      context.showError("large panes have no log; - returns to the normal size")
     } else if display.isZoomed {
       scrollLog(
-        of: replica, drawing.zoomLayout(layout.tabContent.inset(by: 1), replica).log, by: distance,
+        of: replica, drawing.zoomLayout(layout.tabContent.inset(by: 1), replica).logRegion,
+        by: distance,
         &context)
-    } else if let card = drawing.cards(in: drawing.clusterLayout(layout.tabContent).cards).first(
-      where: {
-        $0.region.contains(position)
-      })
+    } else if let card = drawing.cards(in: drawing.clusterLayout(layout.tabContent).cardRegions)
+      .first(
+        where: {
+          $0.region.contains(position)
+        })
     {
-      scrollLog(of: card.id, card.log, by: distance, &context)
+      scrollLog(of: card.id, card.logRegion, by: distance, &context)
     } else {
-      context.refuse("there is no log to scroll here; L shows the full history in the Ladder tab")
+      context.showError(
+        "there is no log to scroll here; L shows the full history in the Ladder tab")
     }
     return true
   }
@@ -88,13 +96,13 @@ extension ClusterTab {
     of id: ReplicaID, _ region: Region, by distance: Int, _ context: inout ActionContext
   ) {
     let drawing: ClusterDrawing = ClusterDrawing(scene: context.scene, logScroll: logScroll)
-    let count = drawing.logLines(of: .replica(id), width: region.columns, atMost: .max).count
-    let maxOffset = max(count - region.rows, 0)
+    let lineCount = drawing.logLines(of: .replica(id), width: region.columns, atMost: .max).count
+    let maxOffset = max(lineCount - region.rows, 0)
     let newOffset = drawing.visibleLog(of: .replica(id), region).first - distance
     if newOffset < 0 {
-      context.refuse("this is the newest line in the log of \(id)")
+      context.showError("this is the newest line in the log of \(id)")
     } else if newOffset > maxOffset {
-      context.refuse(
+      context.showError(
         maxOffset == 0
           ? "all recent events at \(id) are already on the screen"
           : "this log has only recent events at \(id); L shows the full history in the Ladder tab")

@@ -7,30 +7,35 @@ internal import Simulation
 /// The regions of the Cluster tab; a part that is not shown has no rows.
 struct ClusterLayout {
   /// The region that holds all the replicas.
-  let replicas: Region
+  let replicasRegion: Region
   /// The region of each replica's card (its bordered box); empty if the replicas are shown as table
   /// rows.
-  let cards: [Region]
-  let clients: Region
+  let cardRegions: [Region]
+  let clientsRegion: Region
   /// The region for the network, the diagram, or both.
-  let figures: Region
+  let figuresRegion: Region
 
-  init(_ region: Region, count: Int, hasFigures: Bool) {
-    let perRow: Int = max(region.columns / (count <= 5 ? ReplicaCard.minimumSize.columns : 20), 1)
-    let cardRows: Int = (count + perRow - 1) / perRow
-    let hasCards: Bool = cardRows * ReplicaCard.minimumSize.rows < region.rows
+  init(_ region: Region, replicaCount: Int, hasFigures: Bool) {
+    let cardsPerRow: Int = max(
+      region.columns / (replicaCount <= 5 ? ReplicaCard.minimumSize.columns : 20), 1)
+    let cardRowCount: Int = (replicaCount + cardsPerRow - 1) / cardsPerRow
+    let hasCards: Bool = cardRowCount * ReplicaCard.minimumSize.rows < region.rows
     let preferredRows: Int =
-      hasCards ? max(cardRows * 12, min(max(region.rows / 2, 15), region.rows - 13)) : count + 1
+      hasCards
+      ? max(cardRowCount * 12, min(max(region.rows / 2, 15), region.rows - 13)) : replicaCount + 1
     let (top, bottom): (Region, Region) = region.split(
       top: hasFigures && region.rows - preferredRows > 10 ? preferredRows + 1 : .max)
-    figures = bottom
+    figuresRegion = bottom
     // Omit the clients' row if that lets every replica have a whole row.
-    (clients, replicas) = top.split(bottom: !hasCards && top.rows == count + 1 ? 0 : 1)
-    cards =
+    (clientsRegion, replicasRegion) = top.split(
+      bottom: !hasCards && top.rows == replicaCount + 1 ? 0 : 1)
+    cardRegions =
       hasCards
       ? Array(
-        replicas.rows(cardRows).flatMap { $0.columns((count + cardRows - 1) / cardRows) }.prefix(
-          count)) : []
+        replicasRegion.rows(cardRowCount).flatMap {
+          $0.columns((replicaCount + cardRowCount - 1) / cardRowCount)
+        }.prefix(
+          replicaCount)) : []
   }
 }
 
@@ -41,28 +46,29 @@ struct ClusterDrawing: Drawing {
   var logScroll: LogScroll?
 
   func clusterLayout(_ region: Region) -> ClusterLayout {
-    ClusterLayout(region, count: scene.machineCount, hasFigures: display.fitsNetworkOrDiagram)
+    ClusterLayout(
+      region, replicaCount: scene.machineCount, hasFigures: display.fitsNetworkOrDiagram)
   }
 
   func parts(_ bodyLayout: BodyLayout) -> [ScreenPart] {
-    if display.isBig, !(display.isZoomed && scene.cursor.focus == .messages) {
+    if display.usesLargeDisplay, !(display.isZoomed && scene.cursor.focus == .messages) {
       return largeDisplayParts(bodyLayout.tabContent)
         + InFlightDrawing(scene: scene).parts(bodyLayout)
     }
     if display.isZoomed { return zoomParts(bodyLayout.tabContent) }
     let layout: ClusterLayout = clusterLayout(bodyLayout.tabContent)
-    let replicas: [ScreenPart] =
-      layout.cards.isEmpty
-      ? replicaRowParts(layout.replicas, scene.focusedSequence)
-      : cards(in: layout.cards).map { card in
-        ScreenPart("\(card.id)", card.region, click: { target(at: $0, in: card) }) {
+    let replicaParts: [ScreenPart] =
+      layout.cardRegions.isEmpty
+      ? replicaRowParts(layout.replicasRegion, scene.focusedSequence)
+      : cards(in: layout.cardRegions).map { card in
+        ScreenPart("\(card.id)", card.region, hitTest: { target(at: $0, in: card) }) {
           draw(&$0, card)
         }
       }
-    return replicas + [
-      ScreenPart("clients", layout.clients) { drawClients(&$0, layout.clients) }
+    return replicaParts + [
+      ScreenPart("clients", layout.clientsRegion) { drawClients(&$0, layout.clientsRegion) }
     ]
-      + figureParts(layout.figures) + InFlightDrawing(scene: scene).parts(bodyLayout)
+      + figureParts(layout.figuresRegion) + InFlightDrawing(scene: scene).parts(bodyLayout)
   }
 
   private func figureParts(_ region: Region) -> [ScreenPart] {
@@ -88,29 +94,31 @@ extension ClusterDrawing {
     let height: Int = max(region.rows - 1, 1)
     let blocks: [Region] = region.inset(horizontally: 1).columns(
       (ids.count + height - 1) / height, gap: 1)
-    let perBlock: Int = (ids.count + blocks.count - 1) / blocks.count
+    let replicasPerBlock: Int = (ids.count + blocks.count - 1) / blocks.count
     let table: Table = replicaTable(n, width: blocks.last?.columns ?? 0)
     return blocks.map { block in
       ScreenPart("heading", block.row(0)) { scene.put(&$0, [table.heading], in: block.row(0)) }
     }
       + ids.map { id in
-        let row: Region = blocks[id.index / perBlock].row(1 + id.index % perBlock)
-        return ScreenPart("\(id)", row, click: { _ in .replica(id) }) {
+        let row: Region = blocks[id.index / replicasPerBlock].row(1 + id.index % replicasPerBlock)
+        return ScreenPart("\(id)", row, hitTest: { _ in .replica(id) }) {
           scene.put(&$0, [table.row(id.index)], in: row)
         }
       }
   }
 
   private func replicaTable(_ n: SequenceNumber, width: Int) -> Table {
-    func column(_ heading: String, spare: Int = 0, _ cell: (ReplicaID) -> Span) -> Table.Column {
+    func column(_ heading: String, dropPriority: Int = 0, _ cell: (ReplicaID) -> Span)
+      -> Table.Column
+    {
       let cells: [Span] = world.machines.map {
         world.isCrashed($0) ? Span(cell($0).text, Style(.frame)) : cell($0)
       }
-      return Table.Column(heading: heading, cells: cells, dropPriority: spare)
+      return Table.Column(heading: heading, cells: cells, dropPriority: dropPriority)
     }
     let progress: [SequenceProgress] = world.machines.map { world.progress(of: n, at: $0) }
     let equivocatedLabels: [String] = world.machines.map {
-      scene.equivocation(at: n, by: $0).map { scene.requestLabel($0.digest) }.joined(
+      scene.equivocatedRequests(at: n, by: $0).map { scene.requestLabel($0.digest) }.joined(
         separator: " and ")
     }
     let isWide: Bool = width >= 56
@@ -119,23 +127,23 @@ extension ClusterDrawing {
         Table.Column(
           heading: isWide ? "replica" : "",
           cells: world.machines.map { scene.nameLabel($0, width: isWide ? 17 : 5) }),
-        column("", spare: 3) { scene.viewLabel($0, width: 10) },
+        column("", dropPriority: 3) { scene.viewLabel($0, width: 10) },
         column("") {
           equivocatedLabels[$0.index].isEmpty
             ? scene.badge(progress[$0.index], padded: width >= 30) : ""
         },
-        column("seq \(n.number)", spare: 1) {
+        column("seq \(n.number)", dropPriority: 1) {
           equivocatedLabels[$0.index].isEmpty
             ? scene.phaseLabel(progress[$0.index], width: isWide ? 16 : 12)
             : Span("sent " + equivocatedLabels[$0.index], .fault)
         },
-        column("votes", spare: 2) { scene.quorumLabel(n, at: $0, width: isWide ? 18 : 5) },
-        column("timer", spare: 4) { scene.timerBar($0, width: 10) },
-        column("watermarks", spare: 6) { scene.watermarkLine($0, width: 0).first ?? "" },
+        column("votes", dropPriority: 2) { scene.quorumLabel(n, at: $0, width: isWide ? 18 : 5) },
+        column("timer", dropPriority: 4) { scene.timerBar($0, width: 10) },
+        column("watermarks", dropPriority: 6) { scene.watermarkLine($0, width: 0).first ?? "" },
         column("side") { id in
           scene.partitionSide(of: id).map { Span("\($0 + 1)", scene.style(ofSide: $0)) } ?? ""
         },
-        column("links", spare: 5) { id in
+        column("links", dropPriority: 5) { id in
           scene.partitionSide(of: id) == nil
             ? scene.linkLabel(id, width: 14).first ?? ""
             : Span(scene.customTimeoutText(of: id) ?? "", Style(.notice, .bold))
@@ -150,52 +158,55 @@ extension ClusterDrawing {
   func drawClients(_ buffer: inout CellBuffer, _ region: Region) {
     let row: Region = region.inset(horizontally: 1)
     guard row.rows > 0 else { return }
-    let active: [Client] =
-      world.clients.filter { $0.outstanding != nil }
-      + world.clients.filter { $0.outstanding == nil && $0.accepted != nil }
-    func line(_ count: Int, isLong: Bool) -> [Span] {
-      let visibleClients: [Client] = active.prefix(count).sorted { $0.id < $1.id }
+    let activeClients: [Client] =
+      world.clients.filter { $0.outstandingRequest != nil }
+      + world.clients.filter { $0.outstandingRequest == nil && $0.lastAcceptedReply != nil }
+    func line(_ clientCount: Int, isLong: Bool) -> [Span] {
+      let visibleClients: [Client] = activeClients.prefix(clientCount).sorted { $0.id < $1.id }
       return visibleClients.map {
         [Span("\($0.id) ", Style(.client, .bold))] + clientState($0, isLong: isLong)
       }.joined(separator: ["   "])
-        + (count < active.count ? [Span("   +\(active.count - count) more", .quiet)] : [])
+        + (clientCount < activeClients.count
+          ? [Span("   +\(activeClients.count - clientCount) more", .muted)] : [])
     }
-    let clients: [Span] = fitting(
+    let clientSpans: [Span] = firstFitting(
       row.columns - 24,
-      [line(active.count, isLong: true)]
-        + (0...active.count).reversed().map { line($0, isLong: false) })
-    scene.put(&buffer, [clients], in: row)
+      [line(activeClients.count, isLong: true)]
+        + (0...activeClients.count).reversed().map { line($0, isLong: false) })
+    scene.put(&buffer, [clientSpans], in: row)
     guard !scene.inFlight.isEmpty else { return }
     let inFlightKinds: [Message.Kind] = scene.inFlight.map(\.message.kind)
-    let kindCounts: [[Span]] = inFlightKinds.uniqued().map { kind in
+    let kindCountLabels: [[Span]] = inFlightKinds.uniqued().map { kind in
       [Span("\(inFlightKinds.count { $0 == kind }) \(kind.rawValue)", Style(Role(kind)))]
     }
-    let suffix: [Span] = [Span(" in flight", .quiet)]
+    let suffix: [Span] = [Span(" in flight", .muted)]
     buffer.put(
-      fitting(
-        row.columns - clients.columns - 3,
+      firstFitting(
+        row.columns - clientSpans.columns - 3,
         [
-          kindCounts.joined(separator: [", "]) + suffix,
-          [Span("\(scene.inFlight.count) messages", .quiet)] + suffix,
-          [Span("\(scene.inFlight.count)", .quiet)] + suffix, [],
+          kindCountLabels.joined(separator: [", "]) + suffix,
+          [Span("\(scene.inFlight.count) messages", .muted)] + suffix,
+          [Span("\(scene.inFlight.count)", .muted)] + suffix, [],
         ]),
       endingAt: row.endX, y: row.y)
   }
 
   func clientState(_ client: Client, isLong: Bool) -> [Span] {
-    guard let request = client.outstanding else {
+    guard let request = client.outstandingRequest else {
       return [
-        Span(isLong ? "got the result \"\(client.accepted?.result ?? "")\" " : "", Style(.client)),
-        Span(text(glyphs.done), .done),
+        Span(
+          isLong ? "got the result \"\(client.lastAcceptedReply?.result ?? "")\" " : "",
+          Style(.client)),
+        Span(text(glyphs.done), .success),
       ]
     }
-    return (world.proposal(of: request).map { [scene.badge($0), " "] } ?? [])
+    return (world.proposedDigest(of: request).map { [scene.badge($0), " "] } ?? [])
       + [
         Span(isLong ? "\(request.operation.text), " : "", Style(.client)),
         scene.voteLabel(
           world.replyVotes(at: client), width: .max, name: client.isReading ? "read replies" : nil),
         Span(world.hasOnlyDigests(at: client) ? " digests only" : "", Style(.notice)),
-        Span(client.queue.isEmpty ? "" : " +\(client.queue.count) queued", .quiet),
+        Span(client.queue.isEmpty ? "" : " +\(client.queue.count) queued", .muted),
       ]
   }
 }

@@ -12,16 +12,16 @@ extension ClusterDrawing {
   private static let minimumLargeCardSize: Size = Size(columns: 16, rows: 5)
 
   func largeDisplayParts(_ region: Region) -> [ScreenPart] {
-    let n: SequenceNumber = scene.bigSequence
+    let n: SequenceNumber = scene.bigModeSequence
     let (heading, body): (Region, Region) = region.split(top: 1)
     let ids: [ReplicaID] = display.isZoomed ? [scene.replica] : world.machines
     func rowCount(_ columns: Int) -> Int {
-      let perRow: Int = max(columns / Self.minimumLargeCardSize.columns, 1)
-      return (ids.count + perRow - 1) / perRow
+      let cardsPerRow: Int = max(columns / Self.minimumLargeCardSize.columns, 1)
+      return (ids.count + cardsPerRow - 1) / cardsPerRow
     }
-    let rows: Int = rowCount(body.columns)
+    let cardRowCount: Int = rowCount(body.columns)
     let view: View = scene.prevailingView
-    guard rows * Self.minimumLargeCardSize.rows <= body.rows else {
+    guard cardRowCount * Self.minimumLargeCardSize.rows <= body.rows else {
       let (panel, table): (Region, Region) = region.split(
         left: region.columns >= 80 ? scene.viewPanelWidths(view)[1] : 0)
       return [scene.viewPanel(view, panel)] + replicaRowParts(table, n)
@@ -29,40 +29,42 @@ extension ClusterDrawing {
     // Give the view-number panel only as much width as the replica boxes can lose without needing
     // another row.
     let (panel, cardArea): (Region, Region) = body.split(
-      left: scene.viewPanelWidths(view).first { rowCount(body.columns - $0) == rows } ?? 0)
-    let cards: [Region] = cardArea.rows(rows).flatMap { $0.columns((ids.count + rows - 1) / rows) }
+      left: scene.viewPanelWidths(view).first { rowCount(body.columns - $0) == cardRowCount } ?? 0)
+    let cards: [Region] = cardArea.rows(cardRowCount).flatMap {
+      $0.columns((ids.count + cardRowCount - 1) / cardRowCount)
+    }
     // All cards use the smallest card's content size, so that they are easy to compare.
     let contentSize: Size = cards[cards.count - 1].inset(by: 1).size
     return [
       scene.viewPanel(view, panel),
       ScreenPart("number", heading) {
-        scene.put(&$0, [bigHeading(n, width: heading.columns)], in: heading)
+        scene.put(&$0, [largeHeading(n, width: heading.columns)], in: heading)
       },
     ]
       + zip(ids, cards).map { id, card in
-        ScreenPart("\(id)", card, click: { _ in .replica(id) }) { buffer in
+        ScreenPart("\(id)", card, hitTest: { _ in .replica(id) }) { buffer in
           scene.drawReplicaFrame(
-            &buffer, card, id, foot: scene.linkLabel(id, width: contentSize.columns)
+            &buffer, card, id, footer: scene.linkLabel(id, width: contentSize.columns)
           ) {
-            drawBigCard(&$0, $1.centred(contentSize), id, n)
+            drawLargeCard(&$0, $1.centred(contentSize), id, n)
           }
         }
       }
   }
 
   /// Returns the heading, which shows the sequence number and each request proposed for it.
-  private func bigHeading(_ n: SequenceNumber, width: Int) -> [Span] {
+  private func largeHeading(_ n: SequenceNumber, width: Int) -> [Span] {
     let digests: [Digest] = world.machines.flatMap { id -> [Digest] in
       let progress: SequenceProgress = world.progress(of: n, at: id)
       let loggedDigests: [Digest] =
         progress.remark == .withheld ? [] : [progress.digest].compactMap { $0 }
-      return scene.equivocation(at: n, by: id).map(\.digest) + loggedDigests
+      return scene.equivocatedRequests(at: n, by: id).map(\.digest) + loggedDigests
     }.uniqued()
     let batches: [Batch] = world.pbftReplicas.compactMap { world.slotSummary(of: n, at: $0).batch }
     let prefix: [Span] = [
       Span(" seq \(n.number)", Style(.focus)), Span(digests.count > 1 ? "  CONFLICT" : "", .fault),
     ]
-    return fitting(
+    return firstFitting(
       width,
       [true, false].map { isLong in
         prefix
@@ -79,34 +81,34 @@ extension ClusterDrawing {
       })
   }
 
-  private func drawBigCard(
+  private func drawLargeCard(
     _ buffer: inout CellBuffer, _ region: Region, _ id: ReplicaID, _ n: SequenceNumber
   ) {
     let width: Int = region.columns
-    let view: [Span] = [scene.viewLabel(id, width: width)]
-    let timer: Span = scene.timerBar(id, width: min(width, 22))
+    let viewLine: [Span] = [scene.viewLabel(id, width: width)]
+    let timerBar: Span = scene.timerBar(id, width: min(width, 22))
     // A running timer takes the place of the watermarks, unless there is a row for each.
     let watermarksOrTimer: [Span] =
-      timer.text.isEmpty ? scene.watermarkLine(id, width: min(width, 18)) : [timer]
-    let status: [[Span]] =
+      timerBar.text.isEmpty ? scene.watermarkLine(id, width: min(width, 18)) : [timerBar]
+    let statusLines: [[Span]] =
       region.rows == 3 || region.rows == 3 + BlockLetters.height
       ? [
-        fitting(
+        firstFitting(
           width,
           [12, 0].map { watermarkWidth in
             [scene.viewLabel(id, width: 0), "  "]
-              + (timer.text.isEmpty
+              + (timerBar.text.isEmpty
                 ? scene.watermarkLine(id, width: watermarkWidth)
                 : [scene.timerBar(id, width: width - scene.viewLabel(id, width: 0).columns - 2)])
-          } + [view])
+          } + [viewLine])
       ]
       : region.rows > 4 + BlockLetters.height
-        ? [view, scene.watermarkLine(id, width: min(width, 18)), [timer]]
-        : [view, watermarksOrTimer]
-    let (top, below): (Region, Region) = region.split(top: status.count)
+        ? [viewLine, scene.watermarkLine(id, width: min(width, 18)), [timerBar]]
+        : [viewLine, watermarksOrTimer]
+    let (top, below): (Region, Region) = region.split(top: statusLines.count)
     let (bottom, middle): (Region, Region) = below.split(bottom: 2)
     for (lines, area) in [
-      (status, top),
+      (statusLines, top),
       (
         [scene.phaseLine(n, at: id, width: width), [scene.quorumLabel(n, at: id, width: width)]],
         bottom
@@ -117,7 +119,7 @@ extension ClusterDrawing {
       }
     }
     let progress: SequenceProgress = world.progress(of: n, at: id)
-    let equivocatedDigests: [Digest] = scene.equivocation(at: n, by: id).map(\.digest)
+    let equivocatedDigests: [Digest] = scene.equivocatedRequests(at: n, by: id).map(\.digest)
     let (phaseBarArea, labelArea): (Region, Region) = middle.split(
       bottom: middle.rows > BlockLetters.height + 1 ? 2 : 0)
     if equivocatedDigests.isEmpty, progress.remark != .withheld {
@@ -127,14 +129,15 @@ extension ClusterDrawing {
       equivocatedDigests.isEmpty || world.isCrashed(id)
       ? [progress.remark == .withheld ? nil : progress.digest] : equivocatedDigests
     for (digest, area) in zip(digests, labelArea.columns(digests.count)) {
-      let name: BlockLetters = BlockLetters(
+      let blockLabel: BlockLetters = BlockLetters(
         world.isCrashed(id) ? "✗" : digest.map(scene.shortRequestLabel)?.uppercased() ?? "-")
-      guard let scale = BlockLetters.scale(in: area.size, width: max(name.width, 5) + 1) else {
+      guard let scale = BlockLetters.scale(in: area.size, width: max(blockLabel.width, 5) + 1)
+      else {
         continue
       }
       buffer.put(
-        name, in: area, scale: scale, dot: glyphs.full,
-        style: digest == nil ? .quiet : Style(scene.role(of: digest)))
+        blockLabel, in: area, scale: scale, dot: glyphs.barFilled,
+        style: digest == nil ? .muted : Style(scene.role(of: digest)))
     }
   }
 
@@ -147,7 +150,8 @@ extension ClusterDrawing {
       buffer.fill(
         block,
         with: index <= reachedIndex
-          ? Cell(glyphs.full, scene.phaseLabel(progress).style) : Cell(glyphs.shade, Style(.frame)))
+          ? Cell(glyphs.barFilled, scene.phaseLabel(progress).style)
+          : Cell(glyphs.barUnfilled, Style(.frame)))
     }
   }
 }

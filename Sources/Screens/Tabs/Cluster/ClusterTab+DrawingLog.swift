@@ -9,7 +9,7 @@ internal import Simulation
 extension ClusterDrawing {
   func drawLog(_ buffer: inout CellBuffer, _ region: Region, of node: Principal) {
     guard region.rows > 0 else { return }
-    let (scrollOffset, lines, count) = visibleLog(of: node, region)
+    let (scrollOffset, lines, lineCount) = visibleLog(of: node, region)
     for (row, line) in lines.enumerated() {
       let y = region.y + row
       buffer.put(
@@ -23,7 +23,7 @@ extension ClusterDrawing {
     // lines above.
     if scrollOffset > 0 {
       scene.drawScrollArrows(
-        &buffer, region, from: max(count - scrollOffset - region.rows, 0), of: count)
+        &buffer, region, from: max(lineCount - scrollOffset - region.rows, 0), of: lineCount)
     }
   }
 
@@ -33,7 +33,7 @@ extension ClusterDrawing {
     /// The symbol at the right edge that shows whether a received message was accepted.
     var verdictMark: Span?
     /// The ID of the message that the line describes, if any.
-    let message: Int?
+    let messageID: Int?
   }
 
   /// Returns the part of a node's log that is visible in `region`.
@@ -58,55 +58,58 @@ extension ClusterDrawing {
     let lines = logEntries(of: node, atMost: count).flatMap { entry -> [LogLine] in
       let eventLine = LogLine(
         spans: line(entry, width: width),
-        verdictMark: display.isZoomed ? entry.ruleResult.map(scene.mark) : nil,
-        message: entry.id)
+        verdictMark: display.isZoomed ? entry.ruleResult.map(scene.resultSymbol) : nil,
+        messageID: entry.messageID)
       // Add a line with the reason for a rejected message; when zoomed, for any message that was
       // not accepted.
       guard let result = entry.ruleResult,
         result.verdict == .refused || display.isZoomed && result.verdict != .accepted
       else { return [eventLine] }
-      let style: Style = result.verdict == .refused ? .fault : .quiet
+      let style: Style = result.verdict == .refused ? .fault : .muted
       // Show the reason rather than the rule's title, which states the requirement and not what was
       // wrong.
-      let reasonSpan = Span(fitting(width, reasons(result)), style)
-      return [LogLine(spans: [reasonSpan], message: entry.id), eventLine]
+      let reasonSpan = Span(firstFitting(width, reasonTexts(result)), style)
+      return [LogLine(spans: [reasonSpan], messageID: entry.messageID), eventLine]
     }
     return Array(lines.prefix(count))
   }
 
   /// Returns alternative texts for why a message was not accepted, from longest to shortest, so
   /// that the caller can pick one that fits.
-  private func reasons(_ result: RuleResult) -> [String] {
+  private func reasonTexts(_ result: RuleResult) -> [String] {
     let briefReasons: [String] =
       result.verdict == .refused ? formatter.briefReasons(rejectedBy: result.rule) : []
-    let rule: String = "rule \(result.rule.name)"
+    let ruleText: String = "rule \(result.rule.name)"
     let texts: [String] =
-      [formatter.reason(result)] + briefReasons.prefix(1).map { "\($0) (\(rule))" } + briefReasons
-      + [rule, result.verdict.label]
+      [formatter.reason(result)] + briefReasons.prefix(1).map { "\($0) (\(ruleText))" }
+      + briefReasons
+      + [ruleText, result.verdict.label]
     return texts.map { "  " + $0 }
   }
 
   /// Formats a log entry; entries from the last step are coloured, and timestamps appear only when
   /// zoomed.
   private func line(_ entry: LogEntry, width: Int) -> [Span] {
-    let stamp: [Span] =
-      display.isZoomed ? [Span(entry.time.rounded.rightAligned(4) + " ", .quiet)] : []
+    let timestampSpans: [Span] =
+      display.isZoomed ? [Span(entry.time.roundedSecondsText.rightAligned(4) + " ", .muted)] : []
     let repeatSuffix: String = entry.countText
     let availableWidth: Int =
-      width - stamp.columns - repeatSuffix.columns - (display.isZoomed ? 2 : 0)
-    if let statusGroup = entry.statusGroup, statusGroup.count > 1 {
-      return stamp + [Span(fitting(availableWidth, statusGroup.texts), .quiet)]
+      width - timestampSpans.columns - repeatSuffix.columns - (display.isZoomed ? 2 : 0)
+    if let statusGroup = entry.statusGroup, statusGroup.rowCount > 1 {
+      return timestampSpans + [Span(firstFitting(availableWidth, statusGroup.summaryTexts), .muted)]
     }
     guard let message = entry.message else {
-      let words: String =
-        fitting(availableWidth, [entry.text] + entry.shorterTexts) + (entry.isTwin ? "'" : "")
+      let entryText: String =
+        firstFitting(availableWidth, [entry.text] + entry.shorterTexts) + (entry.isTwin ? "'" : "")
         + repeatSuffix
-      return stamp + [Span(words, entry.isNew ? entry.style.bold : .quiet)]
+      return timestampSpans + [Span(entryText, entry.isNew ? entry.style.bold : .muted)]
     }
     let style: Style =
       entry.ruleResult?.verdict == .refused
-      ? .fault : entry.isNew ? scene.style(message).bold : .quiet
-    return stamp + [Span(description(message, entry, width: availableWidth) + repeatSuffix, style)]
+      ? .fault : entry.isNew ? scene.style(message).bold : .muted
+    return timestampSpans + [
+      Span(description(message, entry, width: availableWidth) + repeatSuffix, style)
+    ]
   }
 
   /// Describes a message as in `got PREPARE A seq 1 from R2`, shortened to fit but never
@@ -114,59 +117,60 @@ extension ClusterDrawing {
   private func description(_ message: Message, _ entry: LogEntry, width: Int) -> String {
     let isWide: Bool = width + entry.countText.columns >= 28
     let name: String = message.kind.rawValue + (entry.isTwin ? "'" : "")
-    let request: String = message.requestDigest.map { " " + scene.requestLabel($0) } ?? ""
-    var subjects: [String] = [request]
-    if !message.qualifier.isEmpty { subjects = [message.qualifier, ""] }
+    let requestText: String = message.requestDigest.map { " " + scene.requestLabel($0) } ?? ""
+    var detailTexts: [String] = [requestText]
+    if !message.replySuffix.isEmpty { detailTexts = [message.replySuffix, ""] }
     if message.kind.role(in: settings.protocol) == .elect, let view = message.view {
-      subjects = [" \(formatter.terms.view) \(view.name)", " " + formatter.short(view)]
+      detailTexts = [" \(formatter.terms.view) \(view.name)", " " + formatter.shortLabel(view)]
     } else if let n = message.sequence {
-      subjects =
-        (isWide ? ["\(request) seq \(n.number)"] : []) + [
-          request.isEmpty ? " \(n.number)" : request
+      detailTexts =
+        (isWide ? ["\(requestText) seq \(n.number)"] : []) + [
+          requestText.isEmpty ? " \(n.number)" : requestText
         ]
     }
     // When a repeated message must be shortened, omit its details and keep its sender, which tells
     // such lines apart better.
-    if entry.count > 1, entry.peer != nil { subjects.append("") }
+    if entry.repeatCount > 1, entry.peer != nil { detailTexts.append("") }
     // Only the primary sends a valid PRE-PREPARE, so a narrow log can omit the sender.
     let isSenderImplied: Bool =
       !isWide && message.kind == .prePrepare && entry.ruleResult?.verdict == .accepted
-    let peer: String = isSenderImplied ? "" : entry.peer.map { " \($0)" } ?? ""
+    let peerText: String = isSenderImplied ? "" : entry.peer.map { " \($0)" } ?? ""
     let (verb, arrow): (String, Unicode.Scalar) =
       switch (entry.ruleResult?.verdict, entry.ruleResult?.rule) {
       case (nil, _): ("sent", glyphs.sent)
-      case (.refused, _): ("rejected", glyphs.refused)
+      case (.refused, _): ("rejected", glyphs.rejected)
       case (_, .voteForOtherDigest): (text(glyphs.differs), glyphs.differs)
       default: ("got", glyphs.incoming)
       }
-    let peerPhrase: String = peer.isEmpty ? "" : (entry.ruleResult == nil ? " to" : " from") + peer
+    let peerPhrase: String =
+      peerText.isEmpty ? "" : (entry.ruleResult == nil ? " to" : " from") + peerText
     let prefixes: [String] =
       isWide ? [verb + " " + name] : [text(arrow) + " " + name, text(arrow) + name]
-    for end in isWide || subjects == [""] ? [peerPhrase, peer, ""] : [peer, ""] {
-      for subject in subjects {
-        for start in prefixes where start.columns + subject.columns + end.columns <= width {
-          return start + subject + end
+    for suffix in isWide || detailTexts == [""] ? [peerPhrase, peerText, ""] : [peerText, ""] {
+      for detailText in detailTexts {
+        for prefix in prefixes where prefix.columns + detailText.columns + suffix.columns <= width {
+          return prefix + detailText + suffix
         }
       }
     }
-    return fitting(width, prefixes + [name])
+    return firstFitting(width, prefixes + [name])
   }
 
   private func logEntries(of node: Principal, atMost count: Int) -> [LogEntry] {
     var entries: [LogEntry] = []
     let maxRepeatDistance: Int = 2 * scene.machineCount
-    func folded(isComplete: Bool) -> FoldedLog {
+    func foldedLog(isComplete: Bool) -> FoldedLog {
       FoldedLog(
         entries, isComplete: isComplete, maxRepeatDistance: maxRepeatDistance,
         showsVerdicts: display.isZoomed)
     }
-    var nextCheck: Int = 0
-    let answers = display.foldsStatus ? history.answersToStatus : []
-    var end: Int = history.recentEvents.count
-    while let index = history.recentEvent(at: node, before: end) {
+    var entryCountAtNextCheck: Int = 0
+    let statusAnswers = display.collapsesStatusMessages ? history.statusAnswerIDs : []
+    var endIndex: Int = history.recentEvents.count
+    while let index = history.lastRecentEventIndex(at: node, before: endIndex) {
       let traceEvents = history.recentEvents[index]
-      end = index
-      var sent: [Message] = []
+      endIndex = index
+      var sentMessages: [Message] = []
       // A twin is a second running copy of the replica. If the twin handled this step's message or
       // timeout, it also sent the step's messages.
       let isByTwin = traceEvents.contains { traceEvent in
@@ -178,25 +182,29 @@ extension ClusterDrawing {
       for traceEvent in traceEvents.reversed() {
         if case .send(_, let message, node, _, _) = traceEvent.kind {
           // Show a broadcast once, not once per recipient.
-          if sent.contains(message) { continue }
-          sent.append(message)
+          if sentMessages.contains(message) { continue }
+          sentMessages.append(message)
         }
         if var entry = entry(traceEvent, at: node) {
           if case .ofTwin = traceEvent.kind { entry.isTwin = true }
           if case .send = traceEvent.kind { entry.isTwin = isByTwin }
           entry.isNew = scene.isNew(traceEvent)
-          if display.foldsStatus { entry.statusGroup = StatusGroup(traceEvent, in: answers) }
+          if display.collapsesStatusMessages {
+            entry.statusGroup = StatusGroup(traceEvent, in: statusAnswers)
+          }
           if entry.statusGroup != nil, !entry.isNew, !display.isZoomed { continue }
           entries.append(entry)
         }
       }
-      guard entries.count - maxRepeatDistance >= max(count, nextCheck) else { continue }
-      guard display.foldsStatus else { break }
-      let log: FoldedLog = folded(isComplete: false)
+      guard entries.count - maxRepeatDistance >= max(count, entryCountAtNextCheck) else { continue }
+      guard display.collapsesStatusMessages else { break }
+      let log: FoldedLog = foldedLog(isComplete: false)
       if log.finalEntryCount >= count { return Array(log.entries.prefix(count)) }
-      nextCheck = 2 * entries.count
+      entryCountAtNextCheck = 2 * entries.count
     }
-    return Array((display.foldsStatus ? folded(isComplete: true).entries : entries).prefix(count))
+    return Array(
+      (display.collapsesStatusMessages ? foldedLog(isComplete: true).entries : entries).prefix(
+        count))
   }
 
   private func entry(_ traceEvent: TraceEvent, at node: Principal) -> LogEntry? {
@@ -207,18 +215,18 @@ extension ClusterDrawing {
     switch traceEvent.kind.unwrappingTwin {
     case .send(let id, let message, node, let to, _):
       let isDirect: Bool = message.kind == .request || message.kind == .reply
-      return LogEntry(id: id, time: time, message: message, peer: isDirect ? to : nil)
+      return LogEntry(messageID: id, time: time, message: message, peer: isDirect ? to : nil)
     case .receive(let id, let message, let from, node, let result):
-      return LogEntry(id: id, time: time, message: message, peer: from, ruleResult: result)
+      return LogEntry(messageID: id, time: time, message: message, peer: from, ruleResult: result)
     case .observed(node, .executed(let n, _, let request, _, let skipped)):
       return textEntry(
         "\(skipped ? "skipped" : "executed") \(display.isZoomed ? "\(request) at " : "")seq \(n.number)",
-        Style(.done, .bold))
+        Style(.success, .bold))
     case .observed(node, .executedTentatively(let execution)):
-      let n: String = execution.sequence.label
+      let sequenceLabel: String = execution.sequence.label
       return LogEntry(
-        time: time, text: "executed \(n) tentatively",
-        shorterTexts: ["\(n) tentative", "tentative"],
+        time: time, text: "executed \(sequenceLabel) tentatively",
+        shorterTexts: ["\(sequenceLabel) tentative", "tentative"],
         style: Style(.client))
     case .observed(node, .rolledBack(let execution)):
       return LogEntry(
@@ -227,7 +235,7 @@ extension ClusterDrawing {
     case .observed(node, .answeredRead(let request, _, let n)):
       return LogEntry(
         time: time, text: "answered read \(request) after \(n.label)",
-        shorterTexts: ["answered \(request)", "answered read"], style: Style(.done))
+        shorterTexts: ["answered \(request)", "answered read"], style: Style(.success))
     case .observed(node, .stable(let proof, _, _)):
       return textEntry("seq \(proof.sequence.number) stable", Style(.maintenance))
     case .observed(node, .transferred(let n, _)):
@@ -239,8 +247,8 @@ extension ClusterDrawing {
     case .timerFired(node, .viewChange): return textEntry("timeout", .fault)
     case .timerFired(node, let name):
       return LogEntry(
-        time: time, timer: name, text: "\(name.word) timer", shorterTexts: [name.word],
-        style: .quiet)
+        time: time, timer: name, text: "\(name.keyword) timer", shorterTexts: [name.keyword],
+        style: .muted)
     case .crash(let replica) where .replica(replica) == node: return textEntry("crash", .fault)
     case .restart(let replica) where .replica(replica) == node:
       return textEntry("restart", Style(.notice))

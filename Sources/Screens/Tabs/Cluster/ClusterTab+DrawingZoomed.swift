@@ -10,13 +10,13 @@ extension ClusterDrawing {
   func zoomParts(_ region: Region) -> [ScreenPart] {
     guard scene.cursor.focus == .replicas else {
       return [
-        ScreenPart("messages", region, click: { messageRow(at: $0, region) }) {
+        ScreenPart("messages", region, hitTest: { messageRow(at: $0, region) }) {
           drawMessageTable(&$0, region)
         }
       ]
     }
     return [
-      ScreenPart("\(scene.replica)", region, click: { _ in .replica(scene.replica) }) {
+      ScreenPart("\(scene.replica)", region, hitTest: { _ in .replica(scene.replica) }) {
         drawZoomed(&$0, region, scene.replica)
       }
     ]
@@ -26,28 +26,28 @@ extension ClusterDrawing {
     let inside = drawZoomFrame(
       &buffer, region, [" ", scene.title(replica, width: region.columns - 6), " "])
     let layout = zoomLayout(inside, replica)
-    let grid: Region = layout.grid
-    scene.put(&buffer, layout.status, in: layout.left)
-    let table = Table(sequenceColumns(replica, layout.sequences), width: grid.columns)
-    buffer.put(table.heading, at: grid.origin, maxWidth: grid.columns)
-    scene.put(&buffer, layout.sequences.indices.map(table.row), in: grid.inset(top: 1))
-    if let state = layout.state {
+    let tableRegion: Region = layout.sequenceTableRegion
+    scene.put(&buffer, layout.statusLines, in: layout.leftRegion)
+    let table = Table(sequenceColumns(replica, layout.sequences), width: tableRegion.columns)
+    buffer.put(table.heading, at: tableRegion.origin, maxWidth: tableRegion.columns)
+    scene.put(&buffer, layout.sequences.indices.map(table.row), in: tableRegion.inset(top: 1))
+    if let state = layout.stateRegion {
       scene.put(
         &buffer, StateDrawing(scene: scene, id: scene.replica).stateLines, in: state.inset(top: 1))
     }
-    drawLog(&buffer, layout.log, of: .replica(replica))
+    drawLog(&buffer, layout.logRegion, of: .replica(replica))
   }
 
   /// The contents and regions of a zoomed pane, shared by drawing and wheel scrolling.
   struct ZoomLayout {
     /// The region left of the log on a wide screen; the whole pane on a narrow one.
-    let left: Region
-    let status: [[Span]]
+    let leftRegion: Region
+    let statusLines: [[Span]]
     let sequences: [SequenceNumber]
-    let grid: Region
+    let sequenceTableRegion: Region
     /// The region for the replica's state; nil if the pane is too narrow.
-    let state: Region?
-    let log: Region
+    let stateRegion: Region?
+    let logRegion: Region
   }
 
   func zoomLayout(_ inside: Region, _ replica: ReplicaID) -> ZoomLayout {
@@ -55,30 +55,33 @@ extension ClusterDrawing {
     let (left, right) = inside.split(left: isWide ? inside.columns * 3 / 5 : inside.columns)
     let details = detailLines(replica)
     let summary = Array(statusLines(replica, width: 18).joined(separator: ["   "]))
-    let links = scene.network.labels(of: replica).prefix(1).map {
+    let linkLines = scene.network.labels(of: replica).prefix(1).map {
       [Span("links".leftAligned(9), .label), Span($0, Style(.notice))]
     }
     var status: [[Span]] =
       [summary] + extraProgressLabels(replica, width: left.columns).map { [$0] }
-    status += links
+    status += linkLines
     status += isWide ? details.prefix(1) : details[...]
     let minimumLogRows = isWide ? 0 : min(6, left.rows / 3)
     let visibleStatus = Array(status.prefix(max(left.rows - minimumLogRows - 2, 1)))
-    let rest = left.split(top: visibleStatus.count).rest
-    let availableRows = max(rest.rows - minimumLogRows - 1, 0)
+    let remainingRegion = left.split(top: visibleStatus.count).rest
+    let availableRows = max(remainingRegion.rows - minimumLogRows - 1, 0)
     let visibleSequences = Array(sequencesInUse(replica).suffix(availableRows))
-    let (grid, below) = rest.split(top: min(visibleSequences.count, availableRows) + 1)
+    let (tableRegion, below) = remainingRegion.split(
+      top: min(visibleSequences.count, availableRows) + 1)
     return ZoomLayout(
-      left: left, status: visibleStatus, sequences: visibleSequences, grid: grid,
-      state: isWide ? below : nil,
-      log: isWide ? right.split(left: 2).rest : below)
+      leftRegion: left, statusLines: visibleStatus, sequences: visibleSequences,
+      sequenceTableRegion: tableRegion,
+      stateRegion: isWide ? below : nil,
+      logRegion: isWide ? right.split(left: 2).rest : below)
   }
 
   /// Draws a focused border with the zoom-out hint on its lower edge, and returns the region
   /// inside.
   func drawZoomFrame(_ buffer: inout CellBuffer, _ region: Region, _ title: [Span]) -> Region {
-    let inside = buffer.box(
-      region, title: title, lines: glyphs.heavy, style: Style(.focus), ellipsis: glyphs.ellipsis)
+    let inside = buffer.drawBox(
+      region, title: title, lines: glyphs.heavyLines, style: Style(.focus),
+      ellipsis: glyphs.ellipsis)
     buffer.put(
       [Span(" z: zoom out ", .label)], endingAt: region.endX - 2, y: region.endY - 1,
       maxWidth: max(region.columns - 4, 0))
@@ -88,12 +91,13 @@ extension ClusterDrawing {
   private func sequencesInUse(_ id: ReplicaID) -> [SequenceNumber] {
     world.pbft(id).map { replica in
       // These sequence numbers may have no message in the replica's log.
-      let others: [SequenceNumber] =
-        replica.unverifiedProposals.map(\.prePrepare.sequence) + replica.decisions.map(\.sequence)
+      let extraSequences: [SequenceNumber] =
+        replica.unverifiedProposals.map(\.prePrepare.sequence)
+        + replica.forwardedDecisions.map(\.sequence)
         + replica.forwardedSequences + [replica.rolledBack?.sequence].compactMap { $0 }
-      return (world.slotsInUse(at: replica).map(\.sequence) + others).uniqued().sorted()
+      return (world.slotsInUse(at: replica).map(\.sequence) + extraSequences).uniqued().sorted()
     }
-      ?? world.nodeSummary(of: id, last: display.size.rows)?.numbers.map(\.sequence) ?? []
+      ?? world.nodeSummary(of: id, last: display.size.rows)?.logRows.map(\.sequence) ?? []
   }
 
   /// Returns one line each for a replica's timers, key-value state, waiting requests and
@@ -102,24 +106,29 @@ extension ClusterDrawing {
     func timers(_ allTimers: [PendingTimer]) -> [PendingTimer] {
       allTimers.filter { $0.owner == .replica(id) && !$0.isTwin }
     }
-    let running = timers(scene.pendingTimers).map {
-      "\($0.name.word) in \(scene.remaining(until: $0.due)) s"
+    let timerTexts = timers(scene.pendingTimers).map {
+      "\($0.name.keyword) in \(scene.remainingSecondsText(until: $0.due)) s"
     }
     let timersChanged =
-      timers(scene.pendingTimers).map(\.due) != timers(scene.pendingTimersBefore).map(\.due)
+      timers(scene.pendingTimers).map(\.due) != timers(scene.previousPendingTimers).map(\.due)
     let entries = world.state(of: id).store.entries.map { "\($0.key) = \($0.value)" }
-    func pending(in world: World) -> [Request]? { world.pbft(id)?.waiting.map(\.request) }
-    let waiting: [String]? = pending(in: world)?.map { "\($0) \($0.operation.text)" }
+    func waitingRequests(in world: World) -> [Request]? {
+      world.pbft(id)?.waitingRequests.map(\.request)
+    }
+    let waitingRequestTexts: [String]? = waitingRequests(in: world)?.map {
+      "\($0) \($0.operation.text)"
+    }
     func line(_ name: String, _ values: [String], isNew: Bool) -> [Span] {
       let valueText = values.isEmpty ? "none" : values.joined(separator: ", ")
-      let style: Style = values.isEmpty ? .quiet : .plain
+      let style: Style = values.isEmpty ? .muted : .plain
       return [Span(name.leftAligned(9), .label), Span(valueText, style.changed(if: isNew))]
     }
     return [
-      line("timers", running, isNew: timersChanged),
+      line("timers", timerTexts, isNew: timersChanged),
       line("state", entries, isNew: scene.hasChanged { $0.state(of: id).store }),
     ]
-      + (waiting.map { [line("waiting", $0, isNew: scene.hasChanged(pending))] } ?? [])
+      + (waitingRequestTexts.map { [line("waiting", $0, isNew: scene.hasChanged(waitingRequests))] }
+        ?? [])
       + (world.pbft(id).map(scene.optimisationFacts) ?? []).map {
         [Span(($0.name + " ").leftAligned(9), .label), Span($0.value)]
       }
@@ -128,8 +137,8 @@ extension ClusterDrawing {
   /// Returns the table columns that show each sequence number's request, phase and vote counts.
   private func sequenceColumns(_ id: ReplicaID, _ sequences: [SequenceNumber]) -> [Table.Column] {
     let rows: [SequenceProgress] = sequences.map { world.progress(of: $0, at: id) }
-    let votes: [Span] = rows.map { row in
-      Span(row.votes.map { "\($0.have) of \($0.need) \($0.kind.plural)" } ?? "")
+    let voteLabels: [Span] = rows.map { row in
+      Span(row.votes.map { "\($0.have) of \($0.need) \($0.kind.pluralName)" } ?? "")
     }
     return [
       Table.Column(heading: "seq", cells: sequences.map { Span("\($0.number)", .plain.bold) }),
@@ -141,11 +150,11 @@ extension ClusterDrawing {
           Table.Column(
             heading: "",
             cells: rows.map {
-              Span($0.remark == .forwarded ? formatter.remark($0) ?? "" : "", .quiet)
+              Span($0.remark == .forwarded ? formatter.remarkText($0) ?? "" : "", .muted)
             })
         ] : [])
       + (world.pbft(id).map { pbftColumns($0, sequences) } ?? [
-        Table.Column(heading: "votes", cells: votes)
+        Table.Column(heading: "votes", cells: voteLabels)
       ])
   }
 
@@ -155,44 +164,49 @@ extension ClusterDrawing {
     let previousReplica = scene.previousWorld.pbft(replica.id) ?? replica
     let rows = sequences.map {
       (
-        now: world.slotSummary(of: $0, at: replica),
-        then: scene.previousWorld.slotSummary(of: $0, at: previousReplica)
+        current: world.slotSummary(of: $0, at: replica),
+        previous: scene.previousWorld.slotSummary(of: $0, at: previousReplica)
       )
     }
     func column(
-      _ heading: String, spare: Int = 0,
-      _ cell: (_ now: SlotSummary, _ then: SlotSummary) -> Span
+      _ heading: String, dropPriority: Int = 0,
+      _ cell: (_ current: SlotSummary, _ previous: SlotSummary) -> Span
     ) -> Table.Column {
-      .init(heading: heading, cells: rows.map { cell($0.now, $0.then) }, dropPriority: spare)
+      .init(
+        heading: heading, cells: rows.map { cell($0.current, $0.previous) },
+        dropPriority: dropPriority)
     }
     return [
-      column("requests", spare: 3) { now, _ in
+      column("requests", dropPriority: 3) { slot, _ in
         Span(
-          now.batch?.requests.map { "\($0) \($0.operation.text)" }.joined(separator: ", ") ?? "",
+          slot.batch?.requests.map { "\($0) \($0.operation.text)" }.joined(separator: ", ") ?? "",
           Style(.client))
       },
-      column("prepared", spare: 4) { now, _ in
+      column("prepared", dropPriority: 4) { slot, _ in
         Span(
-          now.certificate.map { "\(scene.requestLabel($0.digest)) in \($0.view)" } ?? "",
+          slot.certificate.map { "\(scene.requestLabel($0.digest)) in \($0.view)" } ?? "",
           Style(.viewChange))
       },
-      column("PREPAREs") { now, previous in tallyLabel(now.prepares, previous.prepares, .prepare) },
-      column("from", spare: 2) { now, _ in voters(now, now.prepareVotes) },
-      column("COMMITs") { now, previous in tallyLabel(now.commits, previous.commits, .commit) },
-      column("from", spare: 2) { now, _ in voters(now, now.commitVotes) },
+      column("PREPAREs") { slot, previous in tallyLabel(slot.prepares, previous.prepares, .prepare)
+      },
+      column("from", dropPriority: 2) { slot, _ in votersLabel(slot, slot.prepareVotes) },
+      column("COMMITs") { slot, previous in tallyLabel(slot.commits, previous.commits, .commit) },
+      column("from", dropPriority: 2) { slot, _ in votersLabel(slot, slot.commitVotes) },
     ]
   }
 
-  private func tallyLabel(_ now: QuorumTally, _ previous: QuorumTally, _ role: Role) -> Span {
-    let style = now.have >= now.need ? Style(role, .bold) : now.have > 0 ? .plain : .quiet
-    return Span("\(min(now.have, now.need)) of \(now.need)", style.changed(if: now != previous))
+  private func tallyLabel(_ tally: QuorumTally, _ previousTally: QuorumTally, _ role: Role) -> Span
+  {
+    let style = tally.have >= tally.need ? Style(role, .bold) : tally.have > 0 ? .plain : .muted
+    return Span(
+      "\(min(tally.have, tally.need)) of \(tally.need)", style.changed(if: tally != previousTally))
   }
 
   /// Lists the replicas that voted.
   ///
   /// One that voted for a request other than the proposed one is shown with that request's letter,
   /// as in `R2:B`.
-  private func voters(_ slot: SlotSummary, _ votes: [SlotSummary.Vote]) -> Span {
+  private func votersLabel(_ slot: SlotSummary, _ votes: [SlotSummary.Vote]) -> Span {
     let names = votes.sorted { $0.replica < $1.replica }.map { vote in
       slot.matches(vote)
         ? "\(vote.replica)" : "\(vote.replica):\(scene.requestLabel(vote.digest))"
@@ -206,10 +220,10 @@ extension ClusterDrawing {
   func drawMessageTable(_ buffer: inout CellBuffer, _ region: Region) {
     let title = [Span(" in flight \(scene.inFlight.count) ", Style(.focus))]
     let inside = drawZoomFrame(&buffer, region, title)
-    let list: ListViewport = messageRows(region)
+    let list: ListViewport = messageViewport(region)
     let visibleMessages = Array(scene.inFlight[list.visibleIndices])
     guard !visibleMessages.isEmpty else {
-      scene.put(&buffer, [[Span("no message is in flight", .quiet)]], in: inside)
+      scene.put(&buffer, [[Span("no message is in flight", .muted)]], in: inside)
       return
     }
     let table = Table(messageColumns(visibleMessages), width: list.region.columns)
@@ -224,7 +238,7 @@ extension ClusterDrawing {
   }
 
   /// Returns the viewport of the message table, centred on the selected message.
-  func messageRows(_ region: Region) -> ListViewport {
+  func messageViewport(_ region: Region) -> ListViewport {
     let list = region.inset(by: 1).split(top: 1).rest.inset(horizontally: 1)
     let selectedIndex =
       scene.inFlight.firstIndex { $0.id == scene.selectedInFlightMessage?.id } ?? 0
@@ -233,34 +247,34 @@ extension ClusterDrawing {
 
   /// Returns the message whose row is at a screen position.
   func messageRow(at position: Position, _ region: Region) -> ClickTarget? {
-    messageRows(region).index(at: position).map { .message(scene.inFlight[$0].id) }
+    messageViewport(region).index(at: position).map { .message(scene.inFlight[$0].id) }
   }
 
   private func messageColumns(_ visibleMessages: [Envelope]) -> [Table.Column] {
     let previousIDs = Set(scene.previousWorld.inFlight.map(\.id))
     func column(
-      _ heading: String, spare: Int = 0, _ cell: (Envelope) -> Span
+      _ heading: String, dropPriority: Int = 0, _ cell: (Envelope) -> Span
     ) -> Table.Column {
-      .init(heading: heading, cells: visibleMessages.map(cell), dropPriority: spare)
+      .init(heading: heading, cells: visibleMessages.map(cell), dropPriority: dropPriority)
     }
     let arrow = text(glyphs.arrowRight)
     return [
-      column("#") { Span("#\($0.id)", Style.quiet.changed(if: !previousIDs.contains($0.id))) },
+      column("#") { Span("#\($0.id)", Style.muted.changed(if: !previousIDs.contains($0.id))) },
       column("link") { Span("\($0.link.ends.from)\(arrow)\($0.link.ends.to)") },
       column("message") { Span($0.message.kind.rawValue, scene.style($0.message)) },
-      column("view", spare: 1) { Span($0.message.view.map(\.description) ?? "") },
+      column("view", dropPriority: 1) { Span($0.message.view.map(\.description) ?? "") },
       column("seq") { Span(sequenceText(of: $0.message)) },
       column("for") {
         Span(
           $0.message.requestDigest.map(scene.requestLabel) ?? "",
           Style(scene.role(of: $0.message.requestDigest)))
       },
-      column("content", spare: 4) { Span(content($0.message)) },
-      column(settings.usesMACs ? "author" : "signer", spare: 5) { Span(signer($0)) },
-      column("sent", spare: 2) { Span($0.sent.rounded, .quiet) },
+      column("content", dropPriority: 4) { Span(content($0.message)) },
+      column(settings.usesMACs ? "author" : "signer", dropPriority: 5) { Span(signer($0)) },
+      column("sent", dropPriority: 2) { Span($0.sent.roundedSecondsText, .muted) },
       column("arrives") { envelope in
         Span(
-          envelope.due.map { "\($0.rounded) s" } ?? "\(text(glyphs.held)) held",
+          envelope.due.map { "\($0.roundedSecondsText) s" } ?? "\(text(glyphs.held)) held",
           envelope.isHeld ? Style(.notice) : .plain)
       },
     ]
@@ -282,7 +296,7 @@ extension ClusterDrawing {
     case .read(let read): "\(read.request) \(read.request.operation.text)"
     case .reply(let reply):
       "\(reply.client)/\(reply.timestamp.number)\(reply.isDigest ? "" : " " + reply.result)"
-        + message.qualifier
+        + message.replySuffix
     case .viewChange(let change): "\(change.preparedDigests.count) prepared"
     case .viewChangeAck(let ack): "for \(ack.subject)"
     case .newKey(let newKey): "key \(newKey.counter % Authenticator.keyCount)"

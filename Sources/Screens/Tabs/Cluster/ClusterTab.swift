@@ -16,7 +16,7 @@ struct ClusterTab: TabDefinition {
     key(
       [.character("/")], "/", ClusterAction.swapNetworkAndDiagram, "swap",
       "switch between the diagram and the network below the replicas (large screens only)"
-    ).optional
+    ).allowingUnbound
   ]
 
   static let listsMessages: Bool = true
@@ -28,7 +28,7 @@ struct ClusterTab: TabDefinition {
     ClusterDrawing(scene: scene, logScroll: logScroll).parts(bodyLayout)
   }
 
-  static func legend(_ scene: Scene) -> [LegendChapter] {
+  static func legend(_ scene: Scene) -> [LegendSection] {
     ClusterDrawing(scene: scene).legend
   }
 
@@ -94,7 +94,7 @@ extension ClusterDrawing {
       if events.count > 2 * count { events.removeFirst(events.count - count) }
     }
     guard !events.isEmpty else { return ["nothing has happened at \(node)"] }
-    return events.suffix(count).map(scene.plainFormatter.plain)
+    return events.suffix(count).map(scene.plainFormatter.traceLine)
   }
 
   private func forEachPastEvent(_ body: (TraceEvent) -> Void) {
@@ -109,24 +109,24 @@ extension ClusterDrawing {
     }
     return world.pbftReplicas.map { replica in
       let id = replica.id
-      var words = [
+      var statusPhrases = [
         replica.isActive ? "view \(replica.view.name)" : "changing to view \(replica.view.name)"
       ]
       if world.isCrashed(id) {
-        words.insert("crashed", at: 0)
-      } else if world.leads(id) {
-        words.insert("primary", at: 0)
+        statusPhrases.insert("crashed", at: 0)
+      } else if world.isLeading(id) {
+        statusPhrases.insert("primary", at: 0)
       }
-      words += world.activeFaults(of: id).isEmpty ? [] : ["Byzantine"]
-      words += [
-        "watermarks \(replica.low.number) to \(replica.high.number)",
-        "stable checkpoint \(replica.stable.sequence.number)",
+      statusPhrases += world.activeFaults(of: id).isEmpty ? [] : ["Byzantine"]
+      statusPhrases += [
+        "watermarks \(replica.lowWatermark.number) to \(replica.highWatermark.number)",
+        "stable checkpoint \(replica.stableProof.sequence.number)",
         "last executed \(replica.lastExecuted.label)",
       ]
       if !world.isCrashed(id), let timer = scene.viewChangeTimer(of: id) {
-        words.append("view-change timer expires at \(timer.due.rounded) s")
+        statusPhrases.append("view-change timer expires at \(timer.due.roundedSecondsText) s")
       }
-      return "\(id): \(words.joined(separator: ", "))"
+      return "\(id): \(statusPhrases.joined(separator: ", "))"
     } + phaseLines
       + world.pbftReplicas.flatMap { replica in
         replica.pendingReads.map { "at \(replica.id): read \($0.request) is waiting" }
@@ -138,7 +138,7 @@ extension ClusterDrawing {
     guard world.lastSequence > .zero else { return [] }
     let n: SequenceNumber = scene.focusedSequence
     return world.machines.map { id in
-      let equivocatedLabels: [String] = scene.equivocation(at: n, by: id).map {
+      let equivocatedLabels: [String] = scene.equivocatedRequests(at: n, by: id).map {
         scene.requestLabel($0.digest)
       }
       let progress: SequenceProgress = world.progress(of: n, at: id)
@@ -171,15 +171,15 @@ extension TraceEvent.Kind {
 
 /// The legend that explains the Cluster tab's symbols.
 extension ClusterDrawing {
-  var legend: [LegendChapter] {
+  var legend: [LegendSection] {
     [
-      LegendChapter(
+      LegendSection(
         title: "Phase symbols",
         lines: [
           (Span.symbol(glyphs.received), "a vote received, such as a PREPARE or COMMIT"),
-          (Span.symbol(glyphs.kept), "a vote still needed for the quorum"),
+          (Span.symbol(glyphs.incomplete), "a vote still needed for the quorum"),
           (Span.symbol(glyphs.empty), "nothing yet"),
-          (Span.symbol(glyphs.done, .done), "done: executed, accepted, or true"),
+          (Span.symbol(glyphs.done, .success), "done: executed, accepted, or true"),
           (Span.symbol(word: "v1"), "after a phase: reached in view 1, which the replica has left"),
           (Span.symbol(word: "1-10"), "the sequence numbers up to the latest stable checkpoint"),
           (
@@ -187,7 +187,7 @@ extension ClusterDrawing {
             "underlined, or coloured in a log: changed by the last step"
           ),
         ]),
-      LegendChapter(
+      LegendSection(
         title: "Replica symbols",
         lines: [
           (Span.symbol(glyphs.primary, Style(.leader)), "the primary of its view"),
@@ -198,18 +198,19 @@ extension ClusterDrawing {
           (Span.symbol(glyphs.faulty, .fault), "is or was Byzantine, or has lost its disk"),
           (Span.symbol(word: "R3'"), "a second copy of R3 with the same key, started by :twin"),
         ]),
-      LegendChapter(
+      LegendSection(
         title: "Symbols in a replica's log",
         lines: [
           (Span.symbol(word: text(glyphs.sent) + text(glyphs.incoming)), "sent, received"),
           (Span.symbol(glyphs.differs), "a vote for another request"),
           (Span.symbol(word: "x5"), "the same message or timer, five times recently"),
           (
-            Span.symbol(glyphs.delivery.refused, .fault), "rejected; the next line gives the reason"
+            Span.symbol(glyphs.delivery.rejected, .fault),
+            "rejected; the next line gives the reason"
           ),
-          (Span.symbol(glyphs.delivery.counted, .done), "accepted (shown when zoomed)"),
+          (Span.symbol(glyphs.delivery.counted, .success), "accepted (shown when zoomed)"),
           (
-            Span.symbol(glyphs.delivery.kept),
+            Span.symbol(glyphs.delivery.stored),
             "buffered, or a vote for another request (shown when zoomed)"
           ),
           (Span.symbol(glyphs.delivery.late), "not needed (shown when zoomed)"),

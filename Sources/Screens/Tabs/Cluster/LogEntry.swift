@@ -6,7 +6,7 @@ internal import Simulation
 /// An event in a replica's log, or several repeats of one.
 struct LogEntry {
   /// The ID of the message, if the entry describes one.
-  var id: Int?
+  var messageID: Int?
   let time: Instant
   var message: Message?
   var peer: Principal?
@@ -24,10 +24,10 @@ struct LogEntry {
   /// The run of STATUS messages and responses that this entry summarises; nil for any other event.
   var statusGroup: StatusGroup?
   /// The number of repeated events that the entry represents.
-  var count: Int = 1
+  var repeatCount: Int = 1
 
   /// The suffix for a repeated event, such as ` x5`.
-  var countText: String { count > 1 ? " x\(count)" : "" }
+  var countText: String { repeatCount > 1 ? " x\(repeatCount)" : "" }
 
   /// Returns whether both entries can be merged into one line.
   ///
@@ -48,14 +48,14 @@ struct LogEntry {
   }
 
   /// Merges an earlier repeat into this entry.
-  mutating func absorb(_ earlier: LogEntry) {
-    if let group = earlier.statusGroup {
+  mutating func merge(_ earlierEntry: LogEntry) {
+    if let group = earlierEntry.statusGroup {
       statusGroup?.add(group)
-      (id, ruleResult) = (nil, nil)
+      (messageID, ruleResult) = (nil, nil)
     } else {
-      count += earlier.count
+      repeatCount += earlierEntry.repeatCount
       // Keep the earliest message's result, because its duplicates cannot have had an effect.
-      ruleResult = earlier.ruleResult
+      ruleResult = earlierEntry.ruleResult
     }
   }
 }
@@ -83,8 +83,8 @@ struct FoldedLog {
       func isRepeat(_ other: LogEntry) -> Bool {
         event.repeats(other, showsVerdicts: showsVerdicts)
       }
-      if let later = entries[finalEntryCount...].firstIndex(where: isRepeat) {
-        entries[later].absorb(event)
+      if let laterEntryIndex = entries[finalEntryCount...].firstIndex(where: isRepeat) {
+        entries[laterEntryIndex].merge(event)
       } else {
         entries.append(event)
         if !events[(index + 1)...].prefix(maxRepeatDistance).contains(where: isRepeat) {

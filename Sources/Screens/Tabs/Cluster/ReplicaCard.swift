@@ -18,19 +18,19 @@ struct ReplicaCard {
     /// The sequence number; nil for the row that summarises everything up to the latest stable
     /// checkpoint.
     let n: SequenceNumber?
-    let lines: [[[Span]]]
+    let linesByReplica: [[[Span]]]
 
-    var height: Int { lines.map(\.count).max() ?? 0 }
+    var height: Int { linesByReplica.map(\.count).max() ?? 0 }
   }
 
   static let minimumSize: Size = Size(columns: 15, rows: 9)
 
   let id: ReplicaID
   let region: Region
-  let status, sequences, log: Region
+  let statusRegion, sequencesRegion, logRegion: Region
   let lines: [Line]
   /// The count of sequence numbers in use that do not fit on the card.
-  let hiddenCount: Int
+  let hiddenSequenceCount: Int
 }
 
 extension ClusterDrawing {
@@ -43,33 +43,34 @@ extension ClusterDrawing {
     let width: Int = (regions.map(\.columns).min() ?? 0) - 2
     let statusRows: Int = world.supports(.checkpoints) ? 3 : 2
     let availableRows: Int = (regions.map(\.rows).min() ?? 0) - 3 - statusRows
-    let extras: [[ReplicaCard.Line]] = ids.map {
+    let extraLines: [[ReplicaCard.Line]] = ids.map {
       extraProgressLabels($0, width: width).map { ReplicaCard.Line(spans: [$0]) }
     }
-    let extraRows: Int = extras.map(\.count).max() ?? 0
+    let extraRows: Int = extraLines.map(\.count).max() ?? 0
     // The sequence numbers may take space from the log, but must leave it two rows: its heading and
     // its newest line.
     let (blocks, hiddenCount): ([ReplicaCard.Block], Int) = blocks(
       width: width,
       rows: (availableRows < 6 ? availableRows : min(availableRows - 2, max(availableRows / 2, 6)))
         - extraRows)
-    let rows: Int = max(
+    let sequenceRowCount: Int = max(
       min(max(availableRows * 2 / 5, 3), 10), blocks.reduce(extraRows) { $0 + $1.height })
     return zip(ids, regions).map { id, region in
       let (status, rest): (Region, Region) = region.inset(by: 1).split(top: statusRows)
       let (sequences, below): (Region, Region) = rest.inset(top: 1).split(
-        top: availableRows - rows < 2 ? availableRows : rows)
+        top: availableRows - sequenceRowCount < 2 ? availableRows : sequenceRowCount)
       let lines: [ReplicaCard.Line] = blocks.flatMap { block in
-        let replicaLines: [[Span]] = block.lines[id.index]
+        let replicaLines: [[Span]] = block.linesByReplica[id.index]
         return (replicaLines + Array(repeating: [], count: block.height - replicaLines.count)).map {
           ReplicaCard.Line(spans: $0, sequence: block.n)
         }
       }
       return ReplicaCard(
-        id: id, region: region, status: status, sequences: sequences, log: below.inset(top: 1),
-        lines: (lines.isEmpty ? [ReplicaCard.Line(spans: [Span("no proposal", .quiet)])] : lines)
-          + extras[id.index],
-        hiddenCount: hiddenCount)
+        id: id, region: region, statusRegion: status, sequencesRegion: sequences,
+        logRegion: below.inset(top: 1),
+        lines: (lines.isEmpty ? [ReplicaCard.Line(spans: [Span("no proposal", .muted)])] : lines)
+          + extraLines[id.index],
+        hiddenSequenceCount: hiddenCount)
     }
   }
 
@@ -79,13 +80,14 @@ extension ClusterDrawing {
   /// If space is short, votes are shown only for the most important sequence number.
   private func blocks(width: Int, rows: Int) -> (blocks: [ReplicaCard.Block], hidden: Int) {
     let (candidates, inUseCount): ([SequenceNumber], Int) = sequencesByImportance
-    let faulty: [ReplicaID] = world.machines.filter(world.isFaulty)
+    let faultyReplicas: [ReplicaID] = world.machines.filter(world.isFaulty)
     // Omit proposals that a faulty primary logged but never sent, because they would only distract.
     let sequencesToShow: [SequenceNumber] = candidates.filter { n in
-      n == candidates[0] || !faulty.contains { world.progress(of: n, at: $0).remark == .withheld }
-        || world.correct.contains { world.progress(of: n, at: $0).digest != nil }
+      n == candidates[0]
+        || !faultyReplicas.contains { world.progress(of: n, at: $0).remark == .withheld }
+        || world.correctReplicas.contains { world.progress(of: n, at: $0).digest != nil }
     }
-    let ranges: [[[Span]]] = world.machines.map { id in
+    let checkpointedRangeLines: [[[Span]]] = world.machines.map { id in
       guard let range = world.checkpointedRange(at: id) else { return [] }
       let numbers: ClosedRange<Int> =
         range.sequences.lowerBound.number...range.sequences.upperBound.number
@@ -94,13 +96,14 @@ extension ClusterDrawing {
         && numbers.allSatisfy { sequencesToShow.contains(SequenceNumber($0)) }
       return isListed ? [] : [[rangeLabel(range, width: width)]]
     }
-    let checkpointed: ReplicaCard.Block = ReplicaCard.Block(n: nil, lines: ranges)
-    func fill(hasDetails: Bool) -> [ReplicaCard.Block] {
-      var (blocks, freeRows): ([ReplicaCard.Block], Int) = ([], rows - checkpointed.height)
+    let checkpointedBlock: ReplicaCard.Block = ReplicaCard.Block(
+      n: nil, linesByReplica: checkpointedRangeLines)
+    func fittingBlocks(hasDetails: Bool) -> [ReplicaCard.Block] {
+      var (blocks, freeRows): ([ReplicaCard.Block], Int) = ([], rows - checkpointedBlock.height)
       for n in sequencesToShow {
         let block: ReplicaCard.Block = ReplicaCard.Block(
           n: n,
-          lines: world.machines.map {
+          linesByReplica: world.machines.map {
             sequenceLines(n, at: $0, width: width, hasDetail: hasDetails || blocks.isEmpty)
           })
         guard block.height <= freeRows || blocks.isEmpty else { break }
@@ -109,12 +112,12 @@ extension ClusterDrawing {
       }
       return blocks
     }
-    var blocks: [ReplicaCard.Block] = fill(hasDetails: true)
-    if blocks.count < sequencesToShow.count { blocks = fill(hasDetails: false) }
+    var blocks: [ReplicaCard.Block] = fittingBlocks(hasDetails: true)
+    if blocks.count < sequencesToShow.count { blocks = fittingBlocks(hasDetails: false) }
     let hiddenCount: Int = max(
       inUseCount - (candidates.count - sequencesToShow.count) - blocks.count, 0)
-    if blocks.isEmpty || blocks.reduce(checkpointed.height, { $0 + $1.height }) <= rows {
-      blocks.append(checkpointed)
+    if blocks.isEmpty || blocks.reduce(checkpointedBlock.height, { $0 + $1.height }) <= rows {
+      blocks.append(checkpointedBlock)
     }
     return (blocks.sorted { $0.n ?? .zero < $1.n ?? .zero }, hiddenCount)
   }
@@ -124,40 +127,44 @@ extension ClusterDrawing {
     let (first, last): (Int, Int) = (
       range.sequences.lowerBound.number, range.sequences.upperBound.number
     )
-    let numbers: String = first == last ? "\(last)" : "\(first)-\(last)"
-    let (words, style): ([String], Style) =
+    let rangeText: String = first == last ? "\(last)" : "\(first)-\(last)"
+    let (stateTexts, style): ([String], Style) =
       switch range.state {
-      case .discarded: (["discarded", "gone"], .quiet)
-      case .executed: (["executed \(text(glyphs.done))", "executed", text(glyphs.done)], .done)
+      case .discarded: (["discarded", "gone"], .muted)
+      case .executed: (["executed \(text(glyphs.done))", "executed", text(glyphs.done)], .success)
       case .notExecuted: (["not executed", "missing", "due"], Style(.notice))
       }
-    return Span(fitting(width, words.map { "\(numbers) \($0)" }), style)
+    return Span(firstFitting(width, stateTexts.map { "\(rangeText) \($0)" }), style)
   }
 
   /// The sequence numbers that every card shows, even where a stable checkpoint covers them.
   private var pinnedSequences: [SequenceNumber] {
-    scene.pointedSequences + [world.sequenceInConflict].compactMap { $0 }
+    scene.lessonHighlightedSequences + [world.sequenceInConflict].compactMap { $0 }
   }
 
   /// The sequence numbers that cards should show, the most important first, and how many are in use.
   private var sequencesByImportance: (wanted: [SequenceNumber], count: Int) {
-    let last: Int = world.lastSequence.number
-    guard last > 0 else { return ([], 0) }
-    let stable: SequenceNumber = world.latestStableCheckpoint
+    let lastSequence: Int = world.lastSequence.number
+    guard lastSequence > 0 else { return ([], 0) }
+    let stableSequence: SequenceNumber = world.latestStableCheckpoint
     let checkpointedSequences: [SequenceNumber] =
-      (pinnedSequences.filter { $0 <= stable } + world.unfinishedCheckpointedSequences).uniqued()
-    let current: Int = world.sequenceInProgress.number
-    let nearbySequences: [Int] = Array(current..<current + 10) + (1..<10).map { current - $0 }
+      (pinnedSequences.filter { $0 <= stableSequence } + world.unfinishedCheckpointedSequences)
+      .uniqued()
+    let currentSequence: Int = world.sequenceInProgress.number
+    let nearbySequences: [Int] =
+      Array(currentSequence..<currentSequence + 10) + (1..<10).map { currentSequence - $0 }
     let prioritySequences: [SequenceNumber] = [scene.focusedSequence, world.sequenceInConflict]
       .compactMap {
         $0
       }
-      .filter { $0 > stable || checkpointedSequences.contains($0) }
-    let others: [SequenceNumber] = nearbySequences.filter { $0 > stable.number && $0 <= last }
-      .map(SequenceNumber.init)
+      .filter { $0 > stableSequence || checkpointedSequences.contains($0) }
+    let otherSequences: [SequenceNumber] = nearbySequences.filter {
+      $0 > stableSequence.number && $0 <= lastSequence
+    }
+    .map(SequenceNumber.init)
     return (
-      (prioritySequences + others + checkpointedSequences).uniqued(),
-      max(last - stable.number, 0) + checkpointedSequences.count
+      (prioritySequences + otherSequences + checkpointedSequences).uniqued(),
+      max(lastSequence - stableSequence.number, 0) + checkpointedSequences.count
     )
   }
 
@@ -166,24 +173,28 @@ extension ClusterDrawing {
   {
     let sequenceLabel: Span = Span(
       "\(n.number) ", n == scene.cursor.sequence ? Style(.focus) : .plain)
-    let conflictingProposals: [(digest: Digest, recipients: [ReplicaID])] = scene.equivocation(
-      at: n, by: id)
+    let conflictingProposals: [(digest: Digest, recipients: [ReplicaID])] =
+      scene.equivocatedRequests(
+        at: n, by: id)
     let progress: SequenceProgress = world.progress(of: n, at: id)
     // This replica has discarded the slot; the row exists only for a replica that lags behind.
     if progress.remark == .discarded, !pinnedSequences.contains(n) { return [] }
     if let equivocatorLabel = scene.equivocatorPhase(n, at: id, width: width) {
       return conflictingProposals.enumerated().map { index, proposal in
-        let start: [Span] = [
+        let prefix: [Span] = [
           index == 0 ? sequenceLabel : Span("".leftAligned(sequenceLabel.columns)),
           scene.badge(proposal.digest),
         ]
-        let names: String = proposal.recipients.map(\.description).joined(separator: " ")
-        let count: String = " to \(proposal.recipients.count)"
-        return start + [
+        let recipientsText: String = proposal.recipients.map(\.description).joined(separator: " ")
+        let recipientCountText: String = " to \(proposal.recipients.count)"
+        return prefix + [
           Span(
-            fitting(
-              width - start.columns,
-              [" to \(names)", count + " backups", count + " nodes", ""]))
+            firstFitting(
+              width - prefix.columns,
+              [
+                " to \(recipientsText)", recipientCountText + " backups",
+                recipientCountText + " nodes", "",
+              ]))
         ]
       } + [[equivocatorLabel]]
     }
@@ -195,17 +206,17 @@ extension ClusterDrawing {
     // shown there, otherwise beside the phase.
     let viewNote: Span? =
       hasDetail && progress.votes == nil
-      ? progress.earlierView.map { Span(formatter.phrase(in: $0), .quiet) } : nil
+      ? progress.earlierView.map { Span(formatter.phrase(in: $0), .muted) } : nil
     let phaseLabel: Span =
       viewNote == nil
       ? scene.phaseLabel(progress, width: width - prefixes[1].columns) : scene.phaseLabel(progress)
-    let start: [Span]? = prefixes.first { $0.columns + phaseLabel.columns <= width }
-    let lines: [[Span]] = start.map { [$0 + [phaseLabel]] } ?? [prefixes[0], [phaseLabel]]
+    let fittingPrefix: [Span]? = prefixes.first { $0.columns + phaseLabel.columns <= width }
+    let lines: [[Span]] = fittingPrefix.map { [$0 + [phaseLabel]] } ?? [prefixes[0], [phaseLabel]]
     guard hasDetail, let detail = viewNote ?? scene.detailLabel(progress, width: width) else {
       return lines
     }
     return lines + [
-      [Span("".leftAligned(min(start?.columns ?? 0, width - detail.columns))), detail]
+      [Span("".leftAligned(min(fittingPrefix?.columns ?? 0, width - detail.columns))), detail]
     ]
   }
 
@@ -213,21 +224,23 @@ extension ClusterDrawing {
   /// running copy), if it has any.
   func extraProgressLabels(_ id: ReplicaID, width: Int) -> [Span] {
     guard !world.isCrashed(id) else { return [] }
-    let viewChange: Span? = world.viewChangeVotes(at: id).map {
+    let viewChangeLabel: Span? = world.viewChangeVotes(at: id).map {
       Span(scene.voteLabel($0, width: width).text, Style(.viewChange))
     }
     let twin: Span? = world.twin(of: id).map { twin in
       let progress: SequenceProgress = world.progress(of: scene.focusedSequence, at: twin)
-      let (word, request): (String, String) = (
+      let (phaseText, requestText): (String, String) = (
         formatter.phaseWord(progress), progress.digest.map { scene.requestLabel($0) + " " } ?? ""
       )
       let texts: [String] = [
-        "view \(twin.view.name), " + formatter.sentence(progress), request + word, word, request,
+        "view \(twin.view.name), " + formatter.sentence(progress), requestText + phaseText,
+        phaseText, requestText,
       ]
-      return Span(fitting(width, texts.map { "\(id)' \($0)" }), .fault)
+      return Span(firstFitting(width, texts.map { "\(id)' \($0)" }), .fault)
     }
     return [
-      viewChange, scene.readLabel(id, width: width), scene.checkpointLabel(id, width: width), twin,
+      viewChangeLabel, scene.readLabel(id, width: width), scene.checkpointLabel(id, width: width),
+      twin,
     ]
     .compactMap { $0 }
   }
@@ -236,28 +249,35 @@ extension ClusterDrawing {
     let timer: Span = scene.timerBar(id, width: width - 6)
     return [[scene.viewLabel(id, width: width)]]
       + (world.supports(.checkpoints) ? [scene.watermarkLine(id, width: width)] : [])
-      + [timer.text.isEmpty ? [Span("timer off", .quiet)] : ["timer ", timer]]
+      + [timer.text.isEmpty ? [Span("timer off", .muted)] : ["timer ", timer]]
   }
 
   func draw(_ buffer: inout CellBuffer, _ card: ReplicaCard) {
-    let footer: [Span] = scene.linkLabel(card.id, width: card.status.columns)
-    scene.drawReplicaFrame(&buffer, card.region, card.id, foot: footer) { buffer, inside in
-      scene.put(&buffer, statusLines(card.id, width: inside.columns), in: card.status)
+    let footer: [Span] = scene.linkLabel(card.id, width: card.statusRegion.columns)
+    scene.drawReplicaFrame(&buffer, card.region, card.id, footer: footer) { buffer, inside in
+      scene.put(&buffer, statusLines(card.id, width: inside.columns), in: card.statusRegion)
       let titlesWithHiddenCount: [String] =
-        card.hiddenCount > 0
-        ? ["sequence (\(card.hiddenCount) hidden)", "seq (\(card.hiddenCount) hidden)"] : []
+        card.hiddenSequenceCount > 0
+        ? [
+          "sequence (\(card.hiddenSequenceCount) hidden)",
+          "seq (\(card.hiddenSequenceCount) hidden)",
+        ] : []
       for (title, section) in [
-        (fitting(inside.columns - 2, titlesWithHiddenCount + ["sequence"]), card.sequences),
-        ("log", card.log),
+        (
+          firstFitting(inside.columns - 2, titlesWithHiddenCount + ["sequence"]),
+          card.sequencesRegion
+        ),
+        ("log", card.logRegion),
       ]
       where section.rows > 0 {
         let start: Position = section.origin.moved(down: -1)
-        buffer.horizontalLine(
-          at: start, length: inside.columns, glyph: glyphs.light.horizontal, style: Style(.frame))
+        buffer.drawHorizontalLine(
+          at: start, length: inside.columns, glyph: glyphs.lightLines.horizontal,
+          style: Style(.frame))
         buffer.put(" \(title) ", at: start, style: Style(.frame), maxWidth: inside.columns)
       }
-      scene.put(&buffer, card.lines.map(\.spans), in: card.sequences)
-      drawLog(&buffer, card.log, of: .replica(card.id))
+      scene.put(&buffer, card.lines.map(\.spans), in: card.sequencesRegion)
+      drawLog(&buffer, card.logRegion, of: .replica(card.id))
     }
   }
 }

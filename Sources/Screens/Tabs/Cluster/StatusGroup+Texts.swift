@@ -5,23 +5,30 @@ internal import PBFT
 extension StatusGroup {
   /// Alternative summaries of the group's message counts and senders, from longest to shortest, so
   /// that one fits.
-  var texts: [String] {
-    let names: String = (statusCount + answerCount == 0 ? timerOwners : senders).map(\.description)
-      .joined(
-        separator: " ")
-    let responses: String = pluralised(answerCount, "response")
+  var summaryTexts: [String] {
+    let namesText: String = (statusCount + answerCount == 0 ? timerOwners : senders).map(
+      \.description
+    )
+    .joined(
+      separator: " ")
+    let responseCountText: String = pluralised(answerCount, "response")
     switch (statusCount, answerCount) {
-    case (0, 0): return ["\(count) resend timers at \(names)", "\(count) resend timers", "timers"]
+    case (0, 0):
+      return ["\(rowCount) resend timers at \(namesText)", "\(rowCount) resend timers", "timers"]
     case (_, 0):
-      return ["\(statusCount) STATUS from \(names)", "\(statusCount) STATUS", "\(statusCount) S"]
+      return [
+        "\(statusCount) STATUS from \(namesText)", "\(statusCount) STATUS", "\(statusCount) S",
+      ]
     case (0, _):
       return [
-        "\(responses) to STATUS from \(names)", "\(responses) to STATUS", responses,
+        "\(responseCountText) to STATUS from \(namesText)", "\(responseCountText) to STATUS",
+        responseCountText,
         "+\(answerCount)",
       ]
     default:
       return [
-        "\(statusCount) STATUS, \(responses) from \(names)", "\(statusCount) STATUS, \(responses)",
+        "\(statusCount) STATUS, \(responseCountText) from \(namesText)",
+        "\(statusCount) STATUS, \(responseCountText)",
         "\(statusCount) STATUS +\(answerCount)", "\(statusCount) S +\(answerCount)",
       ]
     }

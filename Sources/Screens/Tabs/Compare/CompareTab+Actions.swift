@@ -6,15 +6,15 @@ internal import Simulation
 /// An action on the Compare tab.
 enum CompareAction: TabAction {
   case move(Int), choose(Int)
-  case open
+  case toggleExpanded
 
   func perform(on tab: inout CompareTab, _ context: inout ActionContext) {
-    let count = tab.mirroredSimulations.count + 1
+    let protocolCount = tab.mirroredSimulations.count + 1
     switch self {
     case .move(let distance):
-      tab.selectedIndex = (tab.selectedIndex + distance + count) % count
+      tab.selectedIndex = (tab.selectedIndex + distance + protocolCount) % protocolCount
     case .choose(let index): tab.selectedIndex = index
-    case .open: tab.isExpanded.toggle()
+    case .toggleExpanded: tab.isExpanded.toggle()
     }
   }
 }
@@ -22,7 +22,7 @@ enum CompareAction: TabAction {
 extension CompareTab {
   /// Returns the drawing state of the compared protocol that fills the tab; nil if there is none,
   /// or it is the main simulation.
-  func openedScene(in scene: Scene) -> Scene? {
+  func expandedScene(in scene: Scene) -> Scene? {
     guard isExpanded, mirroredSimulations.indices.contains(selectedIndex - 1) else { return nil }
     let history: History = mirroredSimulations[selectedIndex - 1].history
     return Scene(scene, showing: (history, logs[selectedIndex - 1], history.previousWorld))
@@ -39,12 +39,14 @@ extension CompareTab {
   /// because that display is read-only.
   func rejection(of action: Action) -> String? {
     guard isExpanded, selectedIndex > 0 else { return nil }
-    let inspects: Bool =
+    let isInspection: Bool =
       switch action {
-      case .focus, .actions, .state, .why, .watchExpressions, .compare, .faults, .zoom: true
+      case .selectReplica, .actionsMenu, .showReplicaState, .explainProgress, .watchExpressions,
+        .compareBranches, .faultMenu, .zoom:
+        true
       default: false
       }
-    guard inspects || action.needsSelection else { return nil }
+    guard isInspection || action.needsSelection else { return nil }
     return "this view is read-only; press Esc, then act on all protocols at once"
   }
 
@@ -54,18 +56,18 @@ extension CompareTab {
     // Compare with the protocols that the scenario names or, if it names none, with every other
     // protocol.
     let namedProtocols: [ReplicationProtocol] = scene.lesson?.scenario.otherProtocols ?? []
-    let others: [ReplicationProtocol] =
+    let otherProtocols: [ReplicationProtocol] =
       namedProtocols.isEmpty
       ? ReplicationProtocol.allCases.filter { $0 != scene.settings.protocol } : namedProtocols
-    let configurations = others.map(scene.world.configuration.adapted)
+    let configurations = otherProtocols.map(scene.world.configuration.adapted)
     if mirroredSimulations.map(\.configuration) != configurations {
       mirroredSimulations = configurations.map(MirroredSimulation.init)
       logs = configurations.map { _ in MessageLog() }
     }
     for index in mirroredSimulations.indices {
-      let restarts = mirroredSimulations[index].restarts
+      let previousRestartCount = mirroredSimulations[index].restartCount
       mirroredSimulations[index].follow(scene.history)
-      if mirroredSimulations[index].restarts != restarts {
+      if mirroredSimulations[index].restartCount != previousRestartCount {
         logs[index] = MessageLog()
       }
       logs[index].follow(mirroredSimulations[index].history)

@@ -17,14 +17,15 @@ struct CompareDrawing: Drawing {
     }
     let scenes: [Scene] = comparedScenes
     // If replicas of any protocol disagree about a sequence number, every column shows that number.
-    let conflict: SequenceNumber? = scenes.lazy.compactMap(\.world.sequenceInConflict).first
+    let conflictingSequence: SequenceNumber? = scenes.lazy.compactMap(\.world.sequenceInConflict)
+      .first
     return zip(bodyLayout.tabArea.columns(scenes.count), scenes.indices).map { region, index in
       ScreenPart(
         scenes[index].world.protocolName, region,
-        click: { _ in .action(.onTab(CompareAction.choose(index))) }
+        hitTest: { _ in .action(.onTab(CompareAction.choose(index))) }
       ) {
         CompareDrawing(scene: scenes[index], tab: tab).drawColumn(
-          &$0, region, comparedColumn(scenes[index], index, rows: 0), conflict,
+          &$0, region, comparedColumn(scenes[index], index, rows: 0), conflictingSequence,
           isChosen: index == tab.selectedIndex)
       }
     }
@@ -39,7 +40,7 @@ struct CompareDrawing: Drawing {
   var comparedScenes: [Scene] {
     // Give each request the same label in all columns, even in a protocol that has not seen the
     // request yet.
-    var requestLabels: DigestList = formatter.digests
+    var requestLabels: DigestList = formatter.labelledDigests
     for digest in tab.mirroredSimulations.flatMap({ $0.world.requestLabels.suffix(26) }) {
       requestLabels.insert(digest)
     }
@@ -60,31 +61,34 @@ struct CompareDrawing: Drawing {
 
   private func drawColumn(
     _ buffer: inout CellBuffer, _ region: Region, _ column: ComparedColumn,
-    _ conflict: SequenceNumber?,
+    _ conflictingSequence: SequenceNumber?,
     isChosen: Bool
   ) {
-    let messages: String = pluralised(world.copiesSent, "message")
-    let title: String = fitting(
+    let messageCountText: String = pluralised(world.copiesSent, "message")
+    let title: String = firstFitting(
       region.columns - 6,
       [
-        "\(column.table.title), \(messages)",
-        "\(world.protocolName), \(messages)",
+        "\(column.table.title), \(messageCountText)",
+        "\(world.protocolName), \(messageCountText)",
         "\(world.protocolName), \(world.copiesSent) sent", world.protocolName,
       ])
-    let inside: Region = buffer.box(
+    let inside: Region = buffer.drawBox(
       region, title: [Span(" \(title) ", Style(isChosen ? .focus : .plain, .bold))],
-      lines: isChosen ? glyphs.heavy : glyphs.light, style: Style(isChosen ? .focus : .frame),
+      lines: isChosen ? glyphs.heavyLines : glyphs.lightLines,
+      style: Style(isChosen ? .focus : .frame),
       ellipsis: glyphs.ellipsis)
     let drawing: DiagramDrawing = DiagramDrawing(scene: scene)
-    let diagram: MessageDiagram = conflict.flatMap(drawing.diagram(of:)) ?? drawing.shownDiagram
-    let subject: String = formatter.title(of: diagram.subject)
+    let diagram: MessageDiagram =
+      conflictingSequence.flatMap(drawing.diagram(of:)) ?? drawing.shownDiagram
+    let diagramTitle: String = formatter.title(of: diagram.subject)
 
     scene.put(
-      &buffer, [[Span(fitting(inside.columns, [" \(subject) ", ""]), .quiet)]],
+      &buffer, [[Span(firstFitting(inside.columns, [" \(diagramTitle) ", ""]), .muted)]],
       in: region.split(bottom: 1).bottom.inset(horizontally: 1))
 
     var lines: [[Span]] = replicaLines(
-      conflict ?? scene.bigSequence, Size(columns: inside.columns, rows: inside.rows - 1))
+      conflictingSequence ?? scene.bigModeSequence,
+      Size(columns: inside.columns, rows: inside.rows - 1))
     // Always show the safety verdict; show other remarks only if enough rows remain for the
     // diagram.
     for (kind, remark) in column.remarks {
@@ -109,30 +113,31 @@ struct CompareDrawing: Drawing {
   /// Returns lines that show each replica's request and phase, or only its request if space is
   /// short.
   private func replicaLines(_ n: SequenceNumber, _ size: Size) -> [[Span]] {
-    let perRow: Int = (scene.machineCount + max(size.rows, 1) - 1) / max(size.rows, 1)
-    let width: Int = size.columns / perRow
+    let replicasPerRow: Int = (scene.machineCount + max(size.rows, 1) - 1) / max(size.rows, 1)
+    let width: Int = size.columns / replicasPerRow
     let cells: [[Span]] = world.machines.map { id in
       let title: Span = scene.title(id, width: world.isCrashed(id) ? width - 1 : min(5, width - 1))
       let name: Span = id == scene.replica ? Span(title.text, title.style.reverse) : title
-      let start: [Span] = [name, Span("".leftAligned(max(5 - name.columns, 1)))]
+      let namePrefix: [Span] = [name, Span("".leftAligned(max(5 - name.columns, 1)))]
       let phase: [Span] = scene.phaseLine(n, at: id, width: 14)
       let phasesWithSequence: [[Span]] = ["seq \(n.number) ", "\(n.number) ", ""].filter {
         $0.columns + 19 <= width
       }.map { [Span($0)] + phase }
-      let states: [[Span]] =
+      let stateLabels: [[Span]] =
         world.isCrashed(id)
         ? []
         : phasesWithSequence + [phase, [scene.badge(world.progress(of: n, at: id), padded: false)]]
       let summary: ReplicaSummary = world.summary(of: id)
-      let roles: [[Span]] =
+      let roleLabels: [[Span]] =
         summary.isActive || world.isCrashed(id)
         ? [] : [[Span(summary.role, Style(.viewChange, .bold))]]
-      let cell: [Span] = fitting(
-        perRow == 1 ? width : width - 1, (roles + states).map { start + $0 } + [[name]])
+      let cell: [Span] = firstFitting(
+        replicasPerRow == 1 ? width : width - 1,
+        (roleLabels + stateLabels).map { namePrefix + $0 } + [[name]])
       return cell + [Span("".leftAligned(width - cell.columns))]
     }
-    return stride(from: 0, to: cells.count, by: perRow).map {
-      Array(cells[$0...].prefix(perRow).joined())
+    return stride(from: 0, to: cells.count, by: replicasPerRow).map {
+      Array(cells[$0...].prefix(replicasPerRow).joined())
     }
   }
 }

@@ -17,7 +17,7 @@ struct CompareTab: TabDefinition {
   var isExpanded = false
 
   static let title = "Compare"
-  static let word: String = "beside"
+  static let stableName: String = "beside"
   static let purpose = "the same scenario in PBFT, VR and Multi-Paxos, side by side"
 
   static let keys: [KeyBinding] = [
@@ -27,7 +27,7 @@ struct CompareTab: TabDefinition {
       "select the protocol to the right",
       rank: 1),
     key(
-      [.enter], "Enter", CompareAction.open, "open",
+      [.enter], "Enter", CompareAction.toggleExpanded, "open",
       "show the selected protocol in full (Esc: back)", rank: 0),
   ]
 

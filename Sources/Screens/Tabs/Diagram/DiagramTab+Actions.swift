@@ -12,17 +12,17 @@ enum DiagramAction: TabAction {
       context.display.diagramAxis = context.display.diagramAxis == .phases ? .time : .phases
     case .move(let distance):
       let drawing: DiagramDrawing = DiagramDrawing(
-        scene: context.scene, selectedSubject: tab.subject)
+        scene: context.scene, selectedSubject: tab.selectedSubject)
       let index: DiagramIndex = drawing.diagramIndex
       let newIndex: Int =
         (index.subjects.firstIndex(of: drawing.shownDiagram.subject) ?? 0) + distance
       if index.subjects.indices.contains(newIndex) {
-        tab.subject = index.subjects[newIndex]
+        tab.selectedSubject = index.subjects[newIndex]
       } else if distance > 0 {
-        tab.subject = nil
+        tab.selectedSubject = nil
         context.notice = Notice("this is the latest diagram; now following the run")
       } else {
-        context.refuse("there is no earlier diagram near this step; step back to see older ones")
+        context.showError("there is no earlier diagram near this step; step back to see older ones")
       }
     }
   }
@@ -48,7 +48,7 @@ extension DiagramDrawing {
   var shownDiagram: MessageDiagram {
     let index: DiagramIndex = diagramIndex
     let subject: MessageDiagram.Subject? =
-      index.subjects.first { $0 == selectedSubject } ?? index.current
+      index.subjects.first { $0 == selectedSubject } ?? index.currentSubject
     return index.diagram(
       of: subject ?? .sequence(world.sequenceInProgress, world.summary(of: scene.replica).view),
       in: world

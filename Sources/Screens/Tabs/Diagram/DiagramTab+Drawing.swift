@@ -6,7 +6,7 @@ internal import Simulation
 
 /// The screen positions of the lines of a diagram.
 struct DiagramLayout {
-  let heading, names, plot: Region
+  let headingRegion, namesRegion, plotRegion: Region
   /// The nodes that fit in the diagram, from top to bottom.
   let nodes: [Principal]
   /// The number of rows between the timelines of two replicas; clients are one row apart.
@@ -16,8 +16,8 @@ struct DiagramLayout {
   init(_ region: Region, _ diagram: MessageDiagram, nameWidth: Int, selected: ReplicaID) {
     let (top, body): (Region, Region) = region.split(
       top: region.rows > diagram.nodes.count || nameWidth > 6 ? 1 : 0)
-    heading = top.inset(left: nameWidth)
-    (names, plot) = body.split(left: nameWidth)
+    headingRegion = top.inset(left: nameWidth)
+    (namesRegion, plotRegion) = body.split(left: nameWidth)
     var visibleNodes: [Principal] = Array(diagram.nodes.prefix(body.rows))
     if !visibleNodes.isEmpty, !visibleNodes.contains(.replica(selected)) {
       visibleNodes[visibleNodes.count - 1] = .replica(selected)
@@ -34,12 +34,12 @@ struct DiagramLayout {
   }
 
   func x(_ position: Double) -> Int {
-    plot.x + Int((position * Double(max(plot.columns - 1, 0))).rounded())
+    plotRegion.x + Int((position * Double(max(plotRegion.columns - 1, 0))).rounded())
   }
 
   func y(_ node: Principal) -> Int? {
     nodes.firstIndex(of: node).map {
-      plot.y + min($0, extraClientRows) + max($0 - extraClientRows, 0) * rowSpacing
+      plotRegion.y + min($0, extraClientRows) + max($0 - extraClientRows, 0) * rowSpacing
     }
   }
 }
@@ -60,12 +60,12 @@ struct DiagramDrawing: Drawing {
     }
     return ScreenPart(
       name, region,
-      click: { position in
+      hitTest: { position in
         let diagram: MessageDiagram = shownDiagram
         let layout: DiagramLayout = makeLayout(diagram)
         let arrow: MessageDiagram.Arrow? = diagram.arrows.last {
           $0.status.isPending
-            && head(of: $0, diagram, layout).map {
+            && arrowheadPosition(of: $0, diagram, layout).map {
               $0.y == position.y && abs($0.x - position.x) <= 1
             } == true
         }
@@ -79,18 +79,19 @@ struct DiagramDrawing: Drawing {
       drawDiagram(&buffer, diagram, layout)
       // Draw the request's message cost below the last timeline if a row is free there, and
       // otherwise in the caption.
-      let plot: Region = layout.plot
-      let lastLine: Int = layout.nodes.compactMap(layout.y).max() ?? plot.y
-      let costs: [String] = scene.tab == .diagram ? costSummaries(diagram) : []
-      let hasFreeRow: Bool = lastLine < plot.endY - 1
-      if hasFreeRow, !costs.isEmpty {
+      let plot: Region = layout.plotRegion
+      let lastTimelineY: Int = layout.nodes.compactMap(layout.y).max() ?? plot.y
+      let costTexts: [String] = scene.tab == .diagram ? costSummaries(diagram) : []
+      let hasFreeRow: Bool = lastTimelineY < plot.endY - 1
+      if hasFreeRow, !costTexts.isEmpty {
         scene.put(
-          &buffer, [[Span(fitting(plot.columns, costs), .label)]], in: plot.row(plot.rows - 1))
+          &buffer, [[Span(firstFitting(plot.columns, costTexts), .label)]],
+          in: plot.row(plot.rows - 1))
       }
       var line: [Span] = diagramCaption(diagram, layout, width: caption.columns)
       if !hasFreeRow {
-        let texts: [String] = costs.map { "   " + $0 } + [""]
-        line.append(Span(fitting(caption.columns - line.columns, texts), .label))
+        let texts: [String] = costTexts.map { "   " + $0 } + [""]
+        line.append(Span(firstFitting(caption.columns - line.columns, texts), .label))
       }
       scene.put(&buffer, [line], in: caption)
     }
@@ -116,25 +117,26 @@ struct DiagramDrawing: Drawing {
   }
 
   func drawDiagram(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout) {
-    guard layout.plot.columns > diagram.columns.count else { return }
+    guard layout.plotRegion.columns > diagram.columns.count else { return }
     let n: SequenceNumber? = if case .sequence(let n, _) = diagram.subject { n } else { nil }
     for node in layout.nodes {
       guard let y = layout.y(node) else { continue }
-      let area: Region = layout.names.inset(top: y - layout.names.y, right: 1).split(
+      let area: Region = layout.namesRegion.inset(top: y - layout.namesRegion.y, right: 1).split(
         top: layout.rowSpacing
       ).top
-      var line: Unicode.Scalar = glyphs.light.horizontal
+      var lineGlyph: Unicode.Scalar = glyphs.lightLines.horizontal
       if case .replica(let id) = node {
-        if world.isCrashed(id) { line = glyphs.dashed }
+        if world.isCrashed(id) { lineGlyph = glyphs.dashedHorizontal }
         scene.put(&buffer, lineLabel(id, n, area.size), in: area)
       } else {
         scene.put(&buffer, [[Span("\(node)", Style(.client, .bold))]], in: area)
       }
-      buffer.horizontalLine(
-        at: Position(x: layout.plot.x, y: area.y), length: layout.plot.columns, glyph: line,
+      buffer.drawHorizontalLine(
+        at: Position(x: layout.plotRegion.x, y: area.y), length: layout.plotRegion.columns,
+        glyph: lineGlyph,
         style: Style(.frame))
     }
-    if layout.heading.rows > 0 { drawHeadings(&buffer, diagram, layout) }
+    if layout.headingRegion.rows > 0 { drawHeadings(&buffer, diagram, layout) }
     drawArrows(&buffer, diagram, layout)
   }
 
@@ -156,12 +158,14 @@ struct DiagramDrawing: Drawing {
     let name: Span = scene.nameLabel(id, width: size.rows > 1 ? size.columns : 5)
     guard size.rows > 1 else {
       return [
-        fitting(size.columns, [[name, Span("".leftAligned(6 - name.columns))] + state, [name]])
+        firstFitting(
+          size.columns, [[name, Span("".leftAligned(6 - name.columns))] + state, [name]])
       ]
     }
     return [[name], state]
       + (n.map {
-        world.progress(of: $0, at: id).votes != nil || !scene.equivocation(at: $0, by: id).isEmpty
+        world.progress(of: $0, at: id).votes != nil
+          || !scene.equivocatedRequests(at: $0, by: id).isEmpty
           ? [[scene.quorumLabel($0, at: id, width: width)]] : []
       } ?? [phase])
   }
@@ -180,27 +184,27 @@ struct DiagramDrawing: Drawing {
       )
     }
     if display.diagramAxis == .time {
-      let length: Int =
-        diagram.times.upperBound.microseconds - diagram.times.lowerBound.microseconds
+      let durationMicroseconds: Int =
+        diagram.timeRange.upperBound.microseconds - diagram.timeRange.lowerBound.microseconds
       headings = (0...4).map { quarter in
         (
           Double(quarter) / 4,
           Span(
-            "\((diagram.times.lowerBound + Duration(microseconds: length * quarter / 4)).rounded) s",
+            "\((diagram.timeRange.lowerBound + Duration(microseconds: durationMicroseconds * quarter / 4)).roundedSecondsText) s",
             .label)
         )
       }
     } else if let last = diagram.arrows.last,
       let index = diagram.column(of: last.message),
-      headings.reduce(0, { $0 + $1.span.columns + 1 }) > layout.plot.columns
+      headings.reduce(0, { $0 + $1.span.columns + 1 }) > layout.plotRegion.columns
     {
       // Not all headings fit, and a partial set would look complete, so name only the latest phase.
       headings = [headings[index]]
     }
-    var row: LabelPlacer = LabelPlacer(layout.heading, obstacles: [])
+    var labelPlacer: LabelPlacer = LabelPlacer(layout.headingRegion, obstacles: [])
     for (position, span) in headings {
-      let cell: Position = Position(x: layout.x(position), y: layout.heading.y)
-      if let labelRegion = row.claim(width: span.columns, over: cell, lead: 0.5) {
+      let cell: Position = Position(x: layout.x(position), y: layout.headingRegion.y)
+      if let labelRegion = labelPlacer.reserve(width: span.columns, over: cell, leftFraction: 0.5) {
         buffer.put([span], at: labelRegion.origin)
       }
     }
@@ -225,34 +229,34 @@ struct DiagramDrawing: Drawing {
     }
     if replies.contains(where: \.isDigest) {
       items.append([
-        Span(Scene.digestReplyMark, Style(.client, .bold)), Span(" = digest reply", .quiet),
+        Span(Scene.digestReplyMark, Style(.client, .bold)), Span(" = digest reply", .muted),
       ])
     }
     for (mark, word) in Self.markedStatuses
     where diagram.arrows.contains(where: { $0.status.category == mark }) {
       items.append([
         Span(text(scene.glyph(of: mark)), scene.style(of: mark, .plain)),
-        Span(" = \(word) message", .quiet),
+        Span(" = \(word) message", .muted),
       ])
     }
     if diagram.arrows.contains(where: { $0.status.category == .inFlight }) {
-      items.append([Span(text(glyphs.delivery.travelling)), Span(" = in flight", .quiet)])
+      items.append([Span(text(glyphs.delivery.inFlightPosition)), Span(" = in flight", .muted)])
     }
     if showsOnlySelectedReplicaVotes {
-      items.append([Span("only votes to or from \(scene.replica)", .quiet)])
+      items.append([Span("only votes to or from \(scene.replica)", .muted)])
     }
     if layout.nodes.count < diagram.nodes.count {
       items.append([
         Span(
-          "\(diagram.nodes.count - layout.nodes.count) more replicas: \(scene.key(.nextPane)) selects",
-          .quiet)
+          "\(diagram.nodes.count - layout.nodes.count) more replicas: \(scene.keyLabel(.nextPane)) selects",
+          .muted)
       ])
     }
     if display.diagramAxis == .time {
       let kinds: [Message.Kind] = diagram.columns + (diagram.repliesDuringCommit ? [.reply] : [])
       items.append(kinds.uniqued().map { Span($0.rawValue.lowercased() + " ", Style(Role($0))) })
     }
-    return fitting(
+    return firstFitting(
       width, (1...items.count).reversed().map { Array(items.prefix($0).joined(separator: ["   "])) }
     )
   }
@@ -283,7 +287,7 @@ struct DiagramDrawing: Drawing {
         ?? (arrow.status.hasArrived ? "arrived" : "in flight")
       let requestLabel: String =
         diagram.competingDigest(of: arrow).map { " " + scene.requestLabel($0) } ?? ""
-      return "\(requestLabel)\(arrow.message.qualifier) to \(arrow.to) \(status)"
+      return "\(requestLabel)\(arrow.message.replySuffix) to \(arrow.to) \(status)"
     }
     return "\(first.message.kind.rawValue) from \(first.from):"
       + recipientTexts.joined(separator: ",")
@@ -311,27 +315,27 @@ extension DiagramDrawing {
     let isHidden: Bool =
       showsOnlySelectedReplicaVotes && arrow.from != selectedNode && arrow.to != selectedNode
       && [.prepare, .commit, .checkpoint, .viewChange].contains(arrow.message.kind)
-    guard arrow.sendTime <= scene.now, !isHidden, let top = layout.y(arrow.from),
-      let bottom = layout.y(arrow.to)
+    guard arrow.sendTime <= scene.now, !isHidden, let senderY = layout.y(arrow.from),
+      let recipientY = layout.y(arrow.to)
     else { return nil }
     let span: ClosedRange<Double> = diagram.span(of: arrow, on: display.diagramAxis)
-    let start: Int = layout.x(span.lowerBound)
+    let startX: Int = layout.x(span.lowerBound)
     // End one cell early, so that the arrowhead does not overlap the arrows that start next.
     return Segment(
-      from: Position(x: start, y: top),
-      to: Position(x: max(layout.x(span.upperBound) - 1, start), y: bottom))
+      from: Position(x: startX, y: senderY),
+      to: Position(x: max(layout.x(span.upperBound) - 1, startX), y: recipientY))
   }
 
   /// Returns the fraction of an arrow to draw, with a minimum so that a message just sent is
   /// visible.
-  private func extent(of arrow: MessageDiagram.Arrow) -> Double {
-    max(arrow.extent(at: scene.now), 0.15)
+  private func drawnFraction(of arrow: MessageDiagram.Arrow) -> Double {
+    max(arrow.drawnFraction(at: scene.now), 0.15)
   }
 
-  private func head(
+  private func arrowheadPosition(
     of arrow: MessageDiagram.Arrow, _ diagram: MessageDiagram, _ layout: DiagramLayout
   ) -> Position? {
-    segment(of: arrow, diagram, layout)?.cell(at: extent(of: arrow))
+    segment(of: arrow, diagram, layout)?.cell(at: drawnFraction(of: arrow))
   }
 
   func drawArrows(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout) {
@@ -343,12 +347,12 @@ extension DiagramDrawing {
     func isOnTop(_ arrow: MessageDiagram.Arrow) -> Bool {
       diagram.isConflicting(arrow) || arrow.message.replyKind == .tentative
     }
-    let selected: Int? = scene.tab == .compare ? nil : scene.selectedInFlightMessage?.id
+    let selectedMessageID: Int? = scene.tab == .compare ? nil : scene.selectedInFlightMessage?.id
     for arrow in diagram.arrows.filter({ !isOnTop($0) }) + diagram.arrows.filter(isOnTop) {
       guard let segment = segment(of: arrow, diagram, layout) else { continue }
       let conflictingDigest: Digest? = diagram.competingDigest(of: arrow)
       let (status, extent): (DeliveryStatus.Category, Double) = (
-        arrow.status.category, extent(of: arrow)
+        arrow.status.category, drawnFraction(of: arrow)
       )
       let colour: Style =
         conflictingDigest.map { Style(scene.role(of: $0)) } ?? scene.style(arrow.message)
@@ -369,20 +373,21 @@ extension DiagramDrawing {
             Span(text(scene.glyph(of: status)), scene.style(of: status, colour))
           ))
       } else if extent == 1, arrow.status.hasArrived {
-        let differs: Bool = arrow.isVoteForOtherRequest
+        let isForOtherRequest: Bool = arrow.isVoteForOtherRequest
         marks.append(
           (
-            differs ? 1 : 2, segment.end,
-            Span(text(differs ? glyphs.differs : glyphs.arrowRight), colour)
+            isForOtherRequest ? 1 : 2, segment.end,
+            Span(text(isForOtherRequest ? glyphs.differs : glyphs.arrowRight), colour)
           ))
       } else {
-        marks.append((0, segment.cell(at: extent), Span(text(glyphs.delivery.travelling), colour)))
+        marks.append(
+          (0, segment.cell(at: extent), Span(text(glyphs.delivery.inFlightPosition), colour)))
       }
-      if arrow.id == selected {
+      if arrow.id == selectedMessageID {
         marks.append(
           (
             5, segment.cell(at: extent),
-            Span(text(glyphs.delivery.travelling), Style(.focus, .reverse))
+            Span(text(glyphs.delivery.inFlightPosition), Style(.focus, .reverse))
           ))
       }
       if let conflictingDigest, arrow.message.kind.role(in: settings.protocol) == .propose {
@@ -390,7 +395,7 @@ extension DiagramDrawing {
       }
     }
     for mark in marks.sorted(by: { $0.rank < $1.rank })
-    where mark.cell.x + mark.span.columns <= layout.plot.endX {
+    where mark.cell.x + mark.span.columns <= layout.plotRegion.endX {
       buffer.put([mark.span], at: mark.cell)
     }
   }

@@ -6,7 +6,7 @@ internal import PBFT
 /// change of the run.
 struct DiagramTab: TabDefinition {
   /// The request or view change that the user selected; nil shows the current one.
-  var subject: MessageDiagram.Subject?
+  var selectedSubject: MessageDiagram.Subject?
 
   static let title: String = "Diagram"
   static let purpose: String =
@@ -22,7 +22,7 @@ struct DiagramTab: TabDefinition {
     key(
       [.character("/")], "/", DiagramAction.switchAxis, "time",
       "switch between a time axis and one column per phase", rank: 0
-    ).optional,
+    ).allowingUnbound,
   ]
 
   static let queries: [TabQuery] = [
@@ -31,7 +31,7 @@ struct DiagramTab: TabDefinition {
       "list the messages of the current request or view change, or of a sequence number"
     ) { tab, context, arguments in
       let drawing: DiagramDrawing = DiagramDrawing(
-        scene: context.scene, selectedSubject: tab.subject)
+        scene: context.scene, selectedSubject: tab.selectedSubject)
       guard !arguments.isEmpty else { return drawing.lines(of: drawing.shownDiagram) }
       return arguments.firstNumber.map {
         drawing.diagram(of: SequenceNumber($0)).map(drawing.lines(of:)) ?? [
@@ -47,14 +47,19 @@ struct DiagramTab: TabDefinition {
   func selection(in scene: Scene) -> SelectedItem { scene.selectedReplicaOrMessage }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [DiagramDrawing(scene: scene, selectedSubject: subject).part("page", bodyLayout.tabContent)]
+    [
+      DiagramDrawing(scene: scene, selectedSubject: selectedSubject).part(
+        "page", bodyLayout.tabContent)
+    ]
       + InFlightDrawing(scene: scene).parts(bodyLayout)
   }
 
-  mutating func handleEscape(_ context: inout ActionContext) -> Bool { subject.take() != nil }
+  mutating func handleEscape(_ context: inout ActionContext) -> Bool {
+    selectedSubject.take() != nil
+  }
 
   mutating func refresh(_ context: inout ActionContext) {
-    if context.cursor.tab != .diagram { subject = nil }
+    if context.cursor.tab != .diagram { selectedSubject = nil }
   }
 
   func lookups(on display: Display) -> [Lookup] { [.messages] }

@@ -15,7 +15,9 @@ package struct LadderFilter: Hashable, Sendable {
     case events
 
     static let all: [Kind] =
-      (Message.Kind.allCases + Message.Kind.optional).uniqued().map(Kind.message) + [.events]
+      (Message.Kind.allCases + Message.Kind.optimisationKinds).uniqued().map(Kind.message) + [
+        .events
+      ]
 
     var name: String { if case .message(let kind) = self { kind.rawValue } else { "events" } }
     var shortName: String {
@@ -72,7 +74,9 @@ extension SequenceDiagramRow {
 
   /// Returns whether the row refers to sequence number `n` or carries a proof about it.
   func concerns(_ n: SequenceNumber) -> Bool {
-    if case .event(.observed(_, .rolledBack(let undone))) = content { return undone.sequence == n }
+    if case .event(.observed(_, .rolledBack(let undoneExecution))) = content {
+      return undoneExecution.sequence == n
+    }
     return message?.concerns(n) ?? false
   }
 }

@@ -73,24 +73,24 @@ struct LadderFilterWindow: ListWindow {
     case .kind(let kind): updateMembership(&filter.kinds, kind, distance)
     case .node(let node): updateMembership(&filter.nodes, node, distance)
     case .sequence:
-      let highest = world.summaries.map { max($0.lastExecuted, $0.lastLoggedSequence) }
-      let number = steppedValue(
-        filter.sequence?.number, distance, 1, highest.max()?.number ?? 0, "seq ",
+      let highestSequences = world.summaries.map { max($0.lastExecuted, $0.lastLoggedSequence) }
+      let newValue = steppedValue(
+        filter.sequence?.number, distance, 1, highestSequences.max()?.number ?? 0, "seq ",
         "no sequence number has been assigned", &context)
-      if let number { filter.sequence = number.value.map { SequenceNumber($0) } }
+      if let newValue { filter.sequence = newValue.value.map { SequenceNumber($0) } }
     case .view:
       // A Multi-Paxos ballot is a round and a replica, so number the ballots consecutively across
       // rounds.
-      let perRound: Int =
+      let viewsPerRound: Int =
         world.settings.protocol.hasBallots ? world.machines.count : View(0, in: 1).number
-      func index(_ view: View) -> Int { view.epoch * perRound + view.numberInEpoch }
-      let highest = world.summaries.map { index($0.view) }.max() ?? 0
-      let name: String = world.settings.protocol.terms.view
-      let number = steppedValue(
-        filter.view.map(index), distance, 0, highest, "\(name) ",
-        "no \(name) has been requested", &context)
-      if let number {
-        filter.view = number.value.map { View($0 % perRound, in: $0 / perRound) }
+      func index(_ view: View) -> Int { view.epoch * viewsPerRound + view.numberInEpoch }
+      let highestViewIndex = world.summaries.map { index($0.view) }.max() ?? 0
+      let viewTerm: String = world.settings.protocol.terms.view
+      let newValue = steppedValue(
+        filter.view.map(index), distance, 0, highestViewIndex, "\(viewTerm) ",
+        "no \(viewTerm) has been requested", &context)
+      if let newValue {
+        filter.view = newValue.value.map { View($0 % viewsPerRound, in: $0 / viewsPerRound) }
       }
     }
     context.request(.action(.onTab(LadderAction.setFilter(filter))))
@@ -114,14 +114,14 @@ struct LadderFilterWindow: ListWindow {
     }
     switch current {
     case nil where distance < 0:
-      context.refuse("this filter is already set to any; → selects a value")
+      context.showError("this filter is already set to any; → selects a value")
       return nil
     case nil where maximum < minimum:
-      context.refuse("\(missingValueText) yet")
+      context.showError("\(missingValueText) yet")
       return nil
     case nil: return NumericFilterValue(value: minimum)
     case let current? where distance > 0 && current >= maximum:
-      context.refuse("\(missingValueText) above \(valuePrefix)\(maximum)")
+      context.showError("\(missingValueText) above \(valuePrefix)\(maximum)")
       return nil
     case let current?:
       return NumericFilterValue(value: current + distance < minimum ? nil : current + distance)
@@ -147,32 +147,33 @@ struct LadderFilterWindow: ListWindow {
   }
 
   private func spans(_ line: LadderFilterLine, in scene: Scene) -> [Span] {
-    func box(_ isOn: Bool) -> Span { Span(isOn ? "[x] " : "[ ] ", isOn ? .done : .quiet) }
+    func checkbox(_ isOn: Bool) -> Span { Span(isOn ? "[x] " : "[ ] ", isOn ? .success : .muted) }
     switch line {
-    case .everything: return [box(!filter.isActive), Span("everything")]
+    case .everything: return [checkbox(!filter.isActive), Span("everything")]
     case .sequence:
-      return [box(filter.sequence != nil)]
+      return [checkbox(filter.sequence != nil)]
         + value("sequence", filter.sequence?.label ?? "any", in: scene)
     case .view:
-      return [box(filter.view != nil)]
+      return [checkbox(filter.view != nil)]
         + value(scene.formatter.terms.view, filter.view?.name ?? "any", in: scene)
     case .kind(let kind):
       let style: Style = if case .message(let kind) = kind { Style(Role(kind)) } else { .plain }
-      let short = if case .message(let kind) = kind { kind.abbreviation } else { "" }
+      let abbreviation = if case .message(let kind) = kind { kind.abbreviation } else { "" }
       let width: Int = Message.Kind.all(under: scene.settings).map(\.rawValue.columns).max() ?? 0
       return [
-        box(filter.kinds.contains(kind)), Span(kind.name.leftAligned(max(width, 11) + 2), style),
-        Span(short, Style(style.role, .bold)),
+        checkbox(filter.kinds.contains(kind)),
+        Span(kind.name.leftAligned(max(width, 11) + 2), style),
+        Span(abbreviation, Style(style.role, .bold)),
       ]
     case .node(let node):
-      return [box(filter.nodes.contains(node)), Span(node.description)]
+      return [checkbox(filter.nodes.contains(node)), Span(node.description)]
     }
   }
 
   private func value(_ name: String, _ value: String, in scene: Scene) -> [Span] {
     [
       Span(name.leftAligned(13)), Span("\(value)".leftAligned(8), Style(.key)),
-      Span(scene.ascii("← →"), .quiet),
+      Span(scene.asciiIfNeeded("← →"), .muted),
     ]
   }
 
@@ -183,7 +184,7 @@ struct LadderFilterWindow: ListWindow {
     let countSuffix = matchCountText.map { ": \($0)" } ?? ""
     return [
       [Span("Only \(filter.text(in: scene.settings.protocol))\(countSuffix).")],
-      [Span("A row must match at least one ticked option in each group.", .quiet)],
+      [Span("A row must match at least one ticked option in each group.", .muted)],
     ]
   }
 }

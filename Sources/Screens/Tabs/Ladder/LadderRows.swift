@@ -8,7 +8,7 @@ internal import Simulation
 struct LadderRows: Sendable {
   var filter = LadderFilter()
   /// The selected row; nil selects whichever row is newest.
-  var selected: SequenceDiagramIndex?
+  var selectedPosition: SequenceDiagramIndex?
   /// The rows around the selected row, oldest first.
   ///
   /// More are loaded than any screen can show.
@@ -18,18 +18,19 @@ struct LadderRows: Sendable {
   /// Whether more rows exist before and after the loaded ones.
   private(set) var hasMoreRows = (before: false, after: false)
   /// The number of matching rows counted so far; nil without a filter.
-  private(set) var count: Int?
+  private(set) var matchCount: Int?
   /// Whether some rows have yet to be loaded from the history.
-  private(set) var isLookingUp = false
+  private(set) var isScanningHistory = false
   private(set) var cache = SequenceDiagramCache()
   /// For each chunk, the last step counted and the number of rows that match the filter.
-  private var counts: [Int: (last: Int, count: Int)] = [:]
+  private var matchCountsByChunk: [Int: (last: Int, count: Int)] = [:]
   /// The filter that `matchCountsByChunk` was computed for.
   private var countedFilter = LadderFilter()
   private var collapsesStatus = false
 
   var selectedRow: SequenceDiagramRow? {
-    selected != nil && loadedRows.indices.contains(selectedIndex) ? loadedRows[selectedIndex] : nil
+    selectedPosition != nil && loadedRows.indices.contains(selectedIndex)
+      ? loadedRows[selectedIndex] : nil
   }
 
   /// The number of rows that are loaded before and after the selected one.
@@ -48,43 +49,45 @@ struct LadderRows: Sendable {
     let lastCommonStep = cache.synchronise(with: history)
     // Clear a selection that lies past the fork, because the current branch may have a different
     // row there.
-    if let position = selected, position.step > lastCommonStep { selected = nil }
-    if countedFilter != filter { counts = [:] }
-    for chunkIndex in counts.keys.sorted() where (counts[chunkIndex]?.last ?? 0) > lastCommonStep {
-      counts[chunkIndex] = nil
+    if let position = selectedPosition, position.step > lastCommonStep { selectedPosition = nil }
+    if countedFilter != filter { matchCountsByChunk = [:] }
+    for chunkIndex in matchCountsByChunk.keys.sorted()
+    where (matchCountsByChunk[chunkIndex]?.last ?? 0) > lastCommonStep {
+      matchCountsByChunk[chunkIndex] = nil
     }
     countedFilter = filter
-    isLookingUp = false
-    (loadedRows, selectedIndex, hasMoreRows, count) = (
+    isScanningHistory = false
+    (loadedRows, selectedIndex, hasMoreRows, matchCount) = (
       [], 0, (false, false), filter.isActive ? 0 : nil
     )
     guard history.step > 0 else { return }
-    var budget = Self.chunksPerInput
-    loadRows(history, &budget)
-    loadDeliveryOutcomes(history, inFlight, &budget)
-    if filter.isActive { countMatchingRows(history, &budget) }
-    cache.evict(farFrom: SequenceDiagramCache.chunkIndex(of: selected?.step ?? history.step))
+    var chunkBudget = Self.chunksPerInput
+    loadRows(history, &chunkBudget)
+    loadDeliveryOutcomes(history, inFlight, &chunkBudget)
+    if filter.isActive { countMatchingRows(history, &chunkBudget) }
+    cache.evict(
+      farFrom: SequenceDiagramCache.chunkIndex(of: selectedPosition?.step ?? history.step))
   }
 
   /// Returns a chunk from the cache, or computes it and decrements `chunkBudget`; returns nil if
   /// that budget is used up.
   private mutating func chunk(
-    _ chunkIndex: Int, _ history: History, _ budget: inout Int
+    _ chunkIndex: Int, _ history: History, _ chunkBudget: inout Int
   ) -> SequenceDiagramChunk? {
     if !cache.hasChunk(chunkIndex, of: history) {
-      guard budget > 0 else {
-        isLookingUp = true
+      guard chunkBudget > 0 else {
+        isScanningHistory = true
         return nil
       }
-      budget -= 1
+      chunkBudget -= 1
       cache.computeChunk(chunkIndex, of: history)
     }
     guard let chunk = cache.chunks[chunkIndex] else { return nil }
     if filter.isActive {
-      let last = min((chunkIndex + 1) * SequenceDiagramCache.stride, history.step)
-      if counts[chunkIndex]?.last != last {
-        counts[chunkIndex] = (
-          last, chunk.diagramRows.count { $0.position.step <= last && filter.matches($0) }
+      let lastStep = min((chunkIndex + 1) * SequenceDiagramCache.stepsPerChunk, history.step)
+      if matchCountsByChunk[chunkIndex]?.last != lastStep {
+        matchCountsByChunk[chunkIndex] = (
+          lastStep, chunk.diagramRows.count { $0.position.step <= lastStep && filter.matches($0) }
         )
       }
     }
@@ -93,72 +96,81 @@ struct LadderRows: Sendable {
 
   /// Returns whether a chunk is already known to contain no row that matches the filter.
   private func hasNoMatches(_ chunkIndex: Int, _ history: History) -> Bool {
-    guard filter.isActive, let cached = counts[chunkIndex] else { return false }
+    guard filter.isActive, let cached = matchCountsByChunk[chunkIndex] else { return false }
     return cached.count == 0
-      && cached.last == min((chunkIndex + 1) * SequenceDiagramCache.stride, history.step)
+      && cached.last == min((chunkIndex + 1) * SequenceDiagramCache.stepsPerChunk, history.step)
   }
 
-  private mutating func loadRows(_ history: History, _ budget: inout Int) {
+  private mutating func loadRows(_ history: History, _ chunkBudget: inout Int) {
     let end = SequenceDiagramIndex(step: history.step, index: .max)
-    let anchor = min(selected ?? end, end)
+    let anchor = min(selectedPosition ?? end, end)
     let filter = filter
     let (anchorChunk, lastChunk) = (
       SequenceDiagramCache.chunkIndex(of: anchor.step),
       SequenceDiagramCache.chunkIndex(of: history.step)
     )
     // Load one extra row on each side to detect whether more rows exist.
-    var before: [SequenceDiagramRow] = []
+    var earlierRows: [SequenceDiagramRow] = []
     for chunkIndex in stride(from: anchorChunk, through: 0, by: -1)
     where !hasNoMatches(chunkIndex, history) {
-      guard before.count <= Self.rowsPerSide, let chunk = chunk(chunkIndex, history, &budget) else {
+      guard earlierRows.count <= Self.rowsPerSide,
+        let chunk = chunk(chunkIndex, history, &chunkBudget)
+      else {
         break
       }
       let matchingRows = chunk.diagramRows.filter { $0.position <= anchor && filter.matches($0) }
-      before = Array(folded(matchingRows + before).suffix(Self.rowsPerSide + 1))
+      earlierRows = Array(
+        collapsingStatusRows(matchingRows + earlierRows).suffix(Self.rowsPerSide + 1))
     }
-    var after: [SequenceDiagramRow] = []
+    var laterRows: [SequenceDiagramRow] = []
     for chunkIndex in anchorChunk...lastChunk
     where anchor < end && !hasNoMatches(chunkIndex, history) {
-      guard after.count <= Self.rowsPerSide, let chunk = chunk(chunkIndex, history, &budget) else {
+      guard laterRows.count <= Self.rowsPerSide,
+        let chunk = chunk(chunkIndex, history, &chunkBudget)
+      else {
         break
       }
       let matchingRows = chunk.diagramRows.filter {
         $0.position > anchor && $0.position <= end && filter.matches($0)
       }
-      after = Array(folded(after + matchingRows).prefix(Self.rowsPerSide + 1))
+      laterRows = Array(collapsingStatusRows(laterRows + matchingRows).prefix(Self.rowsPerSide + 1))
     }
-    hasMoreRows = (before.count > Self.rowsPerSide, after.count > Self.rowsPerSide)
+    hasMoreRows = (earlierRows.count > Self.rowsPerSide, laterRows.count > Self.rowsPerSide)
     // Collapse STATUS messages again after joining the two lists, because a run of them may span
     // the selected row.
-    loadedRows = folded(Array(before.suffix(Self.rowsPerSide) + after.prefix(Self.rowsPerSide)))
+    loadedRows = collapsingStatusRows(
+      Array(earlierRows.suffix(Self.rowsPerSide) + laterRows.prefix(Self.rowsPerSide)))
     // If the selected row is no longer listed, use the nearest earlier row.
     selectedIndex = loadedRows.lastIndex { $0.position <= anchor } ?? 0
   }
 
-  private func folded(_ diagramRows: [SequenceDiagramRow]) -> [SequenceDiagramRow] {
+  private func collapsingStatusRows(_ diagramRows: [SequenceDiagramRow]) -> [SequenceDiagramRow] {
     collapsesStatus ? diagramRows.withStatusFolded : diagramRows
   }
 
   /// Loads the later chunks in which the listed messages arrive or are lost, which may be long
   /// after they were sent.
   private mutating func loadDeliveryOutcomes(
-    _ history: History, _ inFlight: [Int: Envelope], _ budget: inout Int
+    _ history: History, _ inFlight: [Int: Envelope], _ chunkBudget: inout Int
   ) {
-    let end = SequenceDiagramCache.chunkIndex(of: history.step)
+    let lastChunkIndex = SequenceDiagramCache.chunkIndex(of: history.step)
     // Only a few chunks can be computed per call, so start with the rows nearest the selection.
     for diagramRow in loadedRows.indices.sorted(by: {
       abs($0 - selectedIndex) < abs($1 - selectedIndex)
     }).map({
       loadedRows[$0]
     }) {
-      let start = SequenceDiagramCache.chunkIndex(of: diagramRow.position.step)
-      let sendingChunk = cache.chunks[start]
+      let sendingChunkIndex = SequenceDiagramCache.chunkIndex(of: diagramRow.position.step)
+      let sendingChunk = cache.chunks[sendingChunkIndex]
       for copy in diagramRow.copies where inFlight[copy.id] == nil {
         // Most messages arrive or are lost within the chunk in which they were sent.
         if sendingChunk?.hasFinalStatus(for: copy.id, upTo: history.step) ?? false { continue }
         var outcome = DeliveryOutcome()
-        for chunkIndex in start...min(end, start + SequenceDiagramCache.capacity / 2) {
-          guard let chunk = chunk(chunkIndex, history, &budget) else { break }
+        for chunkIndex
+          in sendingChunkIndex...min(
+            lastChunkIndex, sendingChunkIndex + SequenceDiagramCache.capacity / 2)
+        {
+          guard let chunk = chunk(chunkIndex, history, &chunkBudget) else { break }
           chunk.applyEvents(for: copy, of: diagramRow, upTo: history.step, to: &outcome)
           if outcome.state.isFinal { break }
         }
@@ -166,20 +178,22 @@ struct LadderRows: Sendable {
     }
   }
 
-  private mutating func countMatchingRows(_ history: History, _ budget: inout Int) {
+  private mutating func countMatchingRows(_ history: History, _ chunkBudget: inout Int) {
     var sum = 0
     for chunkIndex in 0...SequenceDiagramCache.chunkIndex(of: history.step) {
-      let last = min((chunkIndex + 1) * SequenceDiagramCache.stride, history.step)
-      if counts[chunkIndex]?.last != last { _ = chunk(chunkIndex, history, &budget) }
-      sum += counts[chunkIndex]?.count ?? 0
+      let lastStep = min((chunkIndex + 1) * SequenceDiagramCache.stepsPerChunk, history.step)
+      if matchCountsByChunk[chunkIndex]?.last != lastStep {
+        _ = chunk(chunkIndex, history, &chunkBudget)
+      }
+      sum += matchCountsByChunk[chunkIndex]?.count ?? 0
     }
-    count = sum
+    matchCount = sum
   }
 
   /// The number of matching rows as text, such as `14 rows` or `14 rows so far`.
   var countText: String? {
-    count.map { count in
-      pluralised(count, "row") + (isLookingUp ? " so far" : "")
+    matchCount.map { count in
+      pluralised(count, "row") + (isScanningHistory ? " so far" : "")
     }
   }
 }

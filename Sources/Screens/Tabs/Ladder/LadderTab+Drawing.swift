@@ -8,7 +8,7 @@ struct LadderLayout {
   /// The areas of the tab, from top to bottom.
   ///
   /// The heading has no rows without a filter, and the legend none on a short screen.
-  let heading, names, rows, legend: Region
+  let headingRegion, namesRegion, rowsRegion, legendRegion: Region
   /// The scroll bar, which shows which steps are visible.
   let scrollBar: Region
 
@@ -16,8 +16,8 @@ struct LadderLayout {
     let (top, below) = region.split(top: hasHeading ? 1 : 0)
     let (bottom, middle) = below.split(bottom: below.rows >= 12 ? 1 : 0)
     let (right, rest) = middle.split(right: 1)
-    (heading, legend) = (top.inset(horizontally: 1), bottom.inset(horizontally: 1))
-    (names, rows) = rest.split(top: 1)
+    (headingRegion, legendRegion) = (top.inset(horizontally: 1), bottom.inset(horizontally: 1))
+    (namesRegion, rowsRegion) = rest.split(top: 1)
     scrollBar = right.split(top: 1).rest
   }
 }
@@ -30,25 +30,26 @@ struct LadderDrawing: ClickableDrawing {
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
     guard region.rows >= 3 else { return }
     let layout = LadderLayout(region, hasHeading: tab.rows.filter.isActive)
-    let diagram = visibleSequenceDiagram(layout.rows.rows)
-    let lanes = ladderLanes(layout.rows, diagram.diagramRows)
-    drawDiagramRows(&buffer, layout.names.y, lanes, diagram)
-    drawLadderHeading(&buffer, layout.heading)
-    drawLadderLegend(&buffer, layout.legend, lanes)
+    let diagram = visibleSequenceDiagram(layout.rowsRegion.rows)
+    let lanes = ladderLanes(layout.rowsRegion, diagram.diagramRows)
+    drawDiagramRows(&buffer, layout.namesRegion.y, lanes, diagram)
+    drawLadderHeading(&buffer, layout.headingRegion)
+    drawLadderLegend(&buffer, layout.legendRegion, lanes)
     drawScrollBar(&buffer, layout.scrollBar, diagram)
     if let id = scene.selectedInFlightMessage?.id, let head = arrowheadRegion(ofCopy: id, region) {
       buffer.restyle(head) { $0.reverse }
     }
     if diagram.diagramRows.isEmpty {
       let placeholder =
-        tab.rows.isLookingUp
+        tab.rows.isScanningHistory
         ? "searching for matching rows \(glyphs.ellipsis)"
         : tab.rows.filter.isActive
           ? "no matching rows up to this step"
-          : scene.keys.translated("nothing has been sent yet; press n to send a request")
+          : scene.keys.replacingKeyNames("nothing has been sent yet; press n to send a request")
       buffer.put(
-        placeholder, at: Position(x: layout.rows.x + 9, y: layout.rows.y + 1), style: .quiet,
-        maxWidth: layout.rows.columns - 10)
+        placeholder, at: Position(x: layout.rowsRegion.x + 9, y: layout.rowsRegion.y + 1),
+        style: .muted,
+        maxWidth: layout.rowsRegion.columns - 10)
     }
   }
 
@@ -57,25 +58,29 @@ struct LadderDrawing: ClickableDrawing {
   func visibleSequenceDiagram(_ rows: Int) -> SequenceDiagram {
     let ladderRows = tab.rows
     let diagramRows = ladderRows.loadedRows
-    let first = ListViewport.first(
+    let firstRowIndex = ListViewport.startIndex(
       centring: ladderRows.selectedIndex, of: diagramRows.count, in: rows)
-    let visibleRows = Array(diagramRows.dropFirst(first).prefix(rows))
+    let visibleRows = Array(diagramRows.dropFirst(firstRowIndex).prefix(rows))
     let chunks = ladderRows.cache.chunks(
       from: visibleRows.first?.position.step ?? 1, upTo: world.step)
-    let selected =
+    let selectedPosition =
       scene.selectedInFlightMessage == nil ? ladderRows.selectedRow?.position : nil
     return SequenceDiagram(
-      diagramRows: visibleRows, chunks: chunks, selected: selected, showsArrivalTimes: true)
+      diagramRows: visibleRows, chunks: chunks, selectedPosition: selectedPosition,
+      showsArrivalTimes: true)
   }
 
   private func drawLadderHeading(_ buffer: inout CellBuffer, _ region: Region) {
     guard region.rows > 0 else { return }
     let filterText = "only \(tab.rows.filter.text(in: settings.protocol))"
-    let count = tab.rows.countText ?? ""
-    let keys = "   /: edit filter, Esc: show all"
-    let heading = fitting(
+    let countText = tab.rows.countText ?? ""
+    let keyHintText = "   /: edit filter, Esc: show all"
+    let heading = firstFitting(
       region.columns,
-      ["\(filterText): \(count)\(keys)", "\(filterText): \(count)   /: edit filter", filterText])
+      [
+        "\(filterText): \(countText)\(keyHintText)", "\(filterText): \(countText)   /: edit filter",
+        filterText,
+      ])
     scene.put(&buffer, [[Span(heading, Style(.notice))]], in: region)
   }
 
@@ -85,12 +90,14 @@ struct LadderDrawing: ClickableDrawing {
     _ buffer: inout CellBuffer, _ region: Region, _ lanes: SequenceDiagramLanes
   ) {
     guard region.rows > 0 else { return }
-    let start = lanes.region.x + SequenceDiagramLanes.timeWidth
+    let startX = lanes.region.x + SequenceDiagramLanes.timeWidth
     var visibleGlyphs: Set<Unicode.Scalar> = []
     for y in lanes.region.y..<lanes.region.endY {
-      for x in start..<max(lanes.labels.x, start) { visibleGlyphs.insert(buffer[x, y].glyph) }
+      for x in startX..<max(lanes.labelsRegion.x, startX) {
+        visibleGlyphs.insert(buffer[x, y].glyph)
+      }
     }
-    let marks = ladderMarks
+    let marks = deliverySymbols
     let orderedMarks =
       marks.filter { visibleGlyphs.contains($0.right) || visibleGlyphs.contains($0.left) }
       + marks.filter { !visibleGlyphs.contains($0.right) && !visibleGlyphs.contains($0.left) }
@@ -99,7 +106,7 @@ struct LadderDrawing: ClickableDrawing {
       let glyph =
         visibleGlyphs.contains(mark.left) && !visibleGlyphs.contains(mark.right)
         ? mark.left : mark.right
-      let entry = [Span(text(glyph) + " ", Style(.key)), Span(mark.meaning + "  ", .quiet)]
+      let entry = [Span(text(glyph) + " ", Style(.key)), Span(mark.meaning + "  ", .muted)]
       if (spans + entry).columns > region.columns + 2 { break }
       spans += entry
     }
@@ -110,8 +117,8 @@ struct LadderDrawing: ClickableDrawing {
   private func drawScrollBar(
     _ buffer: inout CellBuffer, _ region: Region, _ diagram: SequenceDiagram
   ) {
-    guard region.rows >= 3, let first = diagram.diagramRows.first?.position.step,
-      let last = diagram.diagramRows.last?.position.step
+    guard region.rows >= 3, let firstStep = diagram.diagramRows.first?.position.step,
+      let lastStep = diagram.diagramRows.last?.position.step
     else { return }
     let ladderRows = tab.rows
     let showsAllRows =
@@ -119,28 +126,29 @@ struct LadderDrawing: ClickableDrawing {
       && !ladderRows.hasMoreRows.after
     guard !showsAllRows else { return }
     let rows = region.rows
-    let isAtEnd = ladderRows.selected == nil
-    let top = min((first - 1) * rows / max(world.step, 1), rows - 1)
+    let isAtEnd = ladderRows.selectedPosition == nil
+    let top = min((firstStep - 1) * rows / max(world.step, 1), rows - 1)
     let bottom =
-      isAtEnd ? rows - 1 : max(top, min((last - 1) * rows / max(world.step, 1), rows - 1))
+      isAtEnd ? rows - 1 : max(top, min((lastStep - 1) * rows / max(world.step, 1), rows - 1))
     for row in 0..<rows {
       let isThumb = top...bottom ~= row
       buffer[region.x, region.y + row] = Cell(
-        isThumb ? glyphs.full : glyphs.light.vertical, isThumb ? Style(.focus) : Style(.frame))
+        isThumb ? glyphs.barFilled : glyphs.lightLines.vertical,
+        isThumb ? Style(.focus) : Style(.frame))
     }
   }
 
   /// Returns the screen cell of the arrowhead for the message with this ID; nil if its row is not
   /// visible.
   func arrowheadRegion(ofCopy id: Int, _ region: Region) -> Region? {
-    let rows = LadderLayout(region, hasHeading: tab.rows.filter.isActive).rows
-    let diagram = visibleSequenceDiagram(rows.rows)
-    let lanes = ladderLanes(rows, diagram.diagramRows)
+    let rowsRegion = LadderLayout(region, hasHeading: tab.rows.filter.isActive).rowsRegion
+    let diagram = visibleSequenceDiagram(rowsRegion.rows)
+    let lanes = ladderLanes(rowsRegion, diagram.diagramRows)
     for (row, diagramRow) in diagram.diagramRows.enumerated() {
       if let copy = diagramRow.copies.first(where: { $0.id == id }),
         let lane = lanes.lane(of: copy.to)
       {
-        return Region(x: lanes.x(lane), y: rows.y + row, columns: 1, rows: 1)
+        return Region(x: lanes.x(lane), y: rowsRegion.y + row, columns: 1, rows: 1)
       }
     }
     return nil
@@ -149,27 +157,27 @@ struct LadderDrawing: ClickableDrawing {
   /// Returns the click target at a screen position, if any.
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     let layout = LadderLayout(region, hasHeading: tab.rows.filter.isActive)
-    if layout.heading.contains(position) { return .action(.onTab(LadderAction.filter)) }
+    if layout.headingRegion.contains(position) { return .action(.onTab(LadderAction.openFilter)) }
     if layout.scrollBar.contains(position) {
       let row = position.y - layout.scrollBar.y
       let step =
         row == layout.scrollBar.rows - 1 ? Int.max : world.step * row / layout.scrollBar.rows + 1
-      return .action(.onTab(LadderAction.choose(SequenceDiagramIndex(step: step, index: .max))))
+      return .action(.onTab(LadderAction.selectRow(SequenceDiagramIndex(step: step, index: .max))))
     }
-    let row = position.y - layout.rows.y
-    let diagram = visibleSequenceDiagram(layout.rows.rows)
-    if layout.names.contains(position) {
-      let lanes: SequenceDiagramLanes = ladderLanes(layout.rows, diagram.diagramRows)
+    let row = position.y - layout.rowsRegion.y
+    let diagram = visibleSequenceDiagram(layout.rowsRegion.rows)
+    if layout.namesRegion.contains(position) {
+      let lanes: SequenceDiagramLanes = ladderLanes(layout.rowsRegion, diagram.diagramRows)
       return world.machines.first { id in
         lanes.lane(of: .replica(id)).map { abs(lanes.x($0) - position.x) <= lanes.width / 2 }
           ?? false
       }.map(ClickTarget.replica)
     }
-    guard layout.rows.contains(position), diagram.diagramRows.indices.contains(row) else {
+    guard layout.rowsRegion.contains(position), diagram.diagramRows.indices.contains(row) else {
       return nil
     }
     let diagramRow = diagram.diagramRows[row]
-    let lanes = ladderLanes(layout.rows, diagram.diagramRows)
+    let lanes = ladderLanes(layout.rowsRegion, diagram.diagramRows)
     let clickTolerance = lanes.width >= 5 ? 1 : 0
     if let copy = diagramRow.copies.first(where: { copy in
       lanes.lane(of: copy.to).map { abs(lanes.x($0) - position.x) <= clickTolerance } ?? false
@@ -177,6 +185,6 @@ struct LadderDrawing: ClickableDrawing {
       return scene.inFlight.contains { $0.id == copy.id }
         ? .message(copy.id) : .action(.inspect(copy.id))
     }
-    return .item(.onTab(LadderAction.choose(diagramRow.position)))
+    return .item(.onTab(LadderAction.selectRow(diagramRow.position)))
   }
 }

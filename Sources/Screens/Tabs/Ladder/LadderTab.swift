@@ -8,7 +8,7 @@ internal import Simulation
 struct LadderTab: TabDefinition {
   var rows: LadderRows = LadderRows()
 
-  var isLookingUp: Bool { rows.isLookingUp }
+  var isScanningHistory: Bool { rows.isScanningHistory }
 
   static let title = "Ladder"
   static let purpose = "a sequence diagram of all messages, with time running down"
@@ -19,7 +19,7 @@ struct LadderTab: TabDefinition {
       [.down, .character("j")], "↓ j", LadderAction.move(1), "row",
       "select the next row; after the last, follow new events", rank: 4),
     key(
-      [.character("/")], "/", LadderAction.filter, "filter",
+      [.character("/")], "/", LadderAction.openFilter, "filter",
       "filter by message type, replica or client, sequence number or view", rank: 2),
   ]
 
@@ -40,20 +40,22 @@ struct LadderTab: TabDefinition {
     return .message(row.copies.map { MessageCopy(id: $0.id, kind: kind, from: from, to: $0.to) })
   }
 
-  mutating func clearSelection() { rows.selected = nil }
+  mutating func clearSelection() { rows.selectedPosition = nil }
 
   func actions(in scene: Scene) -> [OfferedAction] {
     guard scene.selectedInFlightMessage == nil, let row = rows.selectedRow else { return [] }
     if case .folded = row.content {
-      return [OfferedAction(action: .foldStatus, title: "Unfold the STATUS messages")]
+      return [OfferedAction(action: .toggleStatusCollapsing, title: "Unfold the STATUS messages")]
     }
-    let inFlight: [Int] = scene.world.inFlight.map(\.id)
-    let pending: [SequenceDiagramRow.Copy] = row.copies.filter { inFlight.contains($0.id) }
-    guard pending.count > 1 else { return [] }
+    let inFlightIDs: [Int] = scene.world.inFlight.map(\.id)
+    let inFlightCopies: [SequenceDiagramRow.Copy] = row.copies.filter {
+      inFlightIDs.contains($0.id)
+    }
+    guard inFlightCopies.count > 1 else { return [] }
     return [.inspection]
-      + pending.map {
+      + inFlightCopies.map {
         OfferedAction(
-          action: .onTab(LadderAction.chooseCopy($0.id)), title: "Select the copy to \($0.to)")
+          action: .onTab(LadderAction.selectMessage($0.id)), title: "Select the copy to \($0.to)")
       }
   }
 
@@ -62,7 +64,7 @@ struct LadderTab: TabDefinition {
       + InFlightDrawing(scene: scene).parts(bodyLayout)
   }
 
-  static func legend(_ scene: Scene) -> [LegendChapter] {
+  static func legend(_ scene: Scene) -> [LegendSection] {
     LadderDrawing(scene: scene, tab: Self()).legend
   }
 
@@ -81,41 +83,43 @@ struct LadderTab: TabDefinition {
   mutating func refresh(_ context: inout ActionContext) {
     guard context.cursor.tab == .ladder else { return }
     let inFlight = Dictionary(context.scene.inFlight.map { ($0.id, $0) }) { first, _ in first }
-    rows.update(context.history, inFlight: inFlight, foldsStatus: context.display.foldsStatus)
+    rows.update(
+      context.history, inFlight: inFlight, foldsStatus: context.display.collapsesStatusMessages)
   }
 }
 
 /// The legend for the message symbols.
 extension LadderDrawing {
-  var legend: [LegendChapter] {
-    [LegendChapter(title: "Message symbols (all tabs)", lines: diagramRowMarks)]
+  var legend: [LegendSection] {
+    [LegendSection(title: "Message symbols (all tabs)", lines: diagramRowMarks)]
   }
 
   /// The message symbols and their meanings, which are the same on every tab.
   private var diagramRowMarks: [(mark: Span, meaning: String)] {
     let deliveryGlyphs = glyphs.delivery
-    let heads = ladderMarks.map { mark in
+    let arrowheadEntries = deliverySymbols.map { mark in
       let left = mark.left == mark.right ? "" : text(mark.left)
       return (mark: Span.symbol(word: text(mark.right) + left), meaning: mark.meaning)
     }
-    let travelling = deliveryGlyphs.travelling == glyphs.mark ? "" : text(deliveryGlyphs.travelling)
-    return heads + [
+    let travellingSymbol =
+      deliveryGlyphs.inFlightPosition == glyphs.bullet ? "" : text(deliveryGlyphs.inFlightPosition)
+    return arrowheadEntries + [
       (Span.symbol(deliveryGlyphs.unknown), "outcome still loading"),
       (Span.symbol(glyphs.received), "the sender"),
       (
-        Span.symbol(word: text(glyphs.mark) + travelling),
+        Span.symbol(word: text(glyphs.bullet) + travellingSymbol),
         "a local event; on an arrow during a run, the current position of the message"
       ),
       (
-        Span.symbol(word: text(deliveryGlyphs.copiedPath) + text(deliveryGlyphs.copiedPath)),
+        Span.symbol(word: text(deliveryGlyphs.duplicatePath) + text(deliveryGlyphs.duplicatePath)),
         "the arrow of a duplicated message"
       ),
       (
-        Span.symbol(word: text(glyphs.dashed) + text(glyphs.dashed)),
+        Span.symbol(word: text(glyphs.dashedHorizontal) + text(glyphs.dashedHorizontal)),
         "an injected fault or a violation, drawn across all replicas"
       ),
       (
-        Span.symbol(glyphs.dashedDown),
+        Span.symbol(glyphs.dashedVertical),
         "a replica or client with a faulty link; the top row of the screen names the link"
       ),
     ]

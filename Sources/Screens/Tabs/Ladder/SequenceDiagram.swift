@@ -10,7 +10,7 @@ struct SequenceDiagram {
   /// The rows to draw, oldest first.
   let diagramRows: [SequenceDiagramRow]
   let chunks: [SequenceDiagramChunk]
-  var selected: SequenceDiagramIndex?
+  var selectedPosition: SequenceDiagramIndex?
   /// Whether a message's arrival time is shown beside each arrowhead, where it fits.
   var showsArrivalTimes = false
 }
@@ -24,13 +24,13 @@ extension LadderDrawing {
     _ buffer: inout CellBuffer, _ headerY: Int, _ lanes: SequenceDiagramLanes,
     _ diagram: SequenceDiagram
   ) {
-    drawLaneHeads(&buffer, headerY, lanes)
+    drawLaneNames(&buffer, headerY, lanes)
     let inFlight = Dictionary(scene.inFlight.map { ($0.id, $0) }) { first, _ in first }
     for row in 0..<lanes.region.rows {
       let y = lanes.region.y + row
       let step =
         row < diagram.diagramRows.count ? diagram.diagramRows[row].position.step : world.step
-      for (index, lane) in lanes.owners.enumerated() {
+      for (index, lane) in lanes.nodes.enumerated() {
         buffer[lanes.x(index), y] = laneCell(lane, atStep: step)
       }
       guard row < diagram.diagramRows.count else { continue }
@@ -41,11 +41,12 @@ extension LadderDrawing {
       drawRow(
         &buffer, diagramRow, outcomes, y, lanes, inFlight,
         showsArrivalTimes: diagram.showsArrivalTimes)
-      if diagram.selected == diagramRow.position {
+      if diagram.selectedPosition == diagramRow.position {
         // Start the highlight just after the timestamp, or one column later if the timestamp is
         // long.
         let hasLongTimestamp =
-          diagram.diagramRows[row].time.rounded.columns >= SequenceDiagramLanes.timeWidth - 1
+          diagram.diagramRows[row].time.roundedSecondsText.columns >= SequenceDiagramLanes.timeWidth
+          - 1
         let start = SequenceDiagramLanes.timeWidth - (hasLongTimestamp ? 0 : 1)
         scene.highlightSelectedRow(&buffer, lanes.region.row(row).inset(left: start))
       }
@@ -58,15 +59,15 @@ extension LadderDrawing {
     _ lanes: SequenceDiagramLanes, _ inFlight: [Int: Envelope], showsArrivalTimes: Bool
   ) {
     let isNew = diagramRow.lastStep == world.step
-    let timeText = diagramRow.time.rounded
+    let timeText = diagramRow.time.roundedSecondsText
     let x = lanes.region.x
     buffer.put(
       timeText,
       at: Position(x: x + max(SequenceDiagramLanes.timeWidth - 2 - timeText.columns, 0), y: y),
-      style: .quiet.changed(if: isNew))
+      style: .muted.changed(if: isNew))
     let style = style(diagramRow)
-    let availableWidth = max(lanes.labels.columns - 1, 0)
-    let label = Span(fitting(availableWidth, labels(diagramRow)), style)
+    let availableWidth = max(lanes.labelsRegion.columns - 1, 0)
+    let label = Span(firstFitting(availableWidth, labels(diagramRow)), style)
     let spans =
       if case .message(let message) = diagramRow.content {
         scene.colouring(message, in: label)
@@ -74,7 +75,7 @@ extension LadderDrawing {
         [label]
       }
     buffer.put(
-      spans, at: Position(x: lanes.labels.x, y: y),
+      spans, at: Position(x: lanes.labelsRegion.x, y: y),
       maxWidth: availableWidth, ellipsis: glyphs.ellipsis)
     if case .folded(let statusGroup) = diagramRow.content {
       for lane in statusGroup.senders.compactMap(lanes.lane) {
@@ -84,33 +85,34 @@ extension LadderDrawing {
     }
     guard let from = diagramRow.from else {
       // An event that belongs to no single node is drawn across all lanes.
-      let length = lanes.x(lanes.owners.count - 1) - lanes.x(0) + 1
-      buffer.horizontalLine(
-        at: Position(x: lanes.x(0), y: y), length: length, glyph: glyphs.dashed, style: style)
+      let length = lanes.x(lanes.nodes.count - 1) - lanes.x(0) + 1
+      buffer.drawHorizontalLine(
+        at: Position(x: lanes.x(0), y: y), length: length, glyph: glyphs.dashedHorizontal,
+        style: style)
       return
     }
-    guard let sender = lanes.lane(of: from) else { return }
-    drawPath(&buffer, diagramRow, outcomes, y, lanes, sender)
+    guard let senderLane = lanes.lane(of: from) else { return }
+    drawPath(&buffer, diagramRow, outcomes, y, lanes, senderLane)
     let deliveries = zip(diagramRow.copies, outcomes).compactMap { copy, outcome in
       lanes.lane(of: copy.to).map { (copy: copy, outcome: outcome, target: $0) }
-    }.filter { $0.target != sender }
+    }.filter { $0.target != senderLane }
     for delivery in deliveries {
       drawArrowhead(
-        &buffer, delivery.outcome, from: lanes.x(sender), to: lanes.x(delivery.target), y,
+        &buffer, delivery.outcome, from: lanes.x(senderLane), to: lanes.x(delivery.target), y,
         width: lanes.width, style: style, isNew: isNew, showsArrivalTime: showsArrivalTimes)
     }
     for delivery in deliveries where delivery.outcome.category == .inFlight {
       guard let envelope = inFlight[delivery.copy.id] else { continue }
       drawInFlightMarker(
-        &buffer, envelope, from: lanes.x(sender), to: lanes.x(delivery.target), y, style)
+        &buffer, envelope, from: lanes.x(senderLane), to: lanes.x(delivery.target), y, style)
     }
-    buffer[lanes.x(sender), y] = Cell(startGlyph(diagramRow), style.bold)
+    buffer[lanes.x(senderLane), y] = Cell(startGlyph(diagramRow), style.bold)
   }
 
   private func drawPath(
     _ buffer: inout CellBuffer, _ diagramRow: SequenceDiagramRow, _ outcomes: [DeliveryOutcome],
     _ y: Int,
-    _ lanes: SequenceDiagramLanes, _ sender: Int
+    _ lanes: SequenceDiagramLanes, _ senderLane: Int
   ) {
     // A message that its sender withheld from a recipient was never sent, so draw no line to that
     // recipient.
@@ -118,12 +120,12 @@ extension LadderDrawing {
       outcome.category == .withheld ? nil : lanes.lane(of: copy.to)
     }
     guard let firstLane = recipientLanes.min(), let lastLane = recipientLanes.max() else { return }
-    let (left, right) = (lanes.x(min(firstLane, sender)), lanes.x(max(lastLane, sender)))
+    let (left, right) = (lanes.x(min(firstLane, senderLane)), lanes.x(max(lastLane, senderLane)))
     let glyph =
-      if case .duplicate = diagramRow.content { glyphs.delivery.copiedPath } else {
-        glyphs.light.horizontal
+      if case .duplicate = diagramRow.content { glyphs.delivery.duplicatePath } else {
+        glyphs.lightLines.horizontal
       }
-    buffer.horizontalLine(
+    buffer.drawHorizontalLine(
       at: Position(x: left, y: y), length: right - left, glyph: glyph, style: style(diagramRow))
   }
 
@@ -137,23 +139,26 @@ extension LadderDrawing {
     buffer[end, y] = Cell(
       scene.glyph(of: outcome.category, isRight: pointsRight),
       headStyle.changed(if: statusJustChanged))
-    var marks = ""
-    if outcome.state.isAltered { marks += text(glyphs.differs) }
+    var symbolText = ""
+    if outcome.state.isAltered { symbolText += text(glyphs.differs) }
     if outcome.isOvertaken {
-      marks += text(pointsRight ? glyphs.delivery.overtakenRight : glyphs.delivery.overtakenLeft)
+      symbolText += text(
+        pointsRight ? glyphs.delivery.overtakenRight : glyphs.delivery.overtakenLeft)
     }
     let arrivalTime =
-      showsArrivalTime && outcome.category.hasArrived ? outcome.time.map(\.rounded) ?? "" : ""
+      showsArrivalTime && outcome.category.hasArrived
+      ? outcome.time.map(\.roundedSecondsText) ?? "" : ""
     // Keep the annotation short enough to leave at least one cell of the arrow visible.
-    let annotation = fitting(
+    let annotation = firstFitting(
       width - 2,
       pointsRight
-        ? [arrivalTime + marks, marks, String(marks.suffix(1))] : [marks + arrivalTime, marks])
+        ? [arrivalTime + symbolText, symbolText, String(symbolText.suffix(1))]
+        : [symbolText + arrivalTime, symbolText])
     guard annotation.columns <= width - 2 else { return }
     var column = pointsRight ? end - annotation.columns : end + 1
     for scalar in annotation.unicodeScalars {
-      let isMark = marks.unicodeScalars.contains(scalar)
-      buffer[column, y] = Cell(scalar, isMark ? headStyle : .quiet)
+      let isMark = symbolText.unicodeScalars.contains(scalar)
+      buffer[column, y] = Cell(scalar, isMark ? headStyle : .muted)
       column += 1
     }
   }
@@ -171,7 +176,7 @@ extension LadderDrawing {
     let travelTime = due.microseconds - envelope.sent.microseconds
     let elapsed = min(max(instant.microseconds - envelope.sent.microseconds, 0), travelTime)
     let x = start + (end - start) * elapsed / travelTime
-    if x != start, x != end { buffer[x, y] = Cell(glyphs.delivery.travelling, style.bold) }
+    if x != start, x != end { buffer[x, y] = Cell(glyphs.delivery.inFlightPosition, style.bold) }
   }
 }
 
@@ -181,10 +186,10 @@ extension LadderDrawing {
     switch diagramRow.content {
     case .message(let message), .duplicate(let message, _): scene.style(message)
     case .folded: Style(Role(.status))
-    case .event(.timerFired(_, let name)): name == .viewChange ? .fault : .quiet
+    case .event(.timerFired(_, let name)): name == .viewChange ? .fault : .muted
     case .event(.restart), .event(.observed(_, .rolledBack)): Style(.notice)
     case .event(.observed(_, .view)): Style(.viewChange, .bold)
-    case .event(.observed(_, .accepted)): Style(.done)
+    case .event(.observed(_, .accepted)): Style(.success)
     case .event(.fault(.restartEmpty)), .event(.fault(.heal)), .event(.fault(.honest)):
       Style(.notice)
     case .event: .fault
@@ -200,13 +205,13 @@ extension LadderDrawing {
         $0.columns > $1.columns
       }
     case .event(let kind): return formatter.labels(of: kind, at: diagramRow.from)
-    case .folded(let statusGroup): return statusGroup.texts
+    case .folded(let statusGroup): return statusGroup.summaryTexts
     }
   }
 
   private func labels(_ message: Message) -> [String] {
-    let short = "\(message.kind.abbreviation) \(scene.subject(message))"
-    var labels = [formatter.short(message)]
+    let shortestLabel = "\(message.kind.abbreviation) \(scene.compactSummary(message))"
+    var labels = [formatter.shortLabel(message)]
     let replicationProtocol = world.settings.protocol
     if message.kind.roleDiffersFromPBFT(in: replicationProtocol) {
       labels.insert("\(labels[0]) (\(message.kind.role(in: replicationProtocol).rawValue))", at: 0)
@@ -214,49 +219,50 @@ extension LadderDrawing {
     switch message {
     case .prePrepare, .prepare, .commit:
       // Only the very shortest label omits the view number.
-      let view = message.view.map { "\($0) " } ?? ""
+      let viewText = message.view.map { "\($0) " } ?? ""
       if let n = message.sequence, let digest = message.requestDigest {
-        labels.append("\(message.kind.rawValue) \(view)\(n.number):\(scene.requestLabel(digest))")
+        labels.append(
+          "\(message.kind.rawValue) \(viewText)\(n.number):\(scene.requestLabel(digest))")
       }
-      labels.append("\(message.kind.abbreviation) \(view)\(scene.subject(message))")
-    case .reply where !message.qualifier.isEmpty:
+      labels.append("\(message.kind.abbreviation) \(viewText)\(scene.compactSummary(message))")
+    case .reply where !message.replySuffix.isEmpty:
       // Abbreviate "tentative" and "digest" before abbreviating REPLY, so that adjacent replies
       // show the same name.
-      labels += ["REPLY \(scene.subject(message))", "REPLY"].map { $0 + message.qualifier }
+      labels += ["REPLY \(scene.compactSummary(message))", "REPLY"].map { $0 + message.replySuffix }
       labels += [" digest", " dig."].map {
-        "REPLY" + message.qualifier(tentative: " tent.", digest: $0)
+        "REPLY" + message.replySuffix(tentative: " tent.", digest: $0)
       }
-      labels.append("REPLY \(scene.subject(message))")
-    default: labels.append("\(message.kind.rawValue) \(scene.subject(message))")
+      labels.append("REPLY \(scene.compactSummary(message))")
+    default: labels.append("\(message.kind.rawValue) \(scene.compactSummary(message))")
     }
-    return labels + [short]
+    return labels + [shortestLabel]
   }
 
   /// Returns the symbol that marks a message's sender, or the node at which an event happened.
   func startGlyph(_ diagramRow: SequenceDiagramRow) -> Unicode.Scalar {
     switch diagramRow.content {
     case .message, .folded: glyphs.received
-    case .duplicate: glyphs.delivery.copied
+    case .duplicate: glyphs.delivery.duplicateStart
     case .event(.crash): glyphs.crashed
     case .event(.observed(_, .accepted)): glyphs.done
-    case .event: glyphs.mark
+    case .event: glyphs.bullet
     }
   }
 
   /// Every message symbol, in its right- and left-pointing forms, with its meaning; the most
   /// frequent come first.
-  var ladderMarks: [(right: Unicode.Scalar, left: Unicode.Scalar, meaning: String)] {
+  var deliverySymbols: [(right: Unicode.Scalar, left: Unicode.Scalar, meaning: String)] {
     let deliveryGlyphs = glyphs.delivery
     return [
       (deliveryGlyphs.counted, deliveryGlyphs.counted, "accepted"),
       (deliveryGlyphs.inFlightRight, deliveryGlyphs.inFlightLeft, "in flight"),
-      (deliveryGlyphs.refused, deliveryGlyphs.refused, "rejected"),
+      (deliveryGlyphs.rejected, deliveryGlyphs.rejected, "rejected"),
       (deliveryGlyphs.lost, deliveryGlyphs.lost, "lost"),
       (deliveryGlyphs.late, deliveryGlyphs.late, "not needed"),
-      (deliveryGlyphs.kept, deliveryGlyphs.kept, "buffered"),
+      (deliveryGlyphs.stored, deliveryGlyphs.stored, "buffered"),
       (deliveryGlyphs.held, deliveryGlyphs.held, "held"),
       (deliveryGlyphs.overtakenRight, deliveryGlyphs.overtakenLeft, "overtaken"),
-      (deliveryGlyphs.copied, deliveryGlyphs.copied, "duplicate"),
+      (deliveryGlyphs.duplicateStart, deliveryGlyphs.duplicateStart, "duplicate"),
       (deliveryGlyphs.withheld, deliveryGlyphs.withheld, "withheld"),
       (glyphs.differs, glyphs.differs, "altered"),
     ]

@@ -8,7 +8,7 @@ internal import Simulation
 /// moves along the branch.
 struct SequenceDiagramCache: Sendable {
   /// The number of steps per chunk, chosen so that each chunk begins at a history snapshot.
-  static let stride = History.snapshotInterval
+  static let stepsPerChunk = History.snapshotInterval
   /// The maximum number of cached chunks; evicted ones are recomputed when needed.
   static let capacity = 256
 
@@ -18,7 +18,7 @@ struct SequenceDiagramCache: Sendable {
   private var cursor = HistoryCursor()
 
   /// Returns the index of the chunk that contains a step.
-  static func chunkIndex(of step: Int) -> Int { max(step - 1, 0) / stride }
+  static func chunkIndex(of step: Int) -> Int { max(step - 1, 0) / stepsPerChunk }
 
   /// Discards the chunks that do not belong to the current branch, and returns the last step that
   /// is still valid.
@@ -33,17 +33,17 @@ struct SequenceDiagramCache: Sendable {
 
   /// Returns whether a chunk is cached up to its end or the current step, whichever comes first.
   func hasChunk(_ chunkIndex: Int, of history: History) -> Bool {
-    (chunks[chunkIndex]?.lastStep ?? 0) >= min((chunkIndex + 1) * Self.stride, history.step)
+    (chunks[chunkIndex]?.lastStep ?? 0) >= min((chunkIndex + 1) * Self.stepsPerChunk, history.step)
   }
 
   /// Computes a chunk up to its end or the current step, whichever comes first.
   mutating func computeChunk(_ chunkIndex: Int, of history: History) {
-    let last = min((chunkIndex + 1) * Self.stride, history.step)
+    let lastStep = min((chunkIndex + 1) * Self.stepsPerChunk, history.step)
     var chunk =
       chunks.removeValue(forKey: chunkIndex)
-      ?? SequenceDiagramChunk(from: chunkIndex * Self.stride + 1)
-    if chunk.lastStep < last {
-      history.visit((chunk.lastStep + 1)...last) { chunk.append($0) }
+      ?? SequenceDiagramChunk(from: chunkIndex * Self.stepsPerChunk + 1)
+    if chunk.lastStep < lastStep {
+      history.visit((chunk.lastStep + 1)...lastStep) { chunk.append($0) }
     }
     chunks[chunkIndex] = chunk
   }
@@ -66,7 +66,7 @@ struct SequenceDiagramCache: Sendable {
     var result: [SequenceDiagramChunk] = []
     for chunkIndex in Self.chunkIndex(of: step)...Self.chunkIndex(of: last) {
       guard let chunk = chunks[chunkIndex],
-        chunk.lastStep >= min((chunkIndex + 1) * Self.stride, last)
+        chunk.lastStep >= min((chunkIndex + 1) * Self.stepsPerChunk, last)
       else {
         break
       }

@@ -9,8 +9,8 @@ internal import Simulation
 struct SequenceDiagramLanes {
   /// The node of each lane; nil marks the lane shared by the clients that have no lane of their
   /// own.
-  let owners: [Principal?]
-  let labels: Region
+  let nodes: [Principal?]
+  let labelsRegion: Region
   /// The region of the rows, including the timestamps and the labels.
   let region: Region
   /// The distance between adjacent lanes, in screen columns.
@@ -24,7 +24,9 @@ struct SequenceDiagramLanes {
   init(_ region: Region, replicas: [ReplicaID], clients: [ClientID]) {
     self.region = region
     let availableWidth = region.columns - Self.timeWidth
-    func width(_ lanes: Int, _ label: Int) -> Int { (availableWidth - label) / max(lanes, 1) }
+    func width(_ laneCount: Int, _ labelWidth: Int) -> Int {
+      (availableWidth - labelWidth) / max(laneCount, 1)
+    }
     // If the lanes are too narrow, first shrink the labels, then let clients share one lane.
     let maxLabelWidth = min(max(region.columns / 4, 18), 44)
     var (clientLaneCount, labelWidth) = (clients.count, maxLabelWidth)
@@ -34,15 +36,16 @@ struct SequenceDiagramLanes {
     while clientLaneCount > 1, width(replicas.count + clientLaneCount, labelWidth) < 3 {
       clientLaneCount -= 1
     }
-    let shared: [Principal?] = clientLaneCount < clients.count ? [nil] : []
-    let clientsWithOwnLane = clients.prefix(clientLaneCount - shared.count).map {
+    let sharedLane: [Principal?] = clientLaneCount < clients.count ? [nil] : []
+    let clientsWithOwnLane = clients.prefix(clientLaneCount - sharedLane.count).map {
       Principal?.some(.client($0))
     }
-    owners = clientsWithOwnLane + shared + replicas.map { .replica($0) }
-    self.width = min(max(width(owners.count, labelWidth), 2), 30)
+    nodes = clientsWithOwnLane + sharedLane + replicas.map { .replica($0) }
+    self.width = min(max(width(nodes.count, labelWidth), 2), 30)
     firstLaneX = region.x + Self.timeWidth + self.width / 2
-    let end = min(region.x + Self.timeWidth + self.width * owners.count + 1, region.endX)
-    labels = Region(x: end, y: region.y, columns: region.endX - end, rows: region.rows)
+    let lanesEndX = min(region.x + Self.timeWidth + self.width * nodes.count + 1, region.endX)
+    labelsRegion = Region(
+      x: lanesEndX, y: region.y, columns: region.endX - lanesEndX, rows: region.rows)
   }
 
   /// Returns the screen column of the lane with the given index.
@@ -50,8 +53,8 @@ struct SequenceDiagramLanes {
 
   /// Returns the index of the lane on which a replica or client is drawn.
   func lane(of principal: Principal) -> Int? {
-    if let index = owners.firstIndex(of: principal) { return index }
-    if case .client = principal { return owners.firstIndex(of: nil) }
+    if let index = nodes.firstIndex(of: principal) { return index }
+    if case .client = principal { return nodes.firstIndex(of: nil) }
     return nil
   }
 }
@@ -70,7 +73,7 @@ extension LadderDrawing {
     return SequenceDiagramLanes(region, replicas: world.machines, clients: clients.sorted())
   }
 
-  private func isDown(_ lane: Principal?, atStep step: Int) -> Bool {
+  private func isInactive(_ lane: Principal?, atStep step: Int) -> Bool {
     guard case .replica(let replica) = lane else { return false }
     // A replica's lane is inactive before it joins the cluster and after it leaves.
     return world.isCrashed(replica) || !world.tookPart(replica, atStep: step)
@@ -79,16 +82,17 @@ extension LadderDrawing {
   /// Returns one cell of a lane: dotted if the replica is crashed or was not a member, dashed if
   /// one of the node's links is faulty.
   func laneCell(_ lane: Principal?, atStep step: Int) -> Cell {
-    if isDown(lane, atStep: step) { return Cell(glyphs.empty, .quiet) }
+    if isInactive(lane, atStep: step) { return Cell(glyphs.empty, .muted) }
     let hasFaultyLink = lane.map(scene.network.hasFaultyLink) ?? false
     return hasFaultyLink
-      ? Cell(glyphs.dashedDown, Style(.notice)) : Cell(glyphs.light.vertical, Style(.frame))
+      ? Cell(glyphs.dashedVertical, Style(.notice))
+      : Cell(glyphs.lightLines.vertical, Style(.frame))
   }
 
-  func drawLaneHeads(_ buffer: inout CellBuffer, _ y: Int, _ lanes: SequenceDiagramLanes) {
-    for (index, lane) in lanes.owners.enumerated() {
+  func drawLaneNames(_ buffer: inout CellBuffer, _ y: Int, _ lanes: SequenceDiagramLanes) {
+    for (index, lane) in lanes.nodes.enumerated() {
       let availableWidth = max(lanes.width - 1, 1)
-      let name = fitting(availableWidth, laneNames(lane, lanes))
+      let name = firstFitting(availableWidth, laneNames(lane, lanes))
       let isNew = lane.map { lane in scene.hasChanged { laneStatusFlags(lane, in: $0) } } ?? false
       let nameWidth = min(name.columns, availableWidth)
       let centre = min(nameWidth, max(lane?.description.columns ?? 2, 1)) / 2
@@ -107,7 +111,7 @@ extension LadderDrawing {
   private func laneNames(_ lane: Principal?, _ lanes: SequenceDiagramLanes) -> [String] {
     switch lane {
     case nil:
-      let namedClientCount = lanes.owners.count { if case .client = $0 { true } else { false } }
+      let namedClientCount = lanes.nodes.count { if case .client = $0 { true } else { false } }
       let activeClientCount = world.clients.count { $0.lastTimestamp.number > 0 }
       return ["others", "+\(max(activeClientCount - namedClientCount, 1))", "+"]
     case .client(let client): return [client.description, String(client.description.prefix(1))]
@@ -116,7 +120,7 @@ extension LadderDrawing {
       if world.isFaulty(id) { marks.append(text(glyphs.faulty)) }
       if world.isCrashed(id) {
         marks.append(text(glyphs.crashed))
-      } else if world.leads(id) {
+      } else if world.isLeading(id) {
         marks.append(text(glyphs.primary))
       }
       let mark = marks.last ?? "R"
@@ -130,13 +134,13 @@ extension LadderDrawing {
   private func laneStyle(_ lane: Principal?) -> Style {
     guard case .replica(let id) = lane else { return Style(.plain, .bold) }
     if world.isFaulty(id) || world.isCrashed(id) { return .fault }
-    return world.leads(id) ? Style(.leader) : Style(.plain, .bold)
+    return world.isLeading(id) ? Style(.leader) : Style(.plain, .bold)
   }
 
   /// Returns three flags for a replica (faulty, crashed, primary), so that a change in any of them
   /// can be highlighted.
   private func laneStatusFlags(_ lane: Principal, in world: World) -> [Bool] {
     guard case .replica(let id) = lane else { return [] }
-    return [world.isFaulty(id), world.isCrashed(id), world.leads(id)]
+    return [world.isFaulty(id), world.isCrashed(id), world.isLeading(id)]
   }
 }

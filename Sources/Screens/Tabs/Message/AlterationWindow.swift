@@ -4,14 +4,16 @@ internal import Simulation
 
 /// The window that lists the ways to alter one in-flight message.
 struct AlterationWindow: ListWindow {
-  let id: Int
+  let messageID: Int
   var choice: Int
 
   private func items(in world: World) -> [AlterationItem] {
-    world.inFlight.first { $0.id == id }.map(world.alterations) ?? []
+    world.inFlight.first { $0.id == messageID }.map(world.alterations) ?? []
   }
 
-  mutating func refresh(from model: Model) -> Bool { model.world.inFlight.contains { $0.id == id } }
+  mutating func refresh(from model: Model) -> Bool {
+    model.world.inFlight.contains { $0.id == messageID }
+  }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let items: [AlterationItem] = items(in: context.world)
@@ -36,25 +38,25 @@ struct AlterationWindow: ListWindow {
       let spans =
         item.unavailableReason.map {
           [
-            Span("\(Screens.text(scene.glyphs.refused)) ", .quiet),
-            Span(text.leftAligned(width), .quiet),
-            Span($0.reason, .quiet),
+            Span("\(Screens.text(scene.glyphs.rejected)) ", .muted),
+            Span(text.leftAligned(width), .muted),
+            Span($0.reason, .muted),
           ]
         } ?? [Span("  "), Span(text.leftAligned(width), Style(.key)), Span(item.title)]
       return Chooser.Line(spans: spans, choice: index)
     }
     let recipientSuffix =
-      scene.world.inFlight.first { $0.id == id }.map { ", in flight to \($0.to)" } ?? ""
+      scene.world.inFlight.first { $0.id == messageID }.map { ", in flight to \($0.to)" } ?? ""
     return Chooser(
-      title: "Alter #\(id)\(recipientSuffix)", lines: lines, selectedIndex: selectedIndex,
+      title: "Alter #\(messageID)\(recipientSuffix)", lines: lines, selectedIndex: selectedIndex,
       detail: items.indices.contains(selectedIndex) ? detail(items[selectedIndex]) : [],
       keyHints: "Enter: apply  Tab: edit  Esc: close")
   }
 
   private func detail(_ item: AlterationItem) -> [[Span]] {
     var lines = [[Span(": ", .label), Span(item.command.text, Style(.key))]]
-    if let obstacle = item.unavailableReason {
-      lines.append([Span("unavailable: \(obstacle.description)", .fault)])
+    if let reason = item.unavailableReason {
+      lines.append([Span("unavailable: \(reason.description)", .fault)])
     }
     lines.append([Span(item.explanation)])
     return lines

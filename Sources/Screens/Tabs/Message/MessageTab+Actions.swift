@@ -29,12 +29,15 @@ enum MessageAction: TabAction {
 extension MessageTab {
   /// Opens the tab on the message with the given ID, or on the selected message if `messageID` is
   /// nil.
-  mutating func show(_ copy: Int?, from selection: SelectedItem, _ context: inout ActionContext) {
-    let selected: Int? =
+  mutating func show(
+    _ messageID: Int?, from selection: SelectedItem, _ context: inout ActionContext
+  ) {
+    let selectedID: Int? =
       context.scene.envelopes(of: selection).first?.id ?? selection.copies.compactMap(\.id).first
-    let origin: Tab = context.cursor.tab == .message ? previousTab : context.cursor.tab
+    let originTab: Tab = context.cursor.tab == .message ? previousTab : context.cursor.tab
     self = MessageTab(
-      previousTab: origin, id: copy ?? selected ?? defaultMessage(in: context.scene))
+      previousTab: originTab,
+      messageID: messageID ?? selectedID ?? defaultMessage(in: context.scene))
     context.cursor.tab = .message
     context.request(.closeWindow)
     syncInFlightSelection(&context)
@@ -51,31 +54,31 @@ extension MessageTab {
   }
 
   fileprivate mutating func choose(_ id: Int, _ context: inout ActionContext) {
-    (self.id, scroll) = (id, 0)
+    (self.messageID, scrollOffset) = (id, 0)
     syncInFlightSelection(&context)
   }
 
   /// Scrolls the details pane by `distance` lines.
   mutating func scrollDetails(by distance: Int, _ context: inout ActionContext) {
     let maxScroll = MessageDrawing(scene: context.scene, tab: self).maxDetailsScroll
-    let target = min(scroll, maxScroll) + distance
-    guard (0...maxScroll).contains(target) else {
+    let newOffset = min(scrollOffset, maxScroll) + distance
+    guard (0...maxScroll).contains(newOffset) else {
       let returnHint = isDetailsFocused ? "; Tab returns to the list" : ""
-      let end = target < 0 ? "the first" : "the last"
-      return context.refuse(
+      let boundaryText = newOffset < 0 ? "the first" : "the last"
+      return context.showError(
         (maxScroll == 0
-          ? "all details are already on the screen" : "this is \(end) line") + returnHint)
+          ? "all details are already on the screen" : "this is \(boundaryText) line") + returnHint)
     }
-    scroll = target
+    scrollOffset = newOffset
   }
 
   fileprivate mutating func toggleDetailsFocus(_ context: inout ActionContext) {
     if isDetailsFocused {
       isDetailsFocused = false
-    } else if copy == nil {
-      context.refuse("there is no message to show yet; \(context.scene.hint(.request))")
+    } else if selectedCopy == nil {
+      context.showError("there is no message to show yet; \(context.scene.hint(.request))")
     } else if MessageDrawing(scene: context.scene, tab: self).maxDetailsScroll == 0 {
-      context.refuse("all details are already on the screen")
+      context.showError("all details are already on the screen")
     } else {
       isDetailsFocused = true
     }
@@ -86,13 +89,13 @@ extension MessageTab {
   /// Past either end of the list, selects the next or previous message sent.
   fileprivate mutating func moveSelection(by distance: Int, _ context: inout ActionContext) {
     guard let sentMessage,
-      let currentIndex = sentMessage.copies.firstIndex(where: { $0.id == id })
+      let currentIndex = sentMessage.copies.firstIndex(where: { $0.id == messageID })
     else {
       // The selected message has not been sent yet, so moving up selects the last message that has.
       if distance < 0, context.world.copiesSent > 0 {
         return choose(context.world.copiesSent, &context)
       }
-      return context.refuse(
+      return context.showError(
         distance < 0
           ? "no message has been sent yet; \(context.scene.hint(.request))"
           : "no later message has been sent yet; \(context.scene.hint(.continueStepping))")
@@ -101,20 +104,20 @@ extension MessageTab {
       return choose(sentMessage.copies[currentIndex + distance].id, &context)
     }
     let originalIDs = sentMessage.copies.filter { $0.original == nil }.map(\.id)
-    guard let first = originalIDs.first, let last = originalIDs.last else { return }
+    guard let firstID = originalIDs.first, let lastID = originalIDs.last else { return }
     // Skip network duplicates, which are listed with their original message.
     let candidateIDs =
       distance > 0
-      ? Array((last + 1)..<max(min(last + 17, context.world.copiesSent + 1), last + 1))
-      : Array(max(first - 16, 1)..<max(first, 1)).reversed()
+      ? Array((lastID + 1)..<max(min(lastID + 17, context.world.copiesSent + 1), lastID + 1))
+      : Array(max(firstID - 16, 1)..<max(firstID, 1)).reversed()
     for id in candidateIDs {
       if let other = context.history.sentMessage(of: id), other.copy(id)?.original == nil,
-        other.copies.first?.id != first
+        other.copies.first?.id != firstID
       {
         return choose(id, &context)
       }
     }
-    context.refuse(
+    context.showError(
       distance > 0
         ? "no message has been sent after this one; \(context.scene.hint(.continueStepping))"
         : "no message was sent before this one")
@@ -123,33 +126,35 @@ extension MessageTab {
   /// If the displayed message is in flight, also selects it in the in-flight list that the other
   /// tabs show.
   fileprivate mutating func syncInFlightSelection(_ context: inout ActionContext) {
-    guard let id, context.world.inFlight.contains(where: { $0.id == id }) else { return }
-    context.cursor.message = id
+    guard let messageID, context.world.inFlight.contains(where: { $0.id == messageID }) else {
+      return
+    }
+    context.cursor.message = messageID
   }
 
   /// Reloads the selected message and its effects from the history if they are out of date; called
   /// after every input.
   mutating func refresh(_ context: inout ActionContext) {
     guard context.cursor.tab == .message else { return }
-    if id == nil { id = defaultMessage(in: context.scene) }
-    guard let id else { return }
+    if messageID == nil { messageID = defaultMessage(in: context.scene) }
+    guard let messageID else { return }
     let currentKey = CacheKey(
-      id: id, branch: context.history.branches[context.history.branch].id,
-      step: context.history.step, end: context.history.end)
+      id: messageID, branch: context.history.branches[context.history.branch].id,
+      step: context.history.step, branchEndStep: context.history.end)
     if cacheKey != currentKey {
       cacheKey = currentKey
-      sentMessage = context.history.sentMessage(of: id)
-      futureSendStep = sentMessage == nil ? context.history.stepOfSending(id) : nil
+      sentMessage = context.history.sentMessage(of: messageID)
+      futureSendStep = sentMessage == nil ? context.history.stepOfSending(messageID) : nil
       consequences = findConsequences(in: context.scene)
     }
-    if copy?.status.isPending == true { context.cursor.message = id }
+    if selectedCopy?.status.isPending == true { context.cursor.message = messageID }
   }
 
   /// Returns the events that the selected message caused when it arrived, such as phase changes,
   /// executions and sends.
   private func findConsequences(in scene: Scene) -> [TraceEvent] {
-    guard let copy,
-      let arrival = copy.traceEvents.first(where: {
+    guard let selectedCopy,
+      let arrival = selectedCopy.traceEvents.first(where: {
         if case .receive = $0.kind.unwrappingTwin { true } else { false }
       })
     else { return [] }
@@ -175,15 +180,17 @@ extension MessageTab {
     if sentMessage == nil, let futureSendStep {
       return context.request(.time(.goTo(step: futureSendStep, branch: nil)))
     }
-    guard let id, let envelope = context.world.inFlight.first(where: { $0.id == id }) else {
-      return context.refuse(
+    guard let messageID, let envelope = context.world.inFlight.first(where: { $0.id == messageID })
+    else {
+      return context.showError(
         selection(in: context.scene).copies.first.map(context.scene.whyNotInFlight)
           ?? "no message has been sent; \(context.scene.hint(.request))")
     }
     // Preselect the first available alteration; for a correct sender that is corruption, the last
     // in the list.
-    let first =
+    let firstAvailableIndex =
       context.world.alterations(of: envelope).firstIndex { $0.unavailableReason == nil } ?? 0
-    context.request(.open(AlterationWindow(id: id, choice: first)), .pause)
+    context.request(
+      .open(AlterationWindow(messageID: messageID, choice: firstAvailableIndex)), .pause)
   }
 }

@@ -12,7 +12,7 @@ struct MessageDrawing: ClickableDrawing {
 
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
     let layout = messageLayout(region)
-    guard let sentMessage = tab.sentMessage, let selectedCopy = tab.copy else {
+    guard let sentMessage = tab.sentMessage, let selectedCopy = tab.selectedCopy else {
       scene.drawLines(&buffer, region.inset(horizontally: 2, vertically: 1), placeholderLines)
       return
     }
@@ -34,9 +34,9 @@ struct MessageDrawing: ClickableDrawing {
   /// and that recipient.
   private func drawDetails(_ buffer: inout CellBuffer, _ layout: MessageLayout, _ copy: SentCopy) {
     let isDetailsFocused = tab.isDetailsFocused
-    buffer.horizontalLine(
+    buffer.drawHorizontalLine(
       at: layout.divider.origin, length: layout.divider.columns,
-      glyph: isDetailsFocused ? glyphs.heavy.horizontal : glyphs.light.horizontal,
+      glyph: isDetailsFocused ? glyphs.heavyLines.horizontal : glyphs.lightLines.horizontal,
       style: Style(isDetailsFocused ? .focus : .frame))
     let name = " #\(copy.id) to \(recipient(copy)) "
     buffer.put(
@@ -44,28 +44,28 @@ struct MessageDrawing: ClickableDrawing {
       style: isDetailsFocused ? Style(.focus) : .label)
     let details = copyDetails(copy, layout)
     for (region, lines) in details {
-      let list: ListViewport = ListViewport(region, count: lines.count, offset: tab.scroll)
+      let list: ListViewport = ListViewport(region, count: lines.count, offset: tab.scrollOffset)
       scene.drawList(&buffer, list, usesEllipsis: false) { lines[$0].spans }
     }
     let maxOffset = maxScrollOffset(details)
     if maxOffset > 0 {
-      let keys =
+      let keyHintText =
         isDetailsFocused
-        ? "\(scene.ascii("↑ ↓")) scroll, Tab: back to the list" : "Tab: scroll details"
+        ? "\(scene.asciiIfNeeded("↑ ↓")) scroll, Tab: back to the list" : "Tab: scroll details"
       buffer.put(
-        [Span(" \(keys) ", .label)], endingAt: layout.divider.endX - 2, y: layout.divider.y)
+        [Span(" \(keyHintText) ", .label)], endingAt: layout.divider.endX - 2, y: layout.divider.y)
     }
   }
 
   /// The placeholder that explains why there is no message to show and how to reach one.
   private var placeholderLines: [[Span]] {
-    guard let id = tab.id else {
+    guard let id = tab.messageID else {
       return [
         [Span("No message has been sent yet.", Style(.label, .bold))],
         [
           Span(
-            scene.keys.translated(
-              "Press n to send a request. Press \(scene.ascii("→")) to step forward.")
+            scene.keys.replacingKeyNames(
+              "Press n to send a request. Press \(scene.asciiIfNeeded("→")) to step forward.")
           )
         ],
       ]
@@ -75,8 +75,8 @@ struct MessageDrawing: ClickableDrawing {
         [Span("#\(id) has not been sent on this branch.", Style(.label, .bold))],
         [
           Span(
-            scene.keys.translated(
-              "\(scene.ascii("→")) steps forward, o switches branch, M or Esc returns to other messages."
+            scene.keys.replacingKeyNames(
+              "\(scene.asciiIfNeeded("→")) steps forward, o switches branch, M or Esc returns to other messages."
             )
           )
         ],
@@ -87,7 +87,7 @@ struct MessageDrawing: ClickableDrawing {
       [
         Span(
           "The message is sent at step \(sendStep), and this is step \(history.step). "
-            + "Press \(scene.ascii("→")) to step forward or Enter twice to jump there.")
+            + "Press \(scene.asciiIfNeeded("→")) to step forward or Enter twice to jump there.")
       ],
     ]
   }
@@ -99,24 +99,25 @@ struct MessageDrawing: ClickableDrawing {
     let message = copy.message
     let isFaulty = world.isFaultySender(sentMessage.from)
     let name = scene.colouring(message, in: Span(heading(message), scene.style(message).bold))
-    let abbreviation = Span(" (\(message.kind.abbreviation))", .quiet)
-    let from = [
+    let abbreviation = Span(" (\(message.kind.abbreviation))", .muted)
+    let senderSpans = [
       Span("  from "), Span("\(sentMessage.from)", Style(.plain, .bold)),
       Span(isFaulty ? " \(text(glyphs.faulty)) faulty" : "", .fault),
       authorNote(message, sentMessage),
     ]
     let isNew = sentMessage.step == world.step
-    let sendTime = Span("  sent \(sentMessage.time.rounded) s", .plain.changed(if: isNew))
-    let step = Span(", step \(sentMessage.step)", .quiet)
+    let sendTime = Span(
+      "  sent \(sentMessage.time.roundedSecondsText) s", .plain.changed(if: isNew))
+    let stepSpan = Span(", step \(sentMessage.step)", .muted)
     let versionCount = Set(sentMessage.copies.map(\.message)).count
-    let versions =
+    let versionCountSpans =
       versionCount > 1 ? [Span("  \(text(glyphs.differs)) \(versionCount) versions", .fault)] : []
-    return fitting(
+    return firstFitting(
       width,
       [
-        name + [abbreviation] + from + [sendTime, step] + versions,
-        name + from + [sendTime, step] + versions,
-        name + from + [sendTime] + versions, name + from + versions,
+        name + [abbreviation] + senderSpans + [sendTime, stepSpan] + versionCountSpans,
+        name + senderSpans + [sendTime, stepSpan] + versionCountSpans,
+        name + senderSpans + [sendTime] + versionCountSpans, name + senderSpans + versionCountSpans,
       ])
   }
 
@@ -133,20 +134,20 @@ struct MessageDrawing: ClickableDrawing {
   private func heading(_ message: Message) -> String {
     switch message {
     case .viewChange, .newView: "\(message.kind.rawValue) \(message.view?.description ?? "")"
-    default: formatter.short(message)
+    default: formatter.shortLabel(message)
     }
   }
 
   /// Returns whether a screen position is inside the details pane.
   func isInDetails(at position: Position, _ region: Region) -> Bool {
-    guard tab.copy != nil else { return false }
-    return messageLayout(region).details.contains { $0.contains(position) }
+    guard tab.selectedCopy != nil else { return false }
+    return messageLayout(region).detailRegions.contains { $0.contains(position) }
   }
 
   /// Returns the click target at a screen position, if any.
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     let layout = messageLayout(region)
-    guard let sentMessage = tab.sentMessage, let selectedCopy = tab.copy else {
+    guard let sentMessage = tab.sentMessage, let selectedCopy = tab.selectedCopy else {
       return nil
     }
     if let row = layout.list.index(at: position) {
@@ -154,7 +155,7 @@ struct MessageDrawing: ClickableDrawing {
     }
     if layout.divider.contains(position) { return .action(.onTab(MessageAction.switchPane)) }
     for (region, lines) in copyDetails(selectedCopy, layout) {
-      let list: ListViewport = ListViewport(region, count: lines.count, offset: tab.scroll)
+      let list: ListViewport = ListViewport(region, count: lines.count, offset: tab.scrollOffset)
       if let line = list.index(at: position), lines[line].opensAlterationWindow {
         return .action(.onTab(MessageAction.alter))
       }
@@ -168,7 +169,7 @@ struct MessageLayout {
   let title, heading, divider: Region
   let list: ListViewport
   /// The regions of the details pane: two columns on a wide screen, otherwise one.
-  let details: [Region]
+  let detailRegions: [Region]
 }
 
 extension MessageDrawing {
@@ -179,14 +180,14 @@ extension MessageDrawing {
     let maxListRows = max(underHeading.rows * 2 / 5, 3)
     let (list, underList) = underHeading.split(top: min(copies.count, maxListRows))
     let (divider, rest) = underList.split(top: 1)
-    let selectedIndex = copies.firstIndex { $0.id == tab.id } ?? 0
+    let selectedIndex = copies.firstIndex { $0.id == tab.messageID } ?? 0
     let inner = rest.inset(horizontally: 2)
     let isWide = region.columns >= 130
     return MessageLayout(
       title: title.inset(horizontally: 1), heading: heading.inset(horizontally: 2),
       divider: divider.inset(horizontally: 1),
       list: ListViewport(list.inset(horizontally: 2), count: copies.count, centring: selectedIndex),
-      details: isWide ? inner.columns(2, gap: 4) : [inner])
+      detailRegions: isWide ? inner.columns(2, gap: 4) : [inner])
   }
 }
 
@@ -197,7 +198,7 @@ struct CopyColumns {
   /// The width of the send-time column; zero if it does not fit.
   let sendTimeWidth: Int
   /// The message fields whose values differ between recipients.
-  let fields: [MessageField.Kind]
+  let differingFields: [MessageField.Kind]
   let valueWidth: Int
   let statusWidth: Int
   /// The width of the column for the recipient's MAC; zero for a signed message.
@@ -229,7 +230,7 @@ extension MessageDrawing {
       width - idWidth - recipientWidth - sendTimeWidth - statusWidth - macWidth - 20, 0)
     return CopyColumns(
       idWidth: max(idWidth, 5), recipientWidth: recipientWidth, sendTimeWidth: sendTimeWidth,
-      fields: fields,
+      differingFields: fields,
       valueWidth: fields.isEmpty ? 0 : min(valueWidth, max(availableWidth, 10)),
       statusWidth: statusWidth, macWidth: macWidth)
   }
@@ -251,14 +252,16 @@ extension MessageDrawing {
   /// Returns the message fields whose values differ between recipients, the most informative first.
   private func differingFields(_ sentMessage: SentMessage) -> [MessageField.Kind] {
     guard let first = sentMessage.copies.first?.message else { return [] }
-    let names: [MessageField.Kind] = sentMessage.copies.filter { $0.message != first }.flatMap {
+    let fieldKinds: [MessageField.Kind] = sentMessage.copies.filter { $0.message != first }.flatMap
+    {
       formatter.differences(first, $0.message).map(\.kind)
     }.uniqued().filter { $0 != .authenticator }  // MACs have their own column.
     let priorityFields: [MessageField.Kind] = [
       .view, .sequence, .digest, .stateDigest, .result, .sender,
     ]
     let orderedFields =
-      priorityFields.filter(names.contains) + names.filter { !priorityFields.contains($0) }
+      priorityFields.filter(fieldKinds.contains)
+      + fieldKinds.filter { !priorityFields.contains($0) }
     // Different digests imply different requests, so listing the requests too is redundant.
     return orderedFields.contains(.digest)
       ? orderedFields.filter { $0 != .requests } : orderedFields
@@ -269,7 +272,8 @@ extension MessageDrawing {
   private func differingValuesText(_ copy: SentCopy, _ fields: [MessageField.Kind]) -> String {
     let copyFields = formatter.fields(copy.message)
     return fields.prefix(3).map { kind in
-      let value = copyFields.first { $0.kind == kind && !$0.isNested }?.brief ?? text(glyphs.empty)
+      let value =
+        copyFields.first { $0.kind == kind && !$0.isNested }?.briefValue ?? text(glyphs.empty)
       return "\(kind.shortName) \(value)"
     }.joined(separator: ", ")
   }
@@ -288,16 +292,16 @@ extension MessageDrawing {
   ) -> [Span] {
     let isNew = copy.traceEvents.last?.step == world.step
     let differsFromFirst = copy.message != sentMessage.copies.first?.message
-    let values = differingValuesText(copy, columns.fields)
-    let truncatedValues = values.cut(
+    let valuesText = differingValuesText(copy, columns.differingFields)
+    let truncatedValues = valuesText.cut(
       columns: columns.valueWidth - 1, ellipsis: text(glyphs.ellipsis))
     var spans = [
-      Span("#\(copy.id)".leftAligned(columns.idWidth), .quiet),
+      Span("#\(copy.id)".leftAligned(columns.idWidth), .muted),
       Span("\(recipient(copy))".leftAligned(columns.recipientWidth), Style(.plain, .bold)),
     ]
     if columns.sendTimeWidth > 0 {
       let sendTime = copy.traceEvents.first?.time ?? sentMessage.time
-      spans.append(Span("\(sendTime.rounded) s".leftAligned(columns.sendTimeWidth)))
+      spans.append(Span("\(sendTime.roundedSecondsText) s".leftAligned(columns.sendTimeWidth)))
     }
     if columns.valueWidth > 0 {
       spans += [
@@ -314,13 +318,13 @@ extension MessageDrawing {
       let mac: Span = macLabel(copy, sentMessage)
       spans.append(Span(mac.text.leftAligned(columns.macWidth), mac.style))
     }
-    return spans + fitting(width - spans.columns, verdictSpans(copy, sentMessage))
+    return spans + firstFitting(width - spans.columns, verdictSpans(copy, sentMessage))
   }
 
   private func deliveryStatusText(_ copy: SentCopy) -> String {
-    let outcomeTime = copy.finalStatusTime.map { "\($0.rounded) s" } ?? ""
+    let outcomeTime = copy.finalStatusTime.map { "\($0.roundedSecondsText) s" } ?? ""
     return switch copy.status {
-    case .onItsWay(let due): "arrives \(due.rounded) s"
+    case .onItsWay(let due): "arrives \(due.roundedSecondsText) s"
     case .held: "held"
     case .lost(.withheld): "withheld \(outcomeTime)"
     case .lost: "lost \(outcomeTime)"
@@ -331,24 +335,26 @@ extension MessageDrawing {
   /// Returns alternative texts that say what the recipient did with the message, from longest to
   /// shortest.
   private func verdictSpans(_ copy: SentCopy, _ sentMessage: SentMessage) -> [[Span]] {
-    var notes = ""
-    if copy.alteration != nil { notes += ", altered" }
-    if let original = copy.original { notes += ", duplicate of #\(original)" }
+    var notesSuffix = ""
+    if copy.alteration != nil { notesSuffix += ", altered" }
+    if let original = copy.original { notesSuffix += ", duplicate of #\(original)" }
     let mark = text(scene.glyph(of: copy.status.category))
     switch copy.status {
     case .judged(let result):
-      return verdictWordings(result).flatMap { first -> [[Span]] in
-        guard let laterVerdict = copy.judgedLater else { return [first + [Span(notes)], first] }
-        let second = verdictWordings(laterVerdict.finding).map {
-          first + [Span(", at \(laterVerdict.time.rounded) s ")] + $0
+      return verdictWordings(result).flatMap { firstVerdict -> [[Span]] in
+        guard let laterVerdict = copy.judgedLater else {
+          return [firstVerdict + [Span(notesSuffix)], firstVerdict]
         }
-        return second.map { $0 + [Span(notes)] } + second
+        let bothVerdicts = verdictWordings(laterVerdict.finding).map {
+          firstVerdict + [Span(", at \(laterVerdict.time.roundedSecondsText) s ")] + $0
+        }
+        return bothVerdicts.map { $0 + [Span(notesSuffix)] } + bothVerdicts
       }
     case .lost(let loss):
       let reason = formatter.reason(loss, sentMessage.from, copy.to)
-      return [[Span("\(mark) \(reason)\(notes)", .fault)]]
-    case .held: return [[Span("\(mark) held back until released\(notes)", .quiet)]]
-    default: return [[Span("\(mark) in flight\(notes)", .quiet)]]
+      return [[Span("\(mark) \(reason)\(notesSuffix)", .fault)]]
+    case .held: return [[Span("\(mark) held back until released\(notesSuffix)", .muted)]]
+    default: return [[Span("\(mark) in flight\(notesSuffix)", .muted)]]
     }
   }
 
@@ -357,7 +363,7 @@ extension MessageDrawing {
   ///
   /// They are ordered from longest to shortest, so that the caller can pick one that fits.
   private func verdictWordings(_ result: RuleResult) -> [[Span]] {
-    let mark = scene.mark(result)
+    let mark = scene.resultSymbol(result)
     let style = mark.style
     let notNeededSuffix = result.isSurplusVote ? ", not needed" : ""
     return [

@@ -33,10 +33,10 @@ extension MessageDrawing {
     let contentSections = [fieldsSection(copy), signatureSection(formatter, to: copy.to)]
     let historySections = [historySection(copy, sentMessage), alterationSection(copy, sentMessage)]
     let columns =
-      layout.details.count > 1
+      layout.detailRegions.count > 1
       ? [outcomeSections + historySections, contentSections]
       : [outcomeSections + contentSections + historySections]
-    return zip(layout.details, columns).map { region, parts in
+    return zip(layout.detailRegions, columns).map { region, parts in
       (region, parts.flatMap { $0.lines(region.columns) })
     }
   }
@@ -47,7 +47,7 @@ extension MessageDrawing {
 
   /// The maximum scroll offset of the details pane at the current screen size.
   var maxDetailsScroll: Int {
-    guard let copy = tab.copy else { return 0 }
+    guard let copy = tab.selectedCopy else { return 0 }
     return maxScrollOffset(copyDetails(copy, messageLayout(BodyLayout(scene).tabArea)))
   }
 
@@ -79,13 +79,13 @@ extension MessageDrawing {
       [
         Span(judgement.prefix), Span(rule.name, Style(.plain, .bold)),
         Span(": \(judgement.reason)"),
-      ], after: [scene.mark(judgement.ruleResult), Span(" ")])
+      ], after: [scene.resultSymbol(judgement.ruleResult), Span(" ")])
     let replicationProtocol = settings.protocol
     let sentence = scene.cluster.replacingFormulas(in: rule.sentence(under: settings))
-    let citation: String = rule.source(in: replicationProtocol).phrase
+    let citation: String = rule.source(in: replicationProtocol).inlineText
     section.add([
-      Span("Rule (\(citation)): \(sentence) ", .quiet),
-      Span(rule.protects.sentence, .quiet),
+      Span("Rule (\(citation)): \(sentence) ", .muted),
+      Span(rule.protectedProperty.sentence, .muted),
     ])
   }
 
@@ -116,18 +116,19 @@ extension MessageDrawing {
   {
     var section = MessageDetailSection("differs")
     if copy.message != copy.originalMessage, let alteration = copy.alteration {
-      let rows = formatter.differences(copy.message, copy.originalMessage)
+      let changeTexts = formatter.differences(copy.message, copy.originalMessage)
         .map { "\($0.kind.shortName) was \($0.other)" }
       section.add(
-        "This copy was altered by hand (\(alteration.text)) and is now \(formatter.short(copy.message)). "
-          + "When it was sent, \(rows.joined(separator: ", ")).")
+        "This copy was altered by hand (\(alteration.text)) and is now \(formatter.shortLabel(copy.message)). "
+          + "When it was sent, \(changeTexts.joined(separator: ", ")).")
     }
-    let others: [SentCopy] = sentMessage.copies.filter { $0.message != copy.message }
-    for version in others.map(\.message).uniqued() {
-      let recipients = others.filter { $0.message == version }.map(\.to.description).uniqued()
+    let differingCopies: [SentCopy] = sentMessage.copies.filter { $0.message != copy.message }
+    for otherMessage in differingCopies.map(\.message).uniqued() {
+      let recipients = differingCopies.filter { $0.message == otherMessage }.map(\.to.description)
+        .uniqued()
         .joined(
           separator: ", ")
-      for row in formatter.differences(copy.message, version) {
+      for row in formatter.differences(copy.message, otherMessage) {
         section.add(
           [
             Span("\(row.kind.name): ", .label), Span(row.one, .fault),
@@ -148,8 +149,8 @@ extension MessageDrawing {
       section.add(
         [Span(formatter.sentence(traceEvent))],
         after: [
-          Span("\(traceEvent.time.rounded) s", .plain.changed(if: isNew)),
-          Span("  step \(traceEvent.step)  ", .quiet),
+          Span("\(traceEvent.time.roundedSecondsText) s", .plain.changed(if: isNew)),
+          Span("  step \(traceEvent.step)  ", .muted),
         ])
     }
     if sentMessage.lastTrackedStep < history.step {
@@ -167,11 +168,11 @@ extension MessageDrawing {
   {
     var section = MessageDetailSection("alter")
     section.opensAlterationWindow = true
-    let enter = Span("Enter Enter ", Style(.key))
+    let enterKeysSpan = Span("Enter Enter ", Style(.key))
     guard copy.status.isPending else {
-      let end = copy.traceEvents.last { $0.step <= world.step }?.step ?? sentMessage.step
+      let lastEventStep = copy.traceEvents.last { $0.step <= world.step }?.step ?? sentMessage.step
       section.add(
-        "Only a message in flight can be altered. Press \(scene.ascii("←")) to go back to before step \(end)."
+        "Only a message in flight can be altered. Press \(scene.asciiIfNeeded("←")) to go back to before step \(lastEventStep)."
       )
       return section
     }
@@ -182,14 +183,14 @@ extension MessageDrawing {
       ? "is correct, so it follows the protocol. "
       : "is correct, so its \(hasMACs ? "MACs" : "signed messages") cannot be forged. "
     if world.isFaultySender(sentMessage.from) {
-      let ability: String = isUnsigned ? "send" : hasMACs ? "make valid MACs for" : "sign"
+      let abilityText: String = isUnsigned ? "send" : hasMACs ? "make valid MACs for" : "sign"
       section.add([
-        enter,
-        Span("alters this copy. \(sentMessage.from) is faulty, so it can \(ability) anything."),
+        enterKeysSpan,
+        Span("alters this copy. \(sentMessage.from) is faulty, so it can \(abilityText) anything."),
       ])
       return section
     }
-    section.add([enter, Span("corrupts this copy, as a faulty network could.")])
+    section.add([enterKeysSpan, Span("corrupts this copy, as a faulty network could.")])
     switch sentMessage.from {
     case .replica(let replica):
       section.add([
@@ -259,7 +260,7 @@ extension MessageDrawing {
       let meaning = formatter.meaning(of: field, in: copy.message, under: settings)
       section.add(
         [Span(field.value, Style(.plain, .bold))]
-          + (meaning.map { [Span("  \($0)", .quiet)] } ?? []),
+          + (meaning.map { [Span("  \($0)", .muted)] } ?? []),
         after: [Span(field.name.leftAligned(width), .label)])
     }
     return section
@@ -273,15 +274,15 @@ extension MessageDrawing {
     var section = MessageDetailSection(formatter.hasMACs ? "MACs" : "signature")
     func mark(_ isValid: Bool) -> [Span] {
       isValid
-        ? [Span("\(text(glyphs.done)) ", .done)] : [Span("\(text(glyphs.refused)) ", .fault)]
+        ? [Span("\(text(glyphs.done)) ", .success)] : [Span("\(text(glyphs.rejected)) ", .fault)]
     }
     let authenticator: DeliveryFormatter.AuthenticatorText? =
-      formatter.hasMACs ? formatter.authenticator : nil
-    let summary = authenticator?.heading ?? formatter.signature
+      formatter.hasMACs ? formatter.authenticatorText : nil
+    let summary = authenticator?.heading ?? formatter.signatureText
     section.add(
       [
         Span(summary.headline, summary.isValid ? .plain : .fault), Span(summary.detail),
-        Span(formatter.scheme, .quiet),
+        Span(formatter.schemeNote, .muted),
       ],
       after: mark(summary.isValid))
     add(authenticator?.entries ?? [], for: recipient, to: &section)
@@ -293,12 +294,12 @@ extension MessageDrawing {
         after: mark(heading.isValid))
       add(embedded.entries, for: recipient, to: &section)
     }
-    if let embeddedSignatures = formatter.embeddedSignatures {
+    if let embeddedSignatures = formatter.embeddedSignaturesText {
       section.add(
         [Span(embeddedSignatures.headline, embeddedSignatures.isValid ? .plain : .fault)],
         after: mark(embeddedSignatures.isValid))
     }
-    for (label, value) in formatter.verification {
+    for (label, value) in formatter.verificationRows {
       section.add([Span(value)], after: [Span(label.leftAligned(12), .label)])
     }
     return section
@@ -319,14 +320,14 @@ extension MessageDrawing {
           "  " + "\(entry.receiver)".leftAligned(width + 2), isForRecipient ? .plain.bold : .plain),
         Span("key \(entry.keyNumber)".leftAligned(7), .label),
       ]
-      let status: Span = Span(entry.status.rawValue, entry.status == .valid ? .done : .fault)
+      let status: Span = Span(entry.status.rawValue, entry.status == .valid ? .success : .fault)
       guard !entry.tag.isEmpty else {
         section.add([status], after: head)
         continue
       }
       let tag: String = isForRecipient ? entry.tag : entry.tag.prefix(16) + text(glyphs.ellipsis)
       section.add(
-        [Span(tag, isForRecipient ? .plain : .quiet)],
+        [Span(tag, isForRecipient ? .plain : .muted)],
         after: head + [Span(status.text.leftAligned(9), status.style)])
     }
   }

@@ -11,11 +11,11 @@ struct MessageTab: TabDefinition {
   /// The tab from which this one was opened; Esc returns to it.
   var previousTab: Tab = .cluster
   /// The ID of the selected recipient's copy of the message; nil while no message has been sent.
-  var id: Int?
+  var messageID: Int?
   /// Whether the arrow keys scroll the details pane rather than select a recipient.
   var isDetailsFocused = false
   /// How many lines of the details are scrolled out at the top.
-  var scroll = 0
+  var scrollOffset = 0
   /// The selected message with each recipient's copy, as of the current step; nil if it has not
   /// been sent.
   var sentMessage: SentMessage?
@@ -32,11 +32,11 @@ struct MessageTab: TabDefinition {
     let id: Int
     let branch: Int
     let step: Int
-    let end: Int
+    let branchEndStep: Int
   }
 
   /// The selected recipient's copy of the message.
-  var copy: SentCopy? { id.flatMap { sentMessage?.copy($0) } }
+  var selectedCopy: SentCopy? { messageID.flatMap { sentMessage?.copy($0) } }
 
   static let title = "Message"
   static let purpose = "the fields, signature and history of one message, which you can also alter"
@@ -55,10 +55,12 @@ struct MessageTab: TabDefinition {
   ]
 
   func selection(in scene: Scene) -> SelectedItem {
-    guard let sent = sentMessage, let copy else {
-      return .other(name: id.map { "#\($0), which has not been sent yet," } ?? "nothing")
+    guard let sent = sentMessage, let selectedCopy else {
+      return .other(name: messageID.map { "#\($0), which has not been sent yet," } ?? "nothing")
     }
-    return .copy(MessageCopy(id: copy.id, kind: copy.message.kind, from: sent.from, to: copy.to))
+    return .copy(
+      MessageCopy(
+        id: selectedCopy.id, kind: selectedCopy.message.kind, from: sent.from, to: selectedCopy.to))
   }
 
   func actions(in scene: Scene) -> [OfferedAction] {
@@ -117,7 +119,8 @@ extension MessageDrawing {
     var lines = formatter.fields(copy.message).map { "\($0.name): \($0.value)" }
     let delivery: DeliveryFormatter = DeliveryFormatter(
       copy, of: sentMessage, to: recipient(copy), in: world, formatter)
-    for text in (delivery.hasMACs ? [delivery.authenticator] : []) + delivery.embeddedAuthenticators
+    for text in (delivery.hasMACs ? [delivery.authenticatorText] : [])
+      + delivery.embeddedAuthenticators
     {
       lines.append((text.heading.headline + text.heading.detail).trimmed)
       lines += text.entries.map {
@@ -125,7 +128,7 @@ extension MessageDrawing {
           + ($0.tag.isEmpty ? "" : ", \($0.tag)")
       }
     }
-    lines += copy.traceEvents.map { formatter.plain($0) }
+    lines += copy.traceEvents.map { formatter.traceLine($0) }
     if let envelope = world.inFlight.first(where: { $0.id == id }) {
       lines.append("in flight from \(envelope.from) to \(envelope.to)")
       lines += world.alterations(of: envelope).filter { $0.unavailableReason == nil }
@@ -138,10 +141,11 @@ extension MessageDrawing {
   fileprivate var messageLines: [String] {
     guard !scene.inFlight.isEmpty else { return ["no message is in flight"] }
     return scene.inFlight.map { envelope in
-      let due = envelope.due.map { "arrives at \($0.rounded) s" } ?? "held back until released"
+      let arrivalText =
+        envelope.due.map { "arrives at \($0.roundedSecondsText) s" } ?? "held back until released"
       return
         formatter.labelWithID(envelope.id, envelope.message, envelope.from)
-        + " from \(envelope.link.ends.from) to \(envelope.link.ends.to), \(due)"
+        + " from \(envelope.link.ends.from) to \(envelope.link.ends.to), \(arrivalText)"
     }
   }
 }

@@ -32,7 +32,8 @@ extension World {
   /// any message.
   private func candidateAlterations(_ envelope: Envelope) -> [Alteration] {
     let message = envelope.message
-    let fields: [Alteration] = message.kind.fields.flatMap { field -> [Alteration] in
+    let fieldAlterations: [Alteration] = message.kind.alterableFields.flatMap {
+      field -> [Alteration] in
       switch field {
       case .view: [.view(View((message.view?.number ?? 0) + 1))]
       case .sequence: [.sequence(SequenceNumber((message.sequence?.number ?? 0) + 1))]
@@ -42,13 +43,13 @@ extension World {
       case .result: [.result("LIE")]
       }
     }
-    return fields + [.withheld, .repeated(after: .milliseconds(500)), .stale, .corrupt]
+    return fieldAlterations + [.withheld, .repeated(after: .milliseconds(500)), .stale, .corrupt]
   }
 
   /// Returns up to three other recent digests, the null request's digest, and a bogus digest.
   private func digests(otherThan digest: Digest?) -> [DigestName] {
-    let others = requestLabels.indices.suffix(4).filter { requestLabels[$0] != digest }
-    return others.suffix(3).map { .letter($0) } + [.null, .bogus]
+    let otherIndices = requestLabels.indices.suffix(4).filter { requestLabels[$0] != digest }
+    return otherIndices.suffix(3).map { .letter($0) } + [.null, .bogus]
   }
 
   private func alterationTexts(
@@ -60,10 +61,10 @@ extension World {
     let verb: String = envelope.message.authenticator.isEmpty ? "sign" : "authenticate"
     switch alteration {
     case .view(let view):
-      let name: String = settings.protocol.terms.view
+      let viewTerm: String = settings.protocol.terms.view
       return (
-        "change the \(name)",
-        "The message claims to belong to \(name) \(view.name). A replica in another \(name) "
+        "change the \(viewTerm)",
+        "The message claims to belong to \(viewTerm) \(view.name). A replica in another \(viewTerm) "
           + (settings.protocol.hasCertificates ? "buffers or rejects it." : "may reject it.")
       )
     case .sequence(let n) where kind == .viewChange && settings.usesMACs:

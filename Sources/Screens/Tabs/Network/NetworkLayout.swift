@@ -24,7 +24,7 @@ struct NetworkLayout {
   private(set) var hub: ReplicaID?
 
   /// The clockwise node positions for each ring size, in percent of the width and height.
-  private static let rings: [Int: [(x: Int, y: Int)]] = [
+  private static let ringPositions: [Int: [(x: Int, y: Int)]] = [
     3: [(0, 0), (100, 50), (0, 100)],
     4: [(0, 0), (100, 0), (100, 100), (0, 100)],
     5: [(0, 18), (58, 0), (100, 50), (58, 100), (0, 82)],
@@ -35,13 +35,13 @@ struct NetworkLayout {
   init(_ region: Region, replicas: [ReplicaID], clients: [ClientID], hub: ReplicaID) {
     let minimumRingSize: Size =
       replicas.count <= 4 ? Size(columns: 60, rows: 9) : Size(columns: 110, rows: 24)
-    if let ring = Self.rings[replicas.count], region.columns >= minimumRingSize.columns,
+    if let ring = Self.ringPositions[replicas.count], region.columns >= minimumRingSize.columns,
       region.rows >= minimumRingSize.rows,
       clients.count <= region.rows / 3
     {
       placeRing(ring, in: region, replicas, clients)
     } else {
-      placeLanes(
+      placeAroundHub(
         in: region, hub,
         replicas.filter { $0 != hub }.map(Principal.replica) + clients.map(Principal.client))
     }
@@ -82,24 +82,27 @@ struct NetworkLayout {
     }
   }
 
-  private mutating func placeLanes(in region: Region, _ id: ReplicaID, _ others: [Principal]) {
+  private mutating func placeAroundHub(
+    in region: Region, _ id: ReplicaID, _ otherNodes: [Principal]
+  ) {
     hub = id
-    guard region.rows > 0, !others.isEmpty else { return }
-    let sides: Int = others.count > region.rows ? 2 : 1
-    let perSide: Int = min((others.count + sides - 1) / sides, region.rows)
-    let rowSpacing: Int = min(region.rows / perSide, 3)
+    guard region.rows > 0, !otherNodes.isEmpty else { return }
+    let sideCount: Int = otherNodes.count > region.rows ? 2 : 1
+    let nodesPerSide: Int = min((otherNodes.count + sideCount - 1) / sideCount, region.rows)
+    let rowSpacing: Int = min(region.rows / nodesPerSide, 3)
     let area: Region = region.centred(
-      Size(columns: region.columns, rows: max(perSide * rowSpacing, 5)))
-    let size: Size = Size(columns: region.columns >= 60 * sides ? 18 : 8, rows: area.rows)
-    let centre: Region = sides == 1 ? Region(origin: area.origin, size: size) : area.centred(size)
-    let width: Int = (region.columns - centre.columns) / sides >= 44 ? 22 : Self.clientWidth
-    nodes = [Node(name: .replica(id), region: centre)]
-    for (index, name) in others.prefix(sides * perSide).enumerated() {
-      let y: Int = area.y + index % perSide * rowSpacing + rowSpacing / 2
-      let isLeft: Bool = sides == 2 && index < perSide
+      Size(columns: region.columns, rows: max(nodesPerSide * rowSpacing, 5)))
+    let size: Size = Size(columns: region.columns >= 60 * sideCount ? 18 : 8, rows: area.rows)
+    let hubRegion: Region =
+      sideCount == 1 ? Region(origin: area.origin, size: size) : area.centred(size)
+    let width: Int = (region.columns - hubRegion.columns) / sideCount >= 44 ? 22 : Self.clientWidth
+    nodes = [Node(name: .replica(id), region: hubRegion)]
+    for (index, name) in otherNodes.prefix(sideCount * nodesPerSide).enumerated() {
+      let y: Int = area.y + index % nodesPerSide * rowSpacing + rowSpacing / 2
+      let isLeft: Bool = sideCount == 2 && index < nodesPerSide
       let nodeRegion: Region = Region(
         x: isLeft ? area.x : area.endX - width, y: y, columns: width, rows: 1)
-      let hubEnd: Position = Position(x: isLeft ? centre.x - 1 : centre.endX, y: y)
+      let hubEnd: Position = Position(x: isLeft ? hubRegion.x - 1 : hubRegion.endX, y: y)
       let nodeEnd: Position = Position(x: isLeft ? nodeRegion.endX : nodeRegion.x - 2, y: y)
       let pair: NodePair = NodePair(.replica(id), name)
       nodes.append(Node(name: name, region: nodeRegion))

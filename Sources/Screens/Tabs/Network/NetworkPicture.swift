@@ -42,7 +42,9 @@ struct NetworkPicture {
   ) -> Bool {
     for spans in texts {
       for cell in cells {
-        guard let labelRegion = labelPlacer.claim(width: spans.columns, over: cell, lead: lead)
+        guard
+          let labelRegion = labelPlacer.reserve(
+            width: spans.columns, over: cell, leftFraction: lead)
         else {
           continue
         }
@@ -60,8 +62,8 @@ extension NetworkDrawing {
     var hub: ReplicaID = scene.replica
     // A hub layout shows only the central replica's messages, so centre it on the selected
     // message's sender or recipient.
-    if let selected = selectedMessage, ![selected.from, selected.to].contains(.replica(hub)),
-      case .replica(let id) = min(selected.from, selected.to)
+    if let envelope = selectedMessage, ![envelope.from, envelope.to].contains(.replica(hub)),
+      case .replica(let id) = min(envelope.from, envelope.to)
     {
       hub = id
     }
@@ -87,7 +89,7 @@ extension NetworkDrawing {
     addMessages(to: &picture)
     for edge in picture.layout.links where picture.showsFault(of: edge.pair) {
       guard let (condition, onlyDirection) = picture.faults[edge.pair] else { continue }
-      let mark: String = condition.kind >= .cut ? text(glyphs.refused) + " " : ""
+      let mark: String = condition.kind >= .cut ? text(glyphs.rejected) + " " : ""
       let texts: [String] =
         (onlyDirection.map { ["\(condition.text) to \($0.to)"] } ?? []) + [
           condition.text, condition.kindName,
@@ -102,17 +104,18 @@ extension NetworkDrawing {
   /// The messages in flight at the simulated time being displayed, starting with the selected
   /// message.
   private var visibleMessages: [Envelope] {
-    let justRemoved: [Envelope] = (scene.playback.stepAnimation?.inFlight ?? []).filter { old in
+    let justRemovedMessages: [Envelope] = (scene.playback.stepAnimation?.inFlight ?? []).filter {
+      old in
       !scene.inFlight.contains { $0.id == old.id }
     }
-    let all: [Envelope] =
+    let messages: [Envelope] =
       scene.playback.stepAnimation == nil
       ? scene.inFlight
-      : (justRemoved + scene.inFlight).filter {
+      : (justRemovedMessages + scene.inFlight).filter {
         $0.sent <= scene.now && $0.due ?? scene.now >= scene.now
       }
-    guard let selectedID = selectedMessage?.id else { return all }
-    return all.filter { $0.id == selectedID } + all.filter { $0.id != selectedID }
+    guard let selectedID = selectedMessage?.id else { return messages }
+    return messages.filter { $0.id == selectedID } + messages.filter { $0.id != selectedID }
   }
 
   /// Returns the fraction of its link that a message has travelled; a held message stays near its
@@ -134,31 +137,33 @@ extension NetworkDrawing {
         envelope.from < envelope.to ? segment : Segment(from: segment.end, to: segment.start)
       let cell: Position = path.cell(at: travelledFraction(envelope))
       // Messages that are too close together for separate labels share one label.
-      let nearbyGroup: Int? = groups.firstIndex {
+      let nearbyGroupIndex: Int? = groups.firstIndex {
         $0.cell.y == cell.y && abs($0.cell.x - cell.x) < 20 && $0.messages[0].link == envelope.link
       }
-      if let nearbyGroup {
-        groups[nearbyGroup].messages.append(envelope)
+      if let nearbyGroupIndex {
+        groups[nearbyGroupIndex].messages.append(envelope)
       } else {
         groups.append(([envelope], cell, path))
       }
     }
     for (messages, _, path) in groups {
       let first: Envelope = messages[0]
-      let width: Int = path.end.x - path.start.x
-      let isHorizontal: Bool = abs(width) > 3 * abs(path.end.y - path.start.y)
+      let deltaX: Int = path.end.x - path.start.x
+      let isHorizontal: Bool = abs(deltaX) > 3 * abs(path.end.y - path.start.y)
       let arrow: Unicode.Scalar =
         isHorizontal
-        ? width > 0 ? glyphs.arrowRight : glyphs.arrowLeft
+        ? deltaX > 0 ? glyphs.arrowRight : glyphs.arrowLeft
         : path.end.y > path.start.y ? glyphs.arrowDown : glyphs.arrowUp
-      let lead: Double =
-        !isHorizontal ? 0.5 : width > 0 ? travelledFraction(first) : 1 - travelledFraction(first)
+      let leadingFraction: Double =
+        !isHorizontal ? 0.5 : deltaX > 0 ? travelledFraction(first) : 1 - travelledFraction(first)
       let texts: [[Span]] = messageLabels(
-        messages, arrow: arrow, namesEnds: picture.layout.hub == nil)
+        messages, arrow: arrow, showsEndpoints: picture.layout.hub == nil)
       // The selected message is placed first, and its label may go anywhere on its link.
       let cells: [Position] = path.cells(
         near: travelledFraction(first), within: first.id == selectedMessage?.id ? 1 : 0.4)
-      if !picture.add(texts, over: cells, lead: lead, NodePair(first.from, first.to), messages) {
+      if !picture.add(
+        texts, over: cells, lead: leadingFraction, NodePair(first.from, first.to), messages)
+      {
         picture.unlabelledCount += messages.count
       }
     }
@@ -169,7 +174,7 @@ extension NetworkDrawing {
   ///
   /// A suffix such as `+2` counts the group's other messages. `showsEndpoints` adds the sender and
   /// the recipient, which a ring layout needs because its links cross.
-  private func messageLabels(_ messages: [Envelope], arrow: Unicode.Scalar, namesEnds: Bool)
+  private func messageLabels(_ messages: [Envelope], arrow: Unicode.Scalar, showsEndpoints: Bool)
     -> [[Span]]
   {
     let first: Envelope = messages[0]
@@ -181,12 +186,13 @@ extension NetworkDrawing {
       + (first.message.requestDigest.map { [Span(" ", style), scene.badge($0, padded: false)] }
         ?? [])
     let extraCountSuffix: String = messages.count > 1 ? " +\(messages.count - 1)" : ""
-    let ends: String =
-      namesEnds ? " \(first.link.ends.from)\(text(glyphs.sent))\(first.link.ends.to)" : ""
+    let endpointsText: String =
+      showsEndpoints ? " \(first.link.ends.from)\(text(glyphs.sent))\(first.link.ends.to)" : ""
     let heldLabels: [[Span]] =
       first.isHeld ? [[Span("held " + first.message.kind.abbreviation, style)]] : []
     return ([body, Array(body.prefix(1))] + heldLabels).map { name in
-      let label: [Span] = [Span("[", style)] + name + [Span(extraCountSuffix + ends + "]", style)]
+      let label: [Span] =
+        [Span("[", style)] + name + [Span(extraCountSuffix + endpointsText + "]", style)]
       return arrow == glyphs.arrowRight
         ? label + [Span(text(arrow), style)] : [Span(text(arrow), style)] + label
     }

@@ -11,19 +11,19 @@ struct NodePair: Hashable, Sendable {
 
 /// An action that selects a link on the Network tab.
 enum NetworkAction: TabAction {
-  case moveLink(Int)
+  case moveLinkSelection(Int)
   case chooseLink(NodePair)
 
   func perform(on tab: inout NetworkTab, _ context: inout ActionContext) {
     switch self {
-    case .chooseLink(let pair): tab.link = pair
-    case .moveLink(let distance):
+    case .chooseLink(let pair): tab.selectedLink = pair
+    case .moveLinkSelection(let distance):
       let pairs: [NodePair] = NetworkDrawing(scene: context.scene).networkLayout(
         context.layout.tabContent
       ).links.map(\.pair)
-      let next: Int =
-        (tab.link.flatMap(pairs.firstIndex) ?? (distance > 0 ? -1 : pairs.count)) + distance
-      tab.link = pairs.indices.contains(next) ? pairs[next] : nil
+      let nextIndex: Int =
+        (tab.selectedLink.flatMap(pairs.firstIndex) ?? (distance > 0 ? -1 : pairs.count)) + distance
+      tab.selectedLink = pairs.indices.contains(nextIndex) ? pairs[nextIndex] : nil
     }
     (context.cursor.tab, context.cursor.focus) = (.network, .replicas)
   }

@@ -7,10 +7,10 @@ internal import Simulation
 /// Draws the network: the nodes, the links between them and the messages on the links.
 struct NetworkDrawing: Drawing {
   let scene: Scene
-  var link: NodePair?
+  var selectedLink: NodePair?
 
   func part(_ name: String, _ region: Region) -> ScreenPart {
-    ScreenPart(name, region, click: { networkTarget(at: $0, region) }) { buffer in
+    ScreenPart(name, region, hitTest: { networkTarget(at: $0, region) }) { buffer in
       let picture: NetworkPicture = networkPicture(region)
       for edge in shownLinks(picture) {
         drawLink(&buffer, edge, picture.faults[edge.pair]?.condition)
@@ -31,20 +31,20 @@ struct NetworkDrawing: Drawing {
       guard picture.layout.hub == nil, picture.hasClient(edge.pair),
         case .replica(let id) = edge.pair.first
       else { return true }
-      return world.leads(id) || edge.pair == link || picture.showsFault(of: edge.pair)
+      return world.isLeading(id) || edge.pair == selectedLink || picture.showsFault(of: edge.pair)
         || picture.labels.contains { $0.pair == edge.pair }
     }
-    func rank(_ edge: NetworkLayout.Edge) -> Int {
-      edge.pair == link ? 2 : picture.faults[edge.pair] == nil ? 0 : 1
+    func drawingOrder(_ edge: NetworkLayout.Edge) -> Int {
+      edge.pair == selectedLink ? 2 : picture.faults[edge.pair] == nil ? 0 : 1
     }
-    return visibleEdges.sorted { rank($0) < rank($1) }
+    return visibleEdges.sorted { drawingOrder($0) < drawingOrder($1) }
   }
 
   /// Draws a link: dotted if healthy, dashed if slow, with gaps if lossy, and as two stubs if cut.
   private func drawLink(
     _ buffer: inout CellBuffer, _ edge: NetworkLayout.Edge, _ condition: LinkCondition?
   ) {
-    let isChosen: Bool = edge.pair == link
+    let isChosen: Bool = edge.pair == selectedLink
     let (pattern, parts): (Segment.Pattern, [ClosedRange<Double>]) =
       switch condition?.kind {
       case nil: (isChosen ? .solid : .dotted, [0...1])
@@ -68,24 +68,26 @@ struct NetworkDrawing: Drawing {
       let client: Client = world.clients[id.index]
       let name: Span = Span("\(id) ", Style(.client, .bold))
       let availableWidth: Int = region.columns - name.columns
-      let waiting: Span =
+      let waitingLabel: Span =
         world.hasOnlyDigests(at: client)
-        ? Span(fitting(availableWidth, ["digests only", "digests", "dig.", "dig"]), Style(.notice))
+        ? Span(
+          firstFitting(availableWidth, ["digests only", "digests", "dig.", "dig"]), Style(.notice))
         : scene.voteLabel(world.replyVotes(at: client), width: availableWidth)
-      let state: Span =
-        client.outstanding != nil
-        ? waiting
-        : client.accepted == nil ? "" : Span(text(glyphs.done), .done)
-      scene.put(&buffer, [fitting(region.columns, [[name, state], [name]])], in: region)
+      let stateLabel: Span =
+        client.outstandingRequest != nil
+        ? waitingLabel
+        : client.lastAcceptedReply == nil ? "" : Span(text(glyphs.done), .success)
+      scene.put(&buffer, [firstFitting(region.columns, [[name, stateLabel], [name]])], in: region)
     case .replica(let id) where region.rows < 3:
       let name: Span = scene.nameLabel(id, width: world.isCrashed(id) ? region.columns : 5)
-      let start: [Span] = [name, Span("".leftAligned(6 - name.columns))]
-      let states: [[Span]] =
+      let namePrefix: [Span] = [name, Span("".leftAligned(6 - name.columns))]
+      let stateLabels: [[Span]] =
         world.isCrashed(id)
         ? []
         : [scene.phaseLine(n, at: id, width: 16), [scene.badge(world.progress(of: n, at: id))]]
       scene.put(
-        &buffer, [fitting(region.columns, states.map { start + $0 } + [[name]])], in: region)
+        &buffer, [firstFitting(region.columns, stateLabels.map { namePrefix + $0 } + [[name]])],
+        in: region)
     case .replica(let id):
       let width: Int = region.columns - 2
       let timer: Span = scene.timerBar(id, width: width - (region.rows < 5 ? 8 : 6))
@@ -96,14 +98,14 @@ struct NetworkDrawing: Drawing {
         ? [["timer ", timer]] : []
       scene.drawReplicaFrame(
         &buffer, region, id,
-        foot: fitting(width, timerFooters + [[scene.viewLabel(id, width: width)], []])
+        footer: firstFitting(width, timerFooters + [[scene.viewLabel(id, width: width)], []])
       ) { buffer, inside in
         let sequenceLabel: Span = Span("seq \(n.number) ")
         let phase: [Span] = scene.phaseLine(
           n, at: id, width: width - (width >= 20 ? sequenceLabel.columns : 0))
 
         let lines: [[Span]] = [
-          fitting(
+          firstFitting(
             width, [[sequenceLabel] + phase, phase, [scene.badge(world.progress(of: n, at: id))]]),
           [scene.quorumLabel(n, at: id, width: width)],
           timer.text.isEmpty || region.rows < 5 ? [] : ["timer ", timer],
@@ -121,37 +123,38 @@ struct NetworkDrawing: Drawing {
     guard row.rows > 0 else { return }
     let unlabelledNote: [Span] =
       picture.unlabelledCount > 0
-      ? [Span("  +\(picture.unlabelledCount) more in flight", .quiet)] : []
+      ? [Span("  +\(picture.unlabelledCount) more in flight", .muted)] : []
     buffer.put(unlabelledNote, endingAt: row.endX, y: row.y)
-    var subjects: [String] = picture.layout.hub.map { ["Traffic of \($0), seq \(n.number)"] } ?? []
+    var captionTexts: [String] =
+      picture.layout.hub.map { ["Traffic of \($0), seq \(n.number)"] } ?? []
     var keys: [(Action, String)] =
       scene.tab != .network
       ? display.fitsNetworkAndDiagram || scene.tab != .cluster
         ? [] : [(.onTab(ClusterAction.swapNetworkAndDiagram), "diagram")]
-      : (subjects.isEmpty ? [] : [(.nextPane, "next replica")]) + [
-        (.down, "select a message"), (.onTab(NetworkAction.moveLink(1)), "select a link"),
+      : (captionTexts.isEmpty ? [] : [(.nextPane, "next replica")]) + [
+        (.down, "select a message"), (.onTab(NetworkAction.moveLinkSelection(1)), "select a link"),
       ]
-    if let pair = link {
-      subjects = ["Link between \(pair.first) and \(pair.second)"]
+    if let pair = selectedLink {
+      captionTexts = ["Link between \(pair.first) and \(pair.second)"]
       keys = [(.delay, "delay"), (.drop, "cut"), (.hold, "hold"), (.restart, "heal")]
     } else if let selected = selectedMessage {
-      subjects = [
+      captionTexts = [
         scene.description(selected), "#\(selected.id) from \(selected.from) to \(selected.to)",
         "#\(selected.id)",
       ]
       keys = [
-        (.actions, "actions"), (.deliver, "deliver"), (.drop, "drop"),
+        (.actionsMenu, "actions"), (.deliver, "deliver"), (.drop, "drop"),
         (.hold, selected.isHeld ? "release" : "hold"),
       ]
-    } else if !scene.network.groups.isEmpty {
-      subjects = [scene.network.sentences[0]] + subjects
+    } else if !scene.network.partitionSides.isEmpty {
+      captionTexts = [scene.network.sentences[0]] + captionTexts
     }
-    let prefixes: [[Span]] = subjects.isEmpty ? [[]] : subjects.map { [Span($0 + "   ")] }
+    let prefixes: [[Span]] = captionTexts.isEmpty ? [[]] : captionTexts.map { [Span($0 + "   ")] }
     let lines: [[Span]] = (0...keys.count).reversed().flatMap { count in
       prefixes.map { $0 + scene.keyHints(keys.prefix(count)) }
     }
     scene.put(
-      &buffer, [fitting(row.columns - unlabelledNote.columns, lines)],
+      &buffer, [firstFitting(row.columns - unlabelledNote.columns, lines)],
       in: row.inset(right: unlabelledNote.columns))
   }
 
@@ -166,7 +169,7 @@ struct NetworkDrawing: Drawing {
     if let node = picture.layout.nodes.first(where: { $0.region.contains(position) }) {
       return if case .replica(let id) = node.name { .replica(id) } else { nil }
     }
-    return shownLinks(picture).last { $0.segment.passes(position) }.map {
+    return shownLinks(picture).last { $0.segment.passesNear(position) }.map {
       .item(.onTab(NetworkAction.chooseLink($0.pair)))
     }
   }

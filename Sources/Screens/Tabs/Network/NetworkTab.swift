@@ -4,19 +4,20 @@ internal import Simulation
 
 /// The Network tab: replicas and clients as nodes, with the messages on the links between them.
 struct NetworkTab: TabDefinition {
-  var link: NodePair?
+  var selectedLink: NodePair?
 
   static let title: String = "Network"
   static let purpose: String = "the links and the current position of every message"
 
   static let keys: [KeyBinding] = [
     key(
-      [.character("/")], "/", NetworkAction.moveLink(1), "link",
+      [.character("/")], "/", NetworkAction.moveLinkSelection(1), "link",
       "select the next link; then d delays it, x cuts it, w holds its messages back and r heals it"
-    ).optional,
+    ).allowingUnbound,
     key(
-      [.character("\\")], "\\", NetworkAction.moveLink(-1), "link back", "select the previous link"
-    ).optional,
+      [.character("\\")], "\\", NetworkAction.moveLinkSelection(-1), "link back",
+      "select the previous link"
+    ).allowingUnbound,
   ]
 
   static let queries: [TabQuery] = [
@@ -34,24 +35,27 @@ struct NetworkTab: TabDefinition {
   static let messageHint: String = "press ↓ to select one"
 
   func selection(in scene: Scene) -> SelectedItem {
-    guard let link, scene.cursor.focus == .replicas else { return scene.selectedReplicaOrMessage }
-    return .link(link)
+    guard let selectedLink, scene.cursor.focus == .replicas else {
+      return scene.selectedReplicaOrMessage
+    }
+    return .link(selectedLink)
   }
 
-  mutating func clearSelection() { link = nil }
+  mutating func clearSelection() { selectedLink = nil }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [NetworkDrawing(scene: scene, link: link).part("page", bodyLayout.tabContent)]
+    [NetworkDrawing(scene: scene, selectedLink: selectedLink).part("page", bodyLayout.tabContent)]
       + InFlightDrawing(scene: scene).parts(bodyLayout)
   }
 
   func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region? {
-    NetworkDrawing(scene: scene, link: link).networkPicture(tabRegion).labels.first {
+    NetworkDrawing(scene: scene, selectedLink: selectedLink).networkPicture(tabRegion).labels.first
+    {
       $0.messages.contains { $0.id == id }
     }?.region
   }
 
   mutating func refresh(_ context: inout ActionContext) {
-    if context.cursor.tab != .network || context.cursor.focus == .messages { link = nil }
+    if context.cursor.tab != .network || context.cursor.focus == .messages { selectedLink = nil }
   }
 }

@@ -21,34 +21,35 @@ struct QuorumSection {
 /// The rows and sections that the Quorums tab shows for one sequence number.
 struct QuorumsContent {
   let table: QuorumTable
-  let proposals: [VoteRow]
+  let prePrepareRows: [VoteRow]
   let sections: [QuorumSection]
-  let replies: [VoteRow]
+  let replyRows: [VoteRow]
 
   /// Every row of votes, from the top.
-  var rows: [VoteRow] { proposals + sections.flatMap(\.rows) + replies }
+  var rows: [VoteRow] { prePrepareRows + sections.flatMap(\.rows) + replyRows }
 
   /// Returns at most `maxLineCount` lines of the vote table.
   ///
   /// Space goes first to the PRE-PREPAREs and section headers, then to the section with the
   /// selected or missing votes, then to the replies, and last to the other votes.
-  func lines(_ count: Int, selected: VoteRow?) -> [QuorumLine] {
-    var availableRows = count - proposals.count - sections.count
-    var replies = selected.map(replies.contains) == true ? replies : []
+  func lines(_ maxLineCount: Int, selected: VoteRow?) -> [QuorumLine] {
+    var availableRows = maxLineCount - prePrepareRows.count - sections.count
+    var replies = selected.map(replyRows.contains) == true ? replyRows : []
     replies = Array(replies.prefix(max(availableRows, 0)))
     availableRows -= replies.count
     var visibleRows = sections.map { _ in [VoteRow]() }
-    let priorityIndex = prioritySection(selected)
+    let priorityIndex = prioritySectionIndex(selected)
     if let priorityIndex {
       let rows = sections[priorityIndex].rows
       let selectedIndex = selected.flatMap { rows.firstIndex(of: $0) } ?? 0
       let visibleCount = max(min(availableRows, rows.count), 0)
-      let first = ListViewport.first(centring: selectedIndex, of: rows.count, in: visibleCount)
-      visibleRows[priorityIndex] = Array(rows.dropFirst(first).prefix(visibleCount))
+      let firstRowIndex = ListViewport.startIndex(
+        centring: selectedIndex, of: rows.count, in: visibleCount)
+      visibleRows[priorityIndex] = Array(rows.dropFirst(firstRowIndex).prefix(visibleCount))
       availableRows -= visibleCount
     }
     if replies.isEmpty {
-      replies = Array(self.replies.prefix(max(availableRows, 0)))
+      replies = Array(self.replyRows.prefix(max(availableRows, 0)))
       availableRows -= replies.count
     }
     for index in sections.indices
@@ -59,13 +60,14 @@ struct QuorumsContent {
     let sectionLines = sections.indices.flatMap { index in
       [QuorumLine.header(sections[index].kind)] + visibleRows[index].map(QuorumLine.voteStatuses)
     }
-    let all =
-      proposals.map(QuorumLine.voteStatuses) + sectionLines + replies.map(QuorumLine.voteStatuses)
-    return Array(all.prefix(max(count, 0)))
+    let allLines =
+      prePrepareRows.map(QuorumLine.voteStatuses) + sectionLines
+      + replies.map(QuorumLine.voteStatuses)
+    return Array(allLines.prefix(max(maxLineCount, 0)))
   }
 
   /// Returns the index of the section whose votes are shown first when space is short.
-  private func prioritySection(_ selected: VoteRow?) -> Int? {
+  private func prioritySectionIndex(_ selected: VoteRow?) -> Int? {
     sections.firstIndex { section in selected.map(section.rows.contains) ?? false }
       ?? sections.firstIndex { $0.isIncompleteAtSelectedReplica && !$0.rows.isEmpty }
       ?? sections.firstIndex { $0.isIncompleteAtAnyReplica && !$0.rows.isEmpty }
@@ -82,12 +84,12 @@ extension QuorumsDrawing {
     if table.isDiscarded {
       // The votes have been garbage-collected, so show the CHECKPOINT messages of the stable
       // checkpoint instead.
-      let stable = world.pbftReplicas.map(\.low).min() ?? displayedSequence
+      let stableSequence = world.pbftReplicas.map(\.lowWatermark).min() ?? displayedSequence
       let replies = table.replies
-      table = QuorumTable(max(stable, SequenceNumber(1)), in: world, using: uncountedVotes)
+      table = QuorumTable(max(stableSequence, SequenceNumber(1)), in: world, using: uncountedVotes)
       return QuorumsContent(
-        table: table, proposals: [], sections: [section(table.checkpoints, table)],
-        replies: replies.map { .reply($0.request) })
+        table: table, prePrepareRows: [], sections: [section(table.checkpoints, table)],
+        replyRows: replies.map { .reply($0.request) })
     }
     let hasCheckpointVotes = table.checkpoints.rows.contains { row in
       row.statuses.contains {
@@ -96,10 +98,10 @@ extension QuorumsDrawing {
     }
     return QuorumsContent(
       table: table,
-      proposals: table.proposals.rows.map { .vote(.prePrepare, $0.sender) },
+      prePrepareRows: table.proposals.rows.map { .vote(.prePrepare, $0.sender) },
       sections: [section(table.prepares, table), section(table.commits, table)]
         + (hasCheckpointVotes ? [section(table.checkpoints, table)] : []),
-      replies: table.replies.map { .reply($0.request) })
+      replyRows: table.replies.map { .reply($0.request) })
   }
 
   private func section(_ block: QuorumBlock, _ table: QuorumTable) -> QuorumSection {

@@ -16,12 +16,12 @@ enum QuorumsAction: TabAction {
   /// negative.
   case move(Int)
   /// Selects the next vote in the selected replica's column.
-  case nextVoteStatus
+  case selectNextVote
   /// Selects the vote in this row and this replica's column.
-  case voteStatus(VoteRow, at: ReplicaID)
+  case selectVote(VoteRow, at: ReplicaID)
   /// Opens the Why window, which explains the selected replica's progress on the displayed sequence
   /// number.
-  case why
+  case openWhyWindow
 
   func perform(on tab: inout QuorumsTab, _ context: inout ActionContext) {
     tab.perform(self, &context)
@@ -35,25 +35,26 @@ extension QuorumsTab {
       if case .move(let distance) = action {
         return moveCrashTolerantSequence(by: distance, &context)
       }
-      return context.refuse(
+      return context.showError(
         "this key inspects PBFT certificates, and \(world.protocolName) has none")
     }
     switch action {
     case .move(let distance): moveSequence(by: distance, &context)
-    case .nextVoteStatus: selectNextVote(&context)
-    case .voteStatus(let row, let id):
+    case .selectNextVote: selectNextVote(&context)
+    case .selectVote(let row, let id):
       context.cursor.select(id)
       selectedVoteRow = row
-    case .why:
+    case .openWhyWindow:
       let shownSequence: SequenceNumber = drawing(context.scene).shownSequence
       guard world.queryableSequences(at: replica).contains(shownSequence.number) else {
-        let low: SequenceNumber = world.summary(of: replica).watermarks?.lowerBound ?? .zero
+        let lowWatermark: SequenceNumber =
+          world.summary(of: replica).watermarks?.lowerBound ?? .zero
         let reason =
-          shownSequence <= low
+          shownSequence <= lowWatermark
           ? "\(replica) has executed \(shownSequence.label) and discarded its messages, because its low "
-            + "watermark is \(low.number) (section 4.3)"
+            + "watermark is \(lowWatermark.number) (section 4.3)"
           : "\(replica) has no messages for \(shownSequence.label) yet"
-        return context.refuse(reason)
+        return context.showError(reason)
       }
       context.request(.open(WhyWindow(cell: WhyCell(shownSequence, at: replica, in: world))))
     }
@@ -73,7 +74,7 @@ extension QuorumsTab {
         "following the sequence number in progress, now \(QuorumTable.defaultSequence(in: context.world).label)"
       )
     } else {
-      context.refuse(
+      context.showError(
         distance < 0
           ? "\(current.label) is the lowest sequence number in any log"
           : "\(current.label) is the highest sequence number in any log; \(context.scene.hint(.request))"
@@ -85,8 +86,8 @@ extension QuorumsTab {
   /// selection.
   private mutating func selectNextVote(_ context: inout ActionContext) {
     let rows = drawing(context.scene).selectableVoteRows
-    let next = selectedVoteRow.flatMap { rows.firstIndex(of: $0) }.map { $0 + 1 } ?? 0
-    selectedVoteRow = rows.indices.contains(next) ? rows[next] : nil
+    let nextIndex = selectedVoteRow.flatMap { rows.firstIndex(of: $0) }.map { $0 + 1 } ?? 0
+    selectedVoteRow = rows.indices.contains(nextIndex) ? rows[nextIndex] : nil
   }
 
   /// Changes the displayed sequence number in VR and Multi-Paxos.
@@ -101,7 +102,7 @@ extension QuorumsTab {
     if n > context.world.lastSequence.number {
       context.notice = Notice("no higher sequence number is in use; following the one in progress")
     } else if n < 1 {
-      context.refuse("seq 1 is the first sequence number")
+      context.showError("seq 1 is the first sequence number")
     }
   }
 }

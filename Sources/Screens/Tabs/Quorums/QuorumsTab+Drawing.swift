@@ -24,12 +24,13 @@ struct QuorumsDrawing: ClickableDrawing {
       drawLine(&buffer, layout, line, y: layout.list.y + row, content.table, since: previousTable)
     }
     drawOverflowArrows(&buffer, layout, content)
-    let voteStatus = voteStatusText(content)
+    let selectedVoteText = voteStatusText(content)
     scene.drawLabelled(
-      &buffer, layout.missingVotesArea, voteStatus == nil ? "now" : "vote",
-      voteStatus ?? missingVotesText(content))
+      &buffer, layout.missingVotesArea, selectedVoteText == nil ? "now" : "vote",
+      selectedVoteText ?? missingVotesText(content))
     scene.drawLabelled(
-      &buffer, layout.costArea, "cost", [Span(fitting(region.columns - 8, costTexts(content)))])
+      &buffer, layout.costArea, "cost", [Span(firstFitting(region.columns - 8, costTexts(content)))]
+    )
   }
 
   /// Returns the screen region of a replica's vote count for a phase; nil if it is not visible.
@@ -71,26 +72,28 @@ struct QuorumsDrawing: ClickableDrawing {
   func quorumsLayout(_ region: Region, _ content: QuorumsContent) -> QuorumsLayout {
     let width = max(region.columns - 2, 0)
     let title = titleLines(content, width: width, atMost: region.rows < 12 ? 1 : 2)
-    var rest = region.split(top: title.count).rest.inset(horizontally: 1)
+    var remainingRegion = region.split(top: title.count).rest.inset(horizontally: 1)
     let viewRows = content.table.areAllActiveInSameView ? 0 : 1
-    let (heading, below) = rest.split(top: 1 + viewRows)
-    rest = below
-    let (costArea, others) = rest.split(bottom: region.rows < 11 ? 0 : 1)
+    let (heading, below) = remainingRegion.split(top: 1 + viewRows)
+    remainingRegion = below
+    let (costArea, regionAboveCost) = remainingRegion.split(bottom: region.rows < 11 ? 0 : 1)
     // The explanation of missing votes may take up to two rows from the table. It gets a third only
     // if the whole table still fits.
     let tableRows =
-      content.proposals.count + content.replies.count
+      content.prePrepareRows.count + content.replyRows.count
       + content.sections.reduce(0) { $0 + 1 + $1.rows.count }
-    let textRows = scene.rows(
+    let textRows = scene.labelledRowCount(
       of: voteStatusText(content) ?? missingVotesText(content), region.columns)
-    let maxTextRows = max(others.rows - tableRows, region.rows < 10 ? 1 : 2)
-    let (missingVotesArea, list) = others.split(bottom: min(textRows, maxTextRows, 3))
-    let count = content.table.columns.count
-    let labelWidth = (width - 21) / count >= 20 ? 21 : (width - 18) / count >= 8 ? 18 : 12
-    let cellWidth = min(max((width - labelWidth) / count, count < 14 ? 5 : 6), 26)
-    let visibleCount = min(max((width - labelWidth) / cellWidth, 1), count)
+    let maxTextRows = max(regionAboveCost.rows - tableRows, region.rows < 10 ? 1 : 2)
+    let (missingVotesArea, list) = regionAboveCost.split(bottom: min(textRows, maxTextRows, 3))
+    let columnCount = content.table.columns.count
+    let labelWidth =
+      (width - 21) / columnCount >= 20 ? 21 : (width - 18) / columnCount >= 8 ? 18 : 12
+    let cellWidth = min(max((width - labelWidth) / columnCount, columnCount < 14 ? 5 : 6), 26)
+    let visibleCount = min(max((width - labelWidth) / cellWidth, 1), columnCount)
     // Keep the selected replica's column visible.
-    let first = ListViewport.first(centring: scene.replica.index, of: count, in: visibleCount)
+    let firstVisibleColumn = ListViewport.startIndex(
+      centring: scene.replica.index, of: columnCount, in: visibleCount)
     func widened(_ region: Region) -> Region {
       Region(x: region.x - 1, y: region.y, columns: region.columns + 2, rows: region.rows)
     }
@@ -98,7 +101,8 @@ struct QuorumsDrawing: ClickableDrawing {
       title: title, heading: heading, list: list,
       lines: content.lines(list.rows, selected: tab.selectedVoteRow), labelWidth: labelWidth,
       cellWidth: cellWidth,
-      visibleColumns: first..<first + visibleCount, missingVotesArea: widened(missingVotesArea),
+      visibleColumns: firstVisibleColumn..<firstVisibleColumn + visibleCount,
+      missingVotesArea: widened(missingVotesArea),
       costArea: widened(costArea))
   }
 
@@ -111,9 +115,9 @@ struct QuorumsDrawing: ClickableDrawing {
     let sequences = QuorumTable.sequenceNumbers(in: world)
     let (first, last) = (sequences[0].number, sequences[sequences.count - 1].number)
     let arrows = text(glyphs.arrowUp) + text(glyphs.arrowDown)
-    let range = "\(arrows) seq \(first)-\(last)"
+    let rangeText = "\(arrows) seq \(first)-\(last)"
     buffer.put(
-      fitting(layout.labelWidth - 1, [range, "\(arrows) \(first)-\(last)", arrows]),
+      firstFitting(layout.labelWidth - 1, [rangeText, "\(arrows) \(first)-\(last)", arrows]),
       at: layout.heading.origin, style: .label)
     for index in layout.visibleColumns {
       let column = table.columns[index]
@@ -122,17 +126,18 @@ struct QuorumsDrawing: ClickableDrawing {
         at: Position(x: layout.x(index), y: y), maxWidth: layout.cellWidth)
       guard layout.heading.rows > 1, let replica = world.replicaState(of: column) else { continue }
       let view = column.isActive ? "\(column.view)" : "\(column.view) to \(replica.view)"
-      let viewText = Screens.fitting(layout.cellWidth - 1, ["in \(view)", view, "\(column.view)"])
+      let viewText = Screens.firstFitting(
+        layout.cellWidth - 1, ["in \(view)", view, "\(column.view)"])
       let isNew = scene.hasChanged { $0.views(of: column) }
       buffer.put(
         [Span(viewText, Style(column.isActive ? .label : .viewChange).changed(if: isNew))],
         at: Position(x: layout.x(index), y: y + 1), maxWidth: layout.cellWidth)
     }
-    let count = table.columns.count
-    if layout.visibleColumns.count < count {
+    let columnCount = table.columns.count
+    if layout.visibleColumns.count < columnCount {
       let scrollArrows = [
         layout.visibleColumns.lowerBound > 0 ? text(glyphs.arrowLeft) : " ",
-        layout.visibleColumns.upperBound < count ? text(glyphs.arrowRight) : " ",
+        layout.visibleColumns.upperBound < columnCount ? text(glyphs.arrowRight) : " ",
       ]
       buffer.put([Span(scrollArrows.joined(), .label)], endingAt: layout.heading.endX + 1, y: y)
     }
@@ -155,7 +160,7 @@ struct QuorumsDrawing: ClickableDrawing {
     if spans.columns + 3 < width { spans.append(Span(" ")) }
     add(glyphs.crashed, .fault, if: world.isCrashed(id))
     add(glyphs.faulty, .fault, if: world.isFaulty(id))
-    add(glyphs.primary, Style(.leader), if: world.leads(id))
+    add(glyphs.primary, Style(.leader), if: world.isLeading(id))
     return spans
   }
 
@@ -212,49 +217,53 @@ struct QuorumsDrawing: ClickableDrawing {
   private func label(_ line: QuorumLine, _ table: QuorumTable, width: Int) -> [Span] {
     switch line {
     case .header(let kind):
-      let need = requirementText(kind, at: table.sequence)
+      let requirement = requirementText(kind, at: table.sequence)
       let checkpointSuffix: String = kind == .checkpoint ? " \(table.checkpoint.number)" : ""
-      let name: String = kind.message.rawValue
-      let long: String = kind == .checkpoint ? "\(name) \(table.checkpoint.label)" : name
+      let name: String = kind.messageKind.rawValue
+      let longName: String = kind == .checkpoint ? "\(name) \(table.checkpoint.label)" : name
       // The tallies already show how many votes are needed, so a short label can drop the `=2` from
       // `2f=2`.
-      let formula: Substring = need.prefix { $0 != "=" }
+      let formula: Substring = requirement.prefix { $0 != "=" }
       let labels: [String] = [
-        "\(long) \(need)", "\(name)\(checkpointSuffix) \(need)",
-        "\(name)\(checkpointSuffix) \(formula)", long,
-        name + checkpointSuffix, kind.message.abbreviation + checkpointSuffix,
+        "\(longName) \(requirement)", "\(name)\(checkpointSuffix) \(requirement)",
+        "\(name)\(checkpointSuffix) \(formula)", longName,
+        name + checkpointSuffix, kind.messageKind.abbreviation + checkpointSuffix,
       ]
-      return [Span(fitting(width, labels), Style(Role(kind.message), .bold))]
+      return [Span(firstFitting(width, labels), Style(Role(kind.messageKind), .bold))]
     case .voteStatuses(.vote(.prePrepare, let sender)):
       return [
-        Span(fitting(width, ["PRE-PREPARE \(sender)", "PP \(sender)"]), Style(.prePrepare, .bold))
+        Span(
+          firstFitting(width, ["PRE-PREPARE \(sender)", "PP \(sender)"]), Style(.prePrepare, .bold))
       ]
     case .voteStatuses(.vote(_, let sender)): return [Span("  \(sender)", .label)]
     case .voteStatuses(.reply(let request)):
       // Use the same wording for all reply rows: the longest one that fits every row.
       let labels = table.replies.map { row in
-        let count = "\(min(row.tally.have, row.tally.need))/\(row.tally.need)"
+        let tallyText = "\(min(row.tally.have, row.tally.need))/\(row.tally.need)"
         let kind: Message.Kind = row.isRead ? .read : .reply
         return [
-          "\(kind.rawValue) \(row.request) \(count)",
-          "\(kind.abbreviation) \(row.request) \(count)",
-          "\(kind.abbreviation) \(row.request)", "\(kind.abbreviation) \(count)",
+          "\(kind.rawValue) \(row.request) \(tallyText)",
+          "\(kind.abbreviation) \(row.request) \(tallyText)",
+          "\(kind.abbreviation) \(row.request)", "\(kind.abbreviation) \(tallyText)",
         ]
       }
       guard let index = table.replies.firstIndex(where: { $0.request == request }) else {
         return []
       }
       let row: ReplyRow = table.replies[index]
-      if !row.isAccepted, row.count?.hasOnlyDigests == true {
+      if !row.isAccepted, row.countedReplies?.hasOnlyDigests == true {
         let texts: [String] = [
           "\(request) digests only", "\(request) \(row.tally.have) digests", "digests only",
           "digests",
         ]
-        return [Span(fitting(width, texts), Style(.client, .bold))]
+        return [Span(firstFitting(width, texts), Style(.client, .bold))]
       }
-      let forms = 0..<4
-      let form = forms.first { form in labels.allSatisfy { $0[form].columns <= width } } ?? 3
-      return [Span(labels[index][form], Style(.client, .bold))]
+      let wordingIndices = 0..<4
+      let wordingIndex =
+        wordingIndices.first { wordingIndex in
+          labels.allSatisfy { $0[wordingIndex].columns <= width }
+        } ?? 3
+      return [Span(labels[index][wordingIndex], Style(.client, .bold))]
     }
   }
 
@@ -262,14 +271,14 @@ struct QuorumsDrawing: ClickableDrawing {
   /// disabled rule changes it.
   private func requirementText(_ kind: VoteKind, at n: SequenceNumber) -> String {
     let settings = world.settings(at: n)
-    let need: VoteRequirement
+    let requirement: VoteRequirement
     switch kind {
     case .prePrepare: return "need 1"
-    case .prepare: need = settings.voteRequirement(for: .prepares)
-    case .commit: need = settings.voteRequirement(for: .quorum)
-    case .checkpoint: need = settings.voteRequirement(for: .stable)
+    case .prepare: requirement = settings.voteRequirement(for: .prepares)
+    case .commit: requirement = settings.voteRequirement(for: .quorum)
+    case .checkpoint: requirement = settings.voteRequirement(for: .stable)
     }
-    return need.compactFormula ?? "need \(need.effectiveCount)"
+    return requirement.compactFormula ?? "need \(requirement.effectiveCount)"
   }
 
   /// Draws arrows on the right where some votes of a section are hidden.
@@ -279,9 +288,9 @@ struct QuorumsDrawing: ClickableDrawing {
     for section in content.sections {
       let visibleRows = section.rows.filter { layout.lines.contains(.voteStatuses($0)) }
       guard visibleRows.count < section.rows.count,
-        let head = layout.lines.firstIndex(of: .header(section.kind))
+        let headerIndex = layout.lines.firstIndex(of: .header(section.kind))
       else { continue }
-      let y = layout.list.y + head
+      let y = layout.list.y + headerIndex
       let hasMoreBelow = visibleRows.last != section.rows.last
       let arrow = visibleRows.isEmpty || hasMoreBelow ? glyphs.arrowDown : glyphs.arrowUp
       buffer[layout.list.endX, y] = Cell(arrow, .label)
@@ -311,14 +320,14 @@ extension QuorumsDrawing {
     let row = position.y - layout.list.y
     guard layout.list.contains(position), layout.lines.indices.contains(row) else { return nil }
     switch layout.lines[row] {
-    case .voteStatuses(let row): return .item(.onTab(QuorumsAction.voteStatus(row, at: id)))
+    case .voteStatuses(let row): return .item(.onTab(QuorumsAction.selectVote(row, at: id)))
     case .header(let kind):
       let n = content.table.sequence
       guard let milestone = kind.milestone, world.queryableSequences(at: id).contains(n.number)
       else {
         return .replica(id)
       }
-      return .why(id, WhyCell(n, milestone))
+      return .phaseExplanation(id, WhyCell(n, milestone))
     }
   }
 }

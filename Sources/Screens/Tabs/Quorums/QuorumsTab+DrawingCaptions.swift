@@ -15,11 +15,13 @@ extension QuorumsDrawing {
 
   /// Returns the tab's title for the line-based `--plain` mode.
   func plainTitle(_ content: QuorumsContent) -> [String] {
-    guard !content.proposals.isEmpty else { return [shownSequence.label, discardedText] }
+    guard !content.prePrepareRows.isEmpty else { return [shownSequence.label, discardedText] }
     let table: QuorumTable = content.table
-    let meanings: [String] = table.digests.map { legend($0, table, isLong: true).text }
-    return [shownSequence.label, ([viewDescription(table)] + meanings).joined(separator: " ")]
-      + (meanings.isEmpty ? ["no messages yet"] : [])
+    let digestDescriptions: [String] = table.digests.map { legend($0, table, isLong: true).text }
+    return [
+      shownSequence.label, ([viewDescription(table)] + digestDescriptions).joined(separator: " "),
+    ]
+      + (digestDescriptions.isEmpty ? ["no messages yet"] : [])
   }
 
   /// Returns the title lines: the sequence number, the view, and the requests that each digest
@@ -27,15 +29,15 @@ extension QuorumsDrawing {
   func titleLines(_ content: QuorumsContent, width: Int, atMost rows: Int) -> [[Span]] {
     let n = shownSequence
     let table = content.table
-    let view = viewDescription(table)
+    let viewText = viewDescription(table)
     var spans = [
-      Span(" \(n.label) ", Style(.focus, .reverse)), Span("  \(view)", .label),
+      Span(" \(n.label) ", Style(.focus, .reverse)), Span("  \(viewText)", .label),
     ]
-    if content.proposals.isEmpty {
+    if content.prePrepareRows.isEmpty {
       return Array(
         ([spans[0], Span("  \(discardedText)", .label)]).wrapped(width: width).prefix(rows))
     }
-    if table.digests.isEmpty { spans.append(Span("   no messages yet", .quiet)) }
+    if table.digests.isEmpty { spans.append(Span("   no messages yet", .muted)) }
     // If the operations do not fit, identify the requests by name alone.
     let texts = [true, false].map { isLong in
       (spans + table.digests.flatMap { [Span("  ")] + legend($0, table, isLong: isLong) }).wrapped(
@@ -55,14 +57,14 @@ extension QuorumsDrawing {
       Span(scene.requestLabel(digest), style),
       Span(" = \(requestDescription(digest, table, isLong: isLong))"),
     ]
-    let preparedEarlier = table.columns.filter { column in
+    let columnsPreparedInEarlierView = table.columns.filter { column in
       column.certificate.map { $0.digest == digest && (!column.isActive || $0.view != column.view) }
         ?? false
     }
-    if let view = preparedEarlier.first?.certificate?.view {
+    if let view = columnsPreparedInEarlierView.first?.certificate?.view {
       let names =
-        preparedEarlier.count == table.columns.count
-        ? "all" : preparedEarlier.map(\.name).joined(separator: " ")
+        columnsPreparedInEarlierView.count == table.columns.count
+        ? "all" : columnsPreparedInEarlierView.map(\.name).joined(separator: " ")
       spans.append(Span(", prepared in \(view) at \(names)", Style(.viewChange)))
     }
     return spans
@@ -71,13 +73,14 @@ extension QuorumsDrawing {
   /// Describes the view that the table's votes belong to.
   private func viewDescription(_ table: QuorumTable) -> String {
     guard table.hasSingleView else { return "views differ" }
-    let leaving = table.columns.filter { !$0.isActive }.map(\.name)
-    let view = "view \(table.view.name)"
-    guard !leaving.isEmpty else {
-      return "\(view), primary \(world.settings(of: table.view).primary(of: table.view))"
+    let leavingReplicaNames = table.columns.filter { !$0.isActive }.map(\.name)
+    let viewText = "view \(table.view.name)"
+    guard !leavingReplicaNames.isEmpty else {
+      return "\(viewText), primary \(world.settings(of: table.view).primary(of: table.view))"
     }
-    return leaving.count == table.columns.count
-      ? "\(view), left by all" : "\(view), left by \(leaving.joined(separator: " "))"
+    return leavingReplicaNames.count == table.columns.count
+      ? "\(viewText), left by all"
+      : "\(viewText), left by \(leavingReplicaNames.joined(separator: " "))"
   }
 
   /// Describes the requests that have the given digest.
@@ -119,11 +122,11 @@ extension QuorumsDrawing {
     let row: ReplyRow? = rows.last { !$0.isAccepted } ?? rows.last
     // Summarise the replies only once one has arrived; until then, leave the space for describing
     // the missing votes.
-    let replies: String? = row.flatMap { $0.tally.have > 0 ? formatter.summary(of: $0) : nil }
+    let repliesText: String? = row.flatMap { $0.tally.have > 0 ? formatter.summary(of: $0) : nil }
     return [
       Span(
         formatter.missingRequirements(at: scene.replica, for: shownSequence)
-          + (replies.map { ". " + $0 } ?? ""))
+          + (repliesText.map { ". " + $0 } ?? ""))
     ]
   }
 }
@@ -148,21 +151,25 @@ extension QuorumsDrawing {
       ]
     }
     let costs = names.map { ($0, scene.lookups.costs.cost(of: $0, upTo: world.step)) }
-    if let batch: Cost = costs.first?.1, batch.batchSize > 1, batch.batchSize == costs.count {
-      let shared: Int = batch.prePrepares + batch.prepares + batch.commits
-      let votes: String = "\(batch.batchSize) requests shared \(shared) messages"
-      return ["\(votes) (PRE-PREPARE, PREPARE and COMMIT)", votes]
+    if let batchCost: Cost = costs.first?.1, batchCost.batchSize > 1,
+      batchCost.batchSize == costs.count
+    {
+      let sharedMessageCount: Int = batchCost.prePrepares + batchCost.prepares + batchCost.commits
+      let sharedCostText: String =
+        "\(batchCost.batchSize) requests shared \(sharedMessageCount) messages"
+      return ["\(sharedCostText) (PRE-PREPARE, PREPARE and COMMIT)", sharedCostText]
     }
-    let detailed: String = costs.map { "\($0.0) used \($0.1.label)" }.joined(separator: ", ")
-    let summed: String = costs.map {
+    let detailedText: String = costs.map { "\($0.0) used \($0.1.label)" }.joined(separator: ", ")
+    let perPhaseText: String = costs.map {
       "\($0.0) used \($0.1.total) messages (\(phaseBreakdown($0.1)))"
     }
     .joined(separator: ", ")
-    let short: String = costs.map { "\($0.0) used \($0.1.total)" }.joined(separator: ", ")
-    let normal: String = "normal case: \(normalCaseCost.total)"
+    let shortText: String = costs.map { "\($0.0) used \($0.1.total)" }.joined(separator: ", ")
+    let normalCaseText: String = "normal case: \(normalCaseCost.total)"
     return [
-      "\(detailed); normal case: \(normalCaseCost.label)", "\(detailed); \(normal)",
-      "\(summed); \(normal)", "\(short) messages; \(normal)", "\(short) messages",
+      "\(detailedText); normal case: \(normalCaseCost.label)", "\(detailedText); \(normalCaseText)",
+      "\(perPhaseText); \(normalCaseText)", "\(shortText) messages; \(normalCaseText)",
+      "\(shortText) messages",
     ]
   }
 

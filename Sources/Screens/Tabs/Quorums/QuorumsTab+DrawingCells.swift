@@ -23,24 +23,25 @@ extension QuorumsDrawing {
     let mark = text(glyph(voteStatus))
     switch voteStatus.state {
     case .discarded, .unexpected: return Span("")
-    case .absent: return Span(mark, .quiet)
+    case .absent: return Span(mark, .muted)
     default: break
     }
     let requestLabel = voteStatus.digest.map(scene.requestLabel) ?? ""
     let markAndLabel = requestLabel.isEmpty ? mark : "\(mark) \(requestLabel)"
-    let reasons: [String] = reasons(voteStatus)
+    let reasons: [String] = rejectionReasons(voteStatus)
     // When space is short, keep the rejection reason and omit the letter that identifies the
     // request.
     let texts: [String] =
       reasons.map { "\(markAndLabel) \($0)" } + reasons.flatMap { ["\(mark) \($0)", mark + $0] }
       + remarks(voteStatus).map { "\(markAndLabel) \($0)" }
     return Span(
-      fitting(width, texts + [markAndLabel, mark + requestLabel, mark]), style(voteStatus, digests))
+      firstFitting(width, texts + [markAndLabel, mark + requestLabel, mark]),
+      style(voteStatus, digests))
   }
 
   /// Returns alternative texts for why a vote was rejected, from longest to shortest; empty if it
   /// was not rejected.
-  private func reasons(_ voteStatus: VoteStatus) -> [String] {
+  private func rejectionReasons(_ voteStatus: VoteStatus) -> [String] {
     voteStatus.state.deliveryStatus?.rejection.map { formatter.briefReasons(rejectedBy: $0.rule) }
       ?? []
   }
@@ -48,7 +49,7 @@ extension QuorumsDrawing {
   private func style(_ voteStatus: VoteStatus, _ digests: [Digest]) -> Style {
     let role = scene.role(of: voteStatus.digest, among: digests)
     switch voteStatus.state.deliveryStatus?.category {
-    case .late: return .quiet
+    case .late: return .muted
     case .rejected, .lost, .withheld: return .fault
     default:
       return voteStatus.state.isCounted && !voteStatus.isSurplus ? Style(role, .bold) : Style(role)
@@ -58,9 +59,9 @@ extension QuorumsDrawing {
   /// Returns alternative remarks on a vote, such as `not needed` and `extra`, from longest to
   /// shortest.
   private func remarks(_ voteStatus: VoteStatus) -> [String] {
-    if let second = voteStatus.conflictingVote, second.digest != voteStatus.digest {
+    if let secondVote = voteStatus.conflictingVote, secondVote.digest != voteStatus.digest {
       let secondVoteText =
-        "\(text(scene.glyph(of: second.result.deliveryCategory)))\(scene.requestLabel(second.digest))"
+        "\(text(scene.glyph(of: secondVote.result.deliveryCategory)))\(scene.requestLabel(secondVote.digest))"
       return voteStatus.isOwn ? ["own \(secondVoteText)", secondVoteText] : [secondVoteText]
     }
     switch voteStatus.state {
@@ -78,10 +79,11 @@ extension QuorumsDrawing {
   }
 
   private func remarks(_ status: DeliveryStatus, _ id: Int?) -> [String] {
-    let name = id.map { "#\($0)" } ?? ""
+    let idText = id.map { "#\($0)" } ?? ""
     switch status.category {
-    case .inFlight: return ["\(name) \(status.arrivalTime.map(\.rounded) ?? "")", name]
-    case .held: return ["\(name) held", name]
+    case .inFlight:
+      return ["\(idText) \(status.arrivalTime.map(\.roundedSecondsText) ?? "")", idText]
+    case .held: return ["\(idText) held", idText]
     case .rejected: return ["rejected"]
     case .late: return ["too late", "late"]
     case .withheld: return ["withheld", "lost"]
@@ -96,36 +98,41 @@ extension QuorumsDrawing {
   ) -> Span {
     let tally = column.tally(kind)
     if kind != .checkpoint, column.isDiscarded {
-      return Span(fitting(width, ["discarded", "gone"]), .quiet)
+      return Span(firstFitting(width, ["discarded", "gone"]), .muted)
     }
     if kind == .checkpoint, column.isStable, tally.have == 0 {
-      return Span(fitting(width, ["stable, discarded", "stable"]), .quiet)
+      return Span(firstFitting(width, ["stable, discarded", "stable"]), .muted)
     }
-    let have = min(tally.have, tally.need)
-    let (long, short) = ("\(have) of \(tally.need)", "\(have)/\(tally.need)")
-    let done = text(glyphs.done)
-    let (word, isReached) = conclusion(from: kind, n, column)
+    let voteCount = min(tally.have, tally.need)
+    let (longText, shortText) = ("\(voteCount) of \(tally.need)", "\(voteCount)/\(tally.need)")
+    let doneSymbol = text(glyphs.done)
+    let (phaseName, isReached) = phaseStatus(from: kind, n, column)
     guard isReached else {
-      let style: Style = tally.have > 0 ? .plain : .quiet
-      return Span(fitting(width, [long, short]), style)
+      let style: Style = tally.have > 0 ? .plain : .muted
+      return Span(firstFitting(width, [longText, shortText]), style)
     }
     return Span(
-      fitting(width, ["\(long) \(word)", "\(long) \(done)", "\(short)\(done)", short]),
-      Style(.done, .bold))
+      firstFitting(
+        width,
+        [
+          "\(longText) \(phaseName)", "\(longText) \(doneSymbol)", "\(shortText)\(doneSymbol)",
+          shortText,
+        ]),
+      Style(.success, .bold))
   }
 
   /// Returns the name of the state that enough votes of this kind establish, and whether the
   /// replica has reached it.
-  private func conclusion(
+  private func phaseStatus(
     from kind: VoteKind, _ n: SequenceNumber, _ column: QuorumColumn
   ) -> (word: String, isReached: Bool) {
-    func reached(_ phase: Phase) -> (String, Bool) {
-      (phase.word, world.replicaState(of: column)?.phase(of: n) ?? .empty >= phase)
+    func status(_ phase: Phase) -> (String, Bool) {
+      (phase.name, world.replicaState(of: column)?.phase(of: n) ?? .empty >= phase)
     }
     switch kind {
-    case .prePrepare: return reached(.prePrepared)
-    case .prepare: return reached(.prepared)
-    case .commit: return reached(.committed)
+    case .prePrepare: return status(.prePrepared)
+    case .prepare: return status(.prepared)
+    case .commit: return status(.committed)
     case .checkpoint: return ("stable", column.isStable)
     }
   }
@@ -137,33 +144,35 @@ extension QuorumsDrawing {
     let mark = text(glyph(voteStatus))
     switch voteStatus.state {
     case .absent where world.pbft(voteStatus.sender)?.isHolding(read: row.request) == true:
-      return Span(fitting(width, ["\(mark) waiting", mark]), Style(.notice))
-    case .absent: return Span(mark, .quiet)
+      return Span(firstFitting(width, ["\(mark) waiting", mark]), Style(.notice))
+    case .absent: return Span(mark, .muted)
     case .counts, .otherDigest:
       let reply: Reply? = row.replies[index]
-      let result: String =
+      let resultText: String =
         reply?.isDigest == true
         ? "\(mark) digest" : row.results[index].map { "\(mark) \"\($0)\"" } ?? mark
-      let tentative: [String] =
+      let tentativeTexts: [String] =
         reply.flatMap { $0.kind == .tentative ? $0.view : nil }.map {
-          ["\(result) tentative \($0)", "\(result) tentative", "\(result) tent."]
+          ["\(resultText) tentative \($0)", "\(resultText) tentative", "\(resultText) tent."]
         } ?? []
-      let abbreviated: [String] =
+      let abbreviatedTexts: [String] =
         reply?.isDigest == true ? ["\(mark) dig.", "\(mark) \(Scene.digestReplyMark)"] : []
       return Span(
-        fitting(width, tentative + [result] + abbreviated + [mark]),
-        voteStatus.state.isCounted ? Style(.done) : Style(.fault))
+        firstFitting(width, tentativeTexts + [resultText] + abbreviatedTexts + [mark]),
+        voteStatus.state.isCounted ? Style(.success) : Style(.fault))
     default:
       // A reply is late if the client already had enough replies. A forged reply counts as rejected
       // even then.
       let style: Style =
         switch voteStatus.state.deliveryStatus?.category {
         case .rejected: .fault
-        case .late: .quiet
+        case .late: .muted
         default: .plain
         }
-      let texts: [String] = (reasons(voteStatus) + remarks(voteStatus)).map { "\(mark) \($0)" }
-      return Span(fitting(width, texts + [mark]), style)
+      let texts: [String] = (rejectionReasons(voteStatus) + remarks(voteStatus)).map {
+        "\(mark) \($0)"
+      }
+      return Span(firstFitting(width, texts + [mark]), style)
     }
   }
 }

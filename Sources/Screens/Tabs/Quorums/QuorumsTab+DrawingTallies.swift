@@ -29,12 +29,14 @@ extension QuorumsDrawing {
         dropPriority: index == 0 ? 0 : index)
     }
     let table = Table(columns, width: width)
-    let recent: [Digest] = formatter.digests.suffix(32)
+    let recentDigests: [Digest] = formatter.labelledDigests.suffix(32)
     return [table.heading]
-      + textTable.rows.indices.map { table.row($0).flatMap { scene.colouring(recent, in: $0) } }
+      + textTable.rows.indices.map {
+        table.row($0).flatMap { scene.colouring(recentDigests, in: $0) }
+      }
   }
 
   var tallies: [TextTable] {
-    formatter.tallies(of: sequence ?? world.sequenceInProgress, in: world)
+    formatter.voteTables(of: sequence ?? world.sequenceInProgress, in: world)
   }
 }

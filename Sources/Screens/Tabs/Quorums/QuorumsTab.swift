@@ -23,7 +23,7 @@ struct QuorumsTab: TabDefinition {
       "show the next sequence number; after the last, follow the one in progress",
       rank: 10),
     key(
-      [.character("/")], "/", QuorumsAction.nextVoteStatus, "vote",
+      [.character("/")], "/", QuorumsAction.selectNextVote, "vote",
       "select and explain the next vote at the selected replica; after the last, show the missing votes",
       rank: 11
     ).named("quorums-lamp"),
@@ -48,7 +48,7 @@ struct QuorumsTab: TabDefinition {
     guard scene.world.supports(.certificates) else { return [] }
     return [
       OfferedAction(
-        action: .onTab(QuorumsAction.why),
+        action: .onTab(QuorumsAction.openWhyWindow),
         title: "Explain \(drawing(scene).shownSequence.label) at \(scene.replica)")
     ]
   }
@@ -92,7 +92,7 @@ struct QuorumsTab: TabDefinition {
 
   private mutating func lines(for n: SequenceNumber, in scene: Scene) -> [String] {
     guard scene.world.supports(.certificates) else {
-      return scene.formatter.tallies(of: n, in: scene.world).flatMap(\.plainLines)
+      return scene.formatter.voteTables(of: n, in: scene.world).flatMap(\.plainLines)
     }
     let loggedSequences: [SequenceNumber] = QuorumTable.sequenceNumbers(in: scene.world)
     let (first, last): (Int, Int) = (
@@ -130,31 +130,31 @@ extension QuorumsDrawing {
     let id: ReplicaID = replica.id
     let table = content.table
     let formatter = quorumFormatter(content)
-    let missingVotes: String = formatter.missingRequirements(at: id, for: shownSequence)
-    guard !table.isDiscarded, table.sequence == shownSequence else { return [missingVotes] }
+    let missingVotesText: String = formatter.missingRequirements(at: id, for: shownSequence)
+    guard !table.isDiscarded, table.sequence == shownSequence else { return [missingVotesText] }
     let column = table.columns[id.index]
     let phase = replica.phase(of: table.sequence)
-    let accepted = column.acceptedDigest.map { ", accepted \(scene.requestLabel($0))" } ?? ""
+    let acceptedSuffix = column.acceptedDigest.map { ", accepted \(scene.requestLabel($0))" } ?? ""
     let voteStatuses = [table.proposals, table.prepares, table.commits].flatMap { block in
       block.rows.map { $0.statuses[id.index] }
     }
     if column.isDiscarded {
       return [
         "\(id) in view \(column.view.name) has discarded its messages for \(table.sequence.label)",
-        missingVotes,
+        missingVotesText,
       ]
     }
-    let phaseText = phase == .empty ? "not pre-prepared" : phase.word
-    return ["\(id) in view \(column.view.name): \(phaseText)\(accepted)"]
+    let phaseText = phase == .empty ? "not pre-prepared" : phase.name
+    return ["\(id) in view \(column.view.name): \(phaseText)\(acceptedSuffix)"]
       + [(table.prepares, column.prepares), (table.commits, column.commits)].map { block, tally in
         let voters = block.rows.filter { $0.statuses[id.index].state.isCounted }.map {
           "\($0.sender)"
         }
-        return "\(id) has \(tally.have) of \(tally.need) \(block.voteKind.message.rawValue)s"
+        return "\(id) has \(tally.have) of \(tally.need) \(block.voteKind.messageKind.rawValue)s"
           + (voters.isEmpty ? "" : ", from \(voters.joined(separator: ", "))")
       }
       + voteStatuses.filter(\.needsExplanation).map { formatter.sentence($0, at: column) } + [
-        missingVotes
+        missingVotesText
       ]
   }
 }

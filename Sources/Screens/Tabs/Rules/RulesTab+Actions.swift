@@ -17,10 +17,10 @@ enum RulesAction: TabAction {
       tab.selectedIndex = context.movedIndex(tab.selectedIndex, by: distance, of: count, "rule")
     case .choose(let index): tab.selectedIndex = index
     case .toggle:
-      if let command = tab.switchCommand(in: context.scene) {
+      if let command = tab.toggleCommand(in: context.scene) {
         context.request(.command(command))
       } else {
-        context.refuse("no rule matches")
+        context.showError("no rule matches")
       }
     }
   }
@@ -30,7 +30,7 @@ extension RulesTab {
   /// Returns the current protocol's rules that match the search text.
   func rules(in scene: Scene) -> [Rule] {
     let currentProtocol: ReplicationProtocol = scene.settings.protocol
-    return matches.filter { $0.applies(to: currentProtocol) }
+    return matchingRules.filter { $0.applies(to: currentProtocol) }
   }
 
   /// Returns the selected rule; nil if no rule matches the search.
@@ -39,7 +39,7 @@ extension RulesTab {
   }
 
   /// The command that disables or enables the selected rule.
-  func switchCommand(in scene: Scene) -> Command? {
+  func toggleCommand(in scene: Scene) -> Command? {
     selectedRule(in: scene).map { .rule($0, isOn: scene.settings.rulesOff.contains($0)) }
   }
 }

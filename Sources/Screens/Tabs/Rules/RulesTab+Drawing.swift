@@ -49,29 +49,30 @@ struct RulesDrawing: ClickableDrawing {
 
   private func ruleSpans(_ rule: Rule, _ columns: RuleColumns) -> [Span] {
     let isOff = settings.rulesOff.contains(rule)
-    let isOptional: Bool = rule.reasonCannotBeDisabled(in: settings.protocol) == nil
-    let mark = isOff ? "OFF" : isOptional ? "on" : "always"
+    let canBeDisabled: Bool = rule.reasonCannotBeDisabled(in: settings.protocol) == nil
+    let stateText = isOff ? "OFF" : canBeDisabled ? "on" : "always"
     let style: Style = isOff ? .fault : .plain
     let wasJustToggled = scene.hasChanged { $0.rulesOff.contains(rule) }
-    let markStyle: Style = isOff ? .fault : isOptional ? .done : .quiet
+    let stateStyle: Style = isOff ? .fault : canBeDisabled ? .success : .muted
     return [
-      Span(mark, markStyle.changed(if: wasJustToggled)), Span("".leftAligned(7 - mark.columns)),
+      Span(stateText, stateStyle.changed(if: wasJustToggled)),
+      Span("".leftAligned(7 - stateText.columns)),
       Span(rule.name.leftAligned(columns.nameWidth), isOff ? .fault : Style(.plain, .bold)),
-      Span(fitToColumn(rule.section(in: settings.protocol), columns.sectionWidth), .quiet),
-      Span(columns.label(rule.protects), style),
+      Span(fitToColumn(rule.section(in: settings.protocol), columns.sectionWidth), .muted),
+      Span(columns.label(rule.protectedProperty), style),
     ]
-      + zip(counts(of: rule), changedCounts(rule)).flatMap { count, isNew in
+      + zip(counts(of: rule), countChangeFlags(rule)).flatMap { count, isNew in
         let countText = count > 99_999 ? ">99999" : count > 0 ? String(count) : text(glyphs.empty)
         return [
           Span("".leftAligned(columns.countWidth - countText.columns)),
-          Span(countText, (count > 0 ? style : .quiet).changed(if: isNew)),
+          Span(countText, (count > 0 ? style : .muted).changed(if: isNew)),
         ]
       } + [Span(columns.titleWidth > 0 ? "  " + rule.title(under: settings) : "", style)]
   }
 
   /// Returns two flags: whether the last step changed how often the rule accepted something, and
   /// how often it blocked something.
-  private func changedCounts(_ rule: Rule) -> [Bool] {
+  private func countChangeFlags(_ rule: Rule) -> [Bool] {
     [
       scene.hasChanged { $0.coverage[rule].accepted },
       scene.hasChanged { $0.coverage[rule].heldBack },
@@ -93,8 +94,8 @@ struct RulesDrawing: ClickableDrawing {
 
   /// Returns the paths of the scenarios that demonstrate why the rule is needed; nil if there are
   /// none.
-  func scenario(for rule: Rule) -> String? {
-    guard let ruleScenarios = scene.library.ruleScenarios else {
+  func demoPathsText(for rule: Rule) -> String? {
+    guard let ruleScenarios = scene.library.ruleScenarioNames else {
       return rule.reasonCannotBeDisabled == nil && rule.redundancyReason == nil
         ? "demos/rules/\(rule.name).pbft" : nil
     }
@@ -113,24 +114,24 @@ struct RulesDrawing: ClickableDrawing {
     var lines = [
       [
         Span(rule.title(under: settings), Style(.plain, .bold)),
-        Span("  \(rule.section(in: settings.protocol)), \(rule.protects.phrase)", .label),
+        Span("  \(rule.section(in: settings.protocol)), \(rule.protectedProperty.phrase)", .label),
         Span(rule.enablingSettings.map { "; only with \($0)" } ?? "", .label),
       ],
       [Span(scene.cluster.replacingFormulas(in: rule.sentence(under: settings)))],
     ]
     if let reason = rule.reasonCannotBeDisabled(in: settings.protocol) {
-      lines.append([Span("This rule cannot be disabled because \(reason)", .quiet)])
+      lines.append([Span("This rule cannot be disabled because \(reason)", .muted)])
     } else {
       let verb: String = settings.rulesOff.contains(rule) ? "enables" : "disables"
       lines.append([
         Span("Enter ", Style(.key)),
-        Span("\(verb) this rule (:\(tab.switchCommand(in: scene)?.text ?? ""))", .label),
+        Span("\(verb) this rule (:\(tab.toggleCommand(in: scene)?.text ?? ""))", .label),
       ])
     }
     if let redundancyReason = rule.redundancyReason {
       lines.append([Span("No known failure without it, because ", .label), Span(redundancyReason)])
-    } else if let scenario = scenario(for: rule) {
-      lines.append([Span("Demo without this rule: ", .label), Span(scenario)])
+    } else if let demoPaths = demoPathsText(for: rule) {
+      lines.append([Span("Demo without this rule: ", .label), Span(demoPaths)])
     }
     return lines
   }
@@ -140,37 +141,38 @@ struct RulesDrawing: ClickableDrawing {
 struct RuleColumns {
   let nameWidth: Int
   let sectionWidth: Int
-  let protectsWidth: Int
+  let propertyWidth: Int
   let countWidth: Int
   let titleWidth: Int
 
   init(width: Int) {
     nameWidth = (Rule.allCases.map { $0.name.columns }.max() ?? 0) + 1
     countWidth = width < 70 ? 6 : 10
-    protectsWidth = width < 60 ? 5 : 10
-    let rest = width - 7 - nameWidth - protectsWidth - 2 * countWidth
-    sectionWidth = min(max(rest, 4), 16)
-    titleWidth = max(rest - sectionWidth - 2, 0)
+    propertyWidth = width < 60 ? 5 : 10
+    let remainingWidth = width - 7 - nameWidth - propertyWidth - 2 * countWidth
+    sectionWidth = min(max(remainingWidth, 4), 16)
+    titleWidth = max(remainingWidth - sectionWidth - 2, 0)
   }
 
   var heading: String {
-    let words = countWidth < 10 ? ["ok", "block"] : ["accepted", "blocked"]
+    let countHeadings = countWidth < 10 ? ["ok", "block"] : ["accepted", "blocked"]
     return "".leftAligned(7) + "rule".leftAligned(nameWidth)
       + (sectionWidth < 8 ? "sec" : "section").leftAligned(sectionWidth)
-      + (protectsWidth < 10 ? "for" : "protects").leftAligned(protectsWidth)
-      + words.map { $0.rightAligned(countWidth) }.joined() + (titleWidth > 0 ? "  title" : "")
+      + (propertyWidth < 10 ? "for" : "protects").leftAligned(propertyWidth)
+      + countHeadings.map { $0.rightAligned(countWidth) }.joined()
+      + (titleWidth > 0 ? "  title" : "")
   }
 
   /// Returns the name of the property that a rule protects, abbreviated if the column is narrow.
-  func label(_ protects: Rule.Protects) -> String {
-    guard self.protectsWidth < 10 else { return protects.rawValue.leftAligned(self.protectsWidth) }
-    let short =
+  func label(_ protects: Rule.ProtectedProperty) -> String {
+    guard self.propertyWidth < 10 else { return protects.rawValue.leftAligned(self.propertyWidth) }
+    let abbreviation =
       switch protects {
       case .safety: "safe"
       case .liveness: "live"
       case .resources: "res."
       case .nothing: "none"
       }
-    return short.leftAligned(self.protectsWidth)
+    return abbreviation.leftAligned(self.propertyWidth)
   }
 }

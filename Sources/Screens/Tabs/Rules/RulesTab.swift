@@ -14,7 +14,7 @@ struct RulesTab: TabDefinition {
   private(set) var filter: TypedFilter = TypedFilter()
   /// The rules that match the search text, cached because searching is too slow to repeat for every
   /// frame.
-  private(set) var matches: [Rule] = Rule.allCases
+  private(set) var matchingRules: [Rule] = Rule.allCases
   /// Whether typing letters searches the list.
   ///
   /// It is false when a lesson opened the tab, so that letters still act as shortcuts.
@@ -40,18 +40,18 @@ struct RulesTab: TabDefinition {
   var search: TypedFilter? { isSearchable ? filter : nil }
 
   mutating func setSearch(_ filter: TypedFilter, in scene: Scene) {
-    let selected: Rule? = filter.isEmpty ? selectedRule(in: scene) : nil
+    let ruleToKeepSelected: Rule? = filter.isEmpty ? selectedRule(in: scene) : nil
     let settings: Settings = scene.settings
     self.filter = filter
-    matches = filter.ranked(Rule.allCases, name: \.name) {
+    matchingRules = filter.rankedMatches(Rule.allCases, name: \.name) {
       "\($0.title(under: settings)) \($0.section(in: settings.protocol)) \($0.sentence(under: settings))"
     }
-    selectedIndex = selected.flatMap(rules(in: scene).firstIndex) ?? 0
+    selectedIndex = ruleToKeepSelected.flatMap(rules(in: scene).firstIndex) ?? 0
   }
 
   /// Clears the search and selects `rule`, for a lesson that points at that rule.
   mutating func show(_ rule: Rule?, in scene: Scene) {
-    (filter, matches) = (TypedFilter(), Rule.allCases)
+    (filter, matchingRules) = (TypedFilter(), Rule.allCases)
     selectedIndex = rule.flatMap(rules(in: scene).firstIndex) ?? selectedIndex
   }
 

@@ -10,7 +10,7 @@ package struct DemoFile: Hashable, Sendable {
   /// The scenario's title.
   package let title: String
   /// The number of points at which the lesson pauses; nil for a saved session.
-  package let stops: Int?
+  package let stopCount: Int?
   package let kind: Kind
   /// The course topics that the scenario covers.
   package let topics: [CourseTopic]
@@ -38,13 +38,14 @@ package struct DemoFile: Hashable, Sendable {
   }
 
   package init(
-    name: String, path: String, title: String, stops: Int?, kind: Kind, topics: [CourseTopic] = [],
+    name: String, path: String, title: String, stopCount: Int?, kind: Kind,
+    topics: [CourseTopic] = [],
     exercise: ExerciseIdentity? = nil
   ) {
     self.name = name
     self.path = path
     self.title = title
-    self.stops = stops
+    self.stopCount = stopCount
     self.kind = kind
     self.topics = topics
     self.exercise = exercise

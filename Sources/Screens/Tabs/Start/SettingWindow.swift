@@ -8,12 +8,12 @@ struct SettingWindow: ListWindow {
   enum Subject: Hashable, Sendable {
     case cluster(Setting)
     /// The playback speed, which takes effect immediately.
-    case pace
+    case playbackSpeed
   }
 
   let subject: Subject
   /// The settings for the new cluster.
-  let draft: Configuration
+  let draftConfiguration: Configuration
   /// The setting's current value as text.
   let currentValue: String
   let receivesRawKeys: Bool = true
@@ -25,36 +25,36 @@ struct SettingWindow: ListWindow {
   static let maxTypedLength = 40
 
   /// Creates the window with the current value selected.
-  init(_ subject: Subject, of draft: Configuration, in scene: Scene) {
-    (self.subject, self.draft) = (subject, draft)
+  init(_ subject: Subject, of draftConfiguration: Configuration, in scene: Scene) {
+    (self.subject, self.draftConfiguration) = (subject, draftConfiguration)
     currentValue =
-      if case .cluster(let setting) = subject { setting.text(in: draft) } else {
+      if case .cluster(let setting) = subject { setting.text(in: draftConfiguration) } else {
         scene.preferences.speed.label
       }
-    choice = Self.values(of: subject).map(\.text).firstIndex(of: currentValue) ?? 0
+    choice = Self.suggestedValues(of: subject).map(\.text).firstIndex(of: currentValue) ?? 0
   }
 
   /// The suggested values that the window lists.
-  var values: [Completion] { Self.values(of: subject) }
+  var suggestedValues: [Completion] { Self.suggestedValues(of: subject) }
 
-  private static func values(of subject: Subject) -> [Completion] {
+  private static func suggestedValues(of subject: Subject) -> [Completion] {
     switch subject {
-    case .cluster(let setting): setting.values
-    case .pace: Speed.allCases.map { Completion($0.label, $0.explanation) }
+    case .cluster(let setting): setting.suggestedValues
+    case .playbackSpeed: Speed.allCases.map { Completion($0.label, $0.explanation) }
     }
   }
 
   var name: String {
     switch subject {
-    case .cluster(let setting): setting.word
-    case .pace: "pace"
+    case .cluster(let setting): setting.keyword
+    case .playbackSpeed: "pace"
     }
   }
 
   var explanation: String {
     switch subject {
     case .cluster(let setting): setting.explanation
-    case .pace: "the playback speed, which the keys * and _ also change"
+    case .playbackSpeed: "the playback speed, which the keys * and _ also change"
     }
   }
 
@@ -64,7 +64,7 @@ struct SettingWindow: ListWindow {
   /// Returns the value on the given line of the list; nil if that is the line for typing a value
   /// and nothing has been typed.
   func value(_ line: Int) -> String? {
-    if values.indices.contains(line) { return values[line].text }
+    if suggestedValues.indices.contains(line) { return suggestedValues[line].text }
     return typedValue.isEmpty ? nil : typedValue
   }
 
@@ -72,7 +72,7 @@ struct SettingWindow: ListWindow {
   /// invalid.
   func applying(_ setting: Setting, to text: String) -> Result<Configuration, LanguageError> {
     do throws(LanguageError) {
-      return .success(try setting.set(to: text, in: draft))
+      return .success(try setting.set(to: text, in: draftConfiguration))
     } catch {
       return .failure(error)
     }
@@ -85,26 +85,26 @@ struct SettingWindow: ListWindow {
       case .failure(let error) = applying(setting, to: text)
     else { return nil }
     return error.message
-      + (nearestValidValue(to: text, setting).map { "; try \(setting.word)=\($0)" } ?? "")
+      + (nearestValidValue(to: text, setting).map { "; try \(setting.keyword)=\($0)" } ?? "")
   }
 
   /// Returns the valid suggested value that is numerically closest to `text`.
   private func nearestValidValue(to text: String, _ setting: Setting) -> String? {
     func number(_ text: String) -> Int { Int(text.prefix { $0.isNumber }) ?? 0 }
     let target = number(text)
-    let validValues = setting.values.map(\.text).filter { value in
+    let validValues = setting.suggestedValues.map(\.text).filter { value in
       if case .success = applying(setting, to: value) { true } else { false }
     }
     return validValues.min { abs(number($0) - target) < abs(number($1) - target) }
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    let last = values.count - (acceptsTypedValue ? 0 : 1)
+    let lastLineIndex = suggestedValues.count - (acceptsTypedValue ? 0 : 1)
     switch key {
     case .up: choice = max(choice - 1, 0)
-    case .down: choice = min(choice + 1, last)
+    case .down: choice = min(choice + 1, lastLineIndex)
     case .pageUp, .home: choice = 0
-    case .pageDown, .end: choice = last
+    case .pageDown, .end: choice = lastLineIndex
     case .enter:
       applySelectedValue(&context)
     case .backspace where acceptsTypedValue:
@@ -112,7 +112,7 @@ struct SettingWindow: ListWindow {
     case .character(let character) where isValueCharacter(character):
       guard typedValue.count < SettingWindow.maxTypedLength else { return true }
       typedValue.append(character)
-      choice = last
+      choice = lastLineIndex
     default: return false
     }
     return true
@@ -126,40 +126,42 @@ struct SettingWindow: ListWindow {
     if character.isNumber || !typedValue.isEmpty {
       return character.isNumber || character.isLetter || character == "." || character == "-"
     }
-    return character.isLetter && values.contains { $0.text.hasPrefix(String(character)) }
+    return character.isLetter && suggestedValues.contains { $0.text.hasPrefix(String(character)) }
   }
 
   /// Applies the value on the selected line, or shows why it is invalid.
   private func applySelectedValue(_ context: inout ActionContext) {
-    guard let value = value(choice) else { return context.refuse("type a value for \(name) first") }
+    guard let value = value(choice) else {
+      return context.showError("type a value for \(name) first")
+    }
     switch subject {
-    case .pace:
+    case .playbackSpeed:
       let speed: Speed = Speed.allCases[min(choice, Speed.allCases.count - 1)]
       context.request(.setSpeed(speed))
       context.notice = Notice("pace \(speed.label): \(speed.explanation)")
     case .cluster(let setting):
       guard case .success(let configuration) = applying(setting, to: value) else {
-        return context.refuse(validationError(for: value) ?? "")
+        return context.showError(validationError(for: value) ?? "")
       }
       context.request(.action(.onTab(StartAction.configure(configuration))))
       context.notice = Notice(
-        "\(setting.word)=\(value) is set for the new cluster; the last row starts it")
+        "\(setting.keyword)=\(value) is set for the new cluster; the last row starts it")
     }
     context.request(.closeWindow)
   }
 
   func chooser(in scene: Scene) -> Chooser {
-    let width = (values.map(\.text.columns).max() ?? 0) + 2
+    let width = (suggestedValues.map(\.text.columns).max() ?? 0) + 2
     var lines: [Chooser.Line] = []
-    for (index, value) in values.enumerated() {
+    for (index, value) in suggestedValues.enumerated() {
       lines.append(.init(spans: line(value, width, in: scene), choice: index))
     }
     if acceptsTypedValue {
-      let typed = typedValue + text(scene.glyphs.cursor)
+      let typedTextWithCursor = typedValue + text(scene.glyphs.cursor)
       lines.append(
         .init(
-          spans: [Span("  other value: ", .label), Span(typed, Style(.key))],
-          choice: values.count))
+          spans: [Span("  other value: ", .label), Span(typedTextWithCursor, Style(.key))],
+          choice: suggestedValues.count))
     }
     return Chooser(
       title: name, lines: lines, selectedIndex: choice, detail: detail(in: scene),
@@ -168,24 +170,24 @@ struct SettingWindow: ListWindow {
   }
 
   private func line(_ value: Completion, _ width: Int, in scene: Scene) -> [Span] {
-    let word = value.text.leftAligned(width)
+    let paddedValue = value.text.leftAligned(width)
     if value.text == currentValue {
       return [
-        Span("\(text(scene.glyphs.done)) ", .done), Span(word, Style(.key)),
+        Span("\(text(scene.glyphs.done)) ", .success), Span(paddedValue, Style(.key)),
         Span(value.explanation),
       ]
     }
     if validationError(for: value.text) != nil {
       return [
-        Span("\(text(scene.glyphs.refused)) ", .quiet), Span(word, .quiet),
-        Span(value.explanation, .quiet),
+        Span("\(text(scene.glyphs.rejected)) ", .muted), Span(paddedValue, .muted),
+        Span(value.explanation, .muted),
       ]
     }
-    return [Span("  "), Span(word, Style(.key)), Span(value.explanation)]
+    return [Span("  "), Span(paddedValue, Style(.key)), Span(value.explanation)]
   }
 
   private func detail(in scene: Scene) -> [[Span]] {
-    let explanationLine = [Span(scene.ascii(explanation))]
+    let explanationLine = [Span(scene.asciiIfNeeded(explanation))]
     guard let value = value(choice) else { return [explanationLine] }
     if let problem = validationError(for: value) {
       return [explanationLine, [Span("not possible: \(problem)", .fault)]]

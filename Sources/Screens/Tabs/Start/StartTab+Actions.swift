@@ -7,15 +7,15 @@ enum StartAction: TabAction {
   /// Moves the selection down by this many rows, or up if negative.
   case move(Int)
   /// Jumps to the next section (1) or the previous one (-1).
-  case section(Int)
+  case jumpToSection(Int)
   /// Opens the selected demo, changes the selected setting, or starts the new cluster.
-  case choose
+  case activateSelection
   /// Selects the clicked row, or activates it if it is already selected.
   case click(Int)
   /// Replaces the settings for the new cluster.
   case configure(Configuration)
   /// Opens the prompt, so that the user can type a demo's name.
-  case find
+  case openByName
 
   func perform(on tab: inout StartTab, _ context: inout ActionContext) {
     tab.perform(self, &context)
@@ -31,7 +31,7 @@ enum StartRow: Hashable {
   /// A common course question, with the index of the lesson that answers it.
   case topic(CourseTopic, Int)
   case setting(Setting)
-  case pace
+  case playbackSpeed
   case startCluster
 }
 
@@ -39,7 +39,8 @@ extension StartTab {
   /// The settings listed on the Start tab; protocol rules are changed on the Rules tab instead.
   private static let settings: [Setting] =
     [
-      .replicas, .checkpoints, .log, .assignAhead, .batch, .timeout, .clientTimeout, .clients,
+      .replicas, .checkpointInterval, .logSize, .proposalWindow, .batch, .timeout, .clientTimeout,
+      .clients,
       .seed,
       .latency, .primaries, .idle, .spare, .outstanding, .order, .voteWait, .clock, .skew,
       .timerSpread, .scheme,
@@ -55,7 +56,8 @@ extension StartTab {
     let rows: [StartRow] = allSections(in: scene).flatMap(\.rows).uniqued().filter {
       if case .topic = $0 { false } else { true }
     }
-    let matches: [StartRow] = filter.ranked(rows, name: { searchTerms($0, in: scene).name }) {
+    let matches: [StartRow] = filter.rankedMatches(rows, name: { searchTerms($0, in: scene).name })
+    {
       searchTerms($0, in: scene).description
     }
     // If a setting matches, also list the row that starts the new cluster, which the user will want
@@ -74,8 +76,8 @@ extension StartTab {
         "\(demo.name) \(demo.title)",
         (["\(demo.kind)", demo.group.title] + demo.topics.map(\.question)).joined(separator: " ")
       )
-    case .setting(let setting): return (setting.word, setting.explanation)
-    case .pace: return ("pace", "the playback speed")
+    case .setting(let setting): return (setting.keyword, setting.explanation)
+    case .playbackSpeed: return ("pace", "the playback speed")
     case .startCluster: return ("start the new cluster", "")
     }
   }
@@ -83,22 +85,25 @@ extension StartTab {
   private func allSections(in scene: Scene) -> [(title: String, rows: [StartRow])] {
     let (demos, openFile): ([DemoFile], String?) = (scene.library.demos, scene.library.openFile)
     let isOpenFileADemo = demos.contains { $0.path == openFile }
-    let file = openFile.flatMap { isOpenFileADemo ? nil : [StartRow.file($0)] } ?? []
-    let exercises: [Int] = demos.indices.filter { demos[$0].kind == .exercise }
+    let openFileRows = openFile.flatMap { isOpenFileADemo ? nil : [StartRow.file($0)] } ?? []
+    let exerciseIndices: [Int] = demos.indices.filter { demos[$0].kind == .exercise }
     // These two settings apply only when MACs are used.
-    let hidden: [Setting] = draft(in: scene).settings.usesMACs ? [] : [.requests, .keyRefresh]
+    let hiddenSettings: [Setting] =
+      draftConfiguration(in: scene).settings.usesMACs ? [] : [.requests, .keyRefresh]
     let setupRows =
-      Self.settings.filter { !hidden.contains($0) }.map(StartRow.setting) + [.pace, .startCluster]
+      Self.settings.filter { !hiddenSettings.contains($0) }.map(StartRow.setting) + [
+        .playbackSpeed, .startCluster,
+      ]
     let groups: [(title: String, rows: [StartRow])] = DemoGroup.grouping(demos).map {
       ($0.group.title, $0.indices.map(StartRow.demo))
     }
-    let indexes: [(title: String, rows: [StartRow])] = [
-      ("All exercises in order", exercises.map(StartRow.demo)),
-      ("Common questions, and the lessons that answer them", topics(in: scene)),
+    let overviewSections: [(title: String, rows: [StartRow])] = [
+      ("All exercises in order", exerciseIndices.map(StartRow.demo)),
+      ("Common questions, and the lessons that answer them", topicRows(in: scene)),
     ]
-    return (file.isEmpty ? [] : [("The open file", file)])
-      + (groups.isEmpty && file.isEmpty ? [("Lessons", [])] : groups)
-      + indexes.filter { !$0.rows.isEmpty } + [("Set up a new cluster", setupRows)]
+    return (openFileRows.isEmpty ? [] : [("The open file", openFileRows)])
+      + (groups.isEmpty && openFileRows.isEmpty ? [("Lessons", [])] : groups)
+      + overviewSections.filter { !$0.rows.isEmpty } + [("Set up a new cluster", setupRows)]
   }
 
   /// Selects the row of the demo at `path`, or the first row if there is no such demo.
@@ -111,19 +116,20 @@ extension StartTab {
 
   /// The first row of the next or previous section, wrapping around at both ends.
   private func startOfSection(_ direction: Int, in scene: Scene) -> Int {
-    var starts: [Int] = []
+    var sectionStarts: [Int] = []
     var row: Int = 0
     for section in sections(in: scene) where !section.rows.isEmpty {
-      starts.append(row)
+      sectionStarts.append(row)
       row += section.rows.count
     }
-    guard !starts.isEmpty else { return 0 }
-    let current: Int = starts.lastIndex { $0 <= selectedIndex } ?? 0
-    return starts[(current + direction + starts.count) % starts.count]
+    guard !sectionStarts.isEmpty else { return 0 }
+    let currentSectionIndex: Int = sectionStarts.lastIndex { $0 <= selectedIndex } ?? 0
+    return sectionStarts[
+      (currentSectionIndex + direction + sectionStarts.count) % sectionStarts.count]
   }
 
   /// Returns a row for each course question, linked to the first lesson that covers it.
-  private func topics(in scene: Scene) -> [StartRow] {
+  private func topicRows(in scene: Scene) -> [StartRow] {
     CourseTopic.allCases.compactMap { topic in
       scene.library.demos.firstIndex { $0.kind == .lesson && $0.topics.contains(topic) }
         .map { .topic(topic, $0) }
@@ -139,37 +145,42 @@ extension StartTab {
   }
 
   /// Returns the configuration for the new cluster: the edited one, or otherwise the current one.
-  func draft(in scene: Scene) -> Configuration { changedConfiguration ?? scene.world.configuration }
+  func draftConfiguration(in scene: Scene) -> Configuration {
+    changedConfiguration ?? scene.world.configuration
+  }
 
   fileprivate mutating func perform(_ action: StartAction, _ context: inout ActionContext) {
     switch action {
     case .move(let distance):
       selectedIndex = context.movedIndex(
         selectedIndex, by: distance, of: max(rows(in: context.scene).count, 1), "line")
-    case .section(let direction):
+    case .jumpToSection(let direction):
       let row: Int = startOfSection(direction, in: context.scene)
-      if row == selectedIndex { context.refuse("there is only one section") }
+      if row == selectedIndex { context.showError("there is only one section") }
       selectedIndex = row
-    case .choose: choose(&context)
+    case .activateSelection: activateSelectedRow(&context)
     case .click(let row):
-      if selectedIndex == row { return choose(&context) }
+      if selectedIndex == row { return activateSelectedRow(&context) }
       selectedIndex = row
     case .configure(let configuration): changedConfiguration = configuration
-    case .find: context.request(.prompt("open "))
+    case .openByName: context.request(.prompt("open "))
     }
   }
 
-  private func choose(_ context: inout ActionContext) {
+  private func activateSelectedRow(_ context: inout ActionContext) {
     let scene: Scene = context.scene
     switch selectedRow(in: scene) {
     case .file(let path): context.request(.effect(.open(path)))
     case .demo(let index), .topic(_, let index):
       context.request(.effect(.open(scene.library.demos[index].path)))
     case .setting(let setting):
-      context.request(.open(SettingWindow(.cluster(setting), of: draft(in: scene), in: scene)))
-    case .pace: context.request(.open(SettingWindow(.pace, of: draft(in: scene), in: scene)))
-    case .startCluster: context.request(.effect(.startCluster(draft(in: scene))))
-    case nil: context.refuse("nothing matches")
+      context.request(
+        .open(SettingWindow(.cluster(setting), of: draftConfiguration(in: scene), in: scene)))
+    case .playbackSpeed:
+      context.request(
+        .open(SettingWindow(.playbackSpeed, of: draftConfiguration(in: scene), in: scene)))
+    case .startCluster: context.request(.effect(.startCluster(draftConfiguration(in: scene))))
+    case nil: context.showError("nothing matches")
     }
   }
 }

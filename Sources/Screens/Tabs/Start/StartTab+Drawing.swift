@@ -12,7 +12,7 @@ struct StartDrawing: ClickableDrawing {
     for column in layout.columns {
       let list: ListViewport = column.list
       for index in list.visibleIndices { draw(&buffer, column.lines[index], list.row(of: index)) }
-      scene.drawScrollArrows(&buffer, list.region, from: list.first, of: list.count)
+      scene.drawScrollArrows(&buffer, list.region, from: list.firstVisibleIndex, of: list.count)
     }
     guard layout.detail.rows > 0 else { return }
     scene.drawDetails(
@@ -58,9 +58,9 @@ extension StartDrawing {
       return ([column(list, sections)], below.inset(horizontally: 2))
     }
     let (left, right) = list.split(left: (list.columns - 4) / 2)
-    let rest = right.split(left: 4).rest
+    let rightColumn = right.split(left: 4).rest
     return (
-      [column(left, sections.dropLast()), column(rest, sections.suffix(1))],
+      [column(left, sections.dropLast()), column(rightColumn, sections.suffix(1))],
       below.inset(horizontally: 2)
     )
   }
@@ -101,7 +101,7 @@ extension StartDrawing {
     switch line {
     case .empty: break
     case .heading(let title): scene.put(&buffer, [[Span(title, Style(.label, .bold))]], in: region)
-    case .remark(let text): scene.put(&buffer, [[Span("  " + text, .quiet)]], in: region)
+    case .remark(let text): scene.put(&buffer, [[Span("  " + text, .muted)]], in: region)
     case .row(let index, let row):
       let inner = region.inset(horizontally: 1)
       scene.put(&buffer, [spans(row, inner.columns)], in: inner)
@@ -127,27 +127,28 @@ extension StartDrawing {
         Span(name, Style(.key)),
       ]
     case .setting(let setting):
-      let value = setting.text(in: tab.draft(in: scene))
+      let value = setting.text(in: tab.draftConfiguration(in: scene))
       let isChanged = value != setting.text(in: world.configuration)
-      return self.settingSpans(setting.word, value, setting.explanation, isChanged)
-    case .pace:
+      return self.settingSpans(setting.keyword, value, setting.explanation, isChanged)
+    case .playbackSpeed:
       return self.settingSpans("pace", scene.preferences.speed.label, "the playback speed", false)
     case .startCluster: return [Span(startClusterText(width), Style(.key))]
     }
   }
 
-  private var openNowLabel: Span { Span("open now", .done) }
+  private var openNowLabel: Span { Span("open now", .success) }
 
   private func spans(_ demo: DemoFile, _ width: Int) -> [Span] {
     let name = Span(label(demo).leftAligned(12) + " ", Style(.key))
     let isOpen = demo.path == scene.library.openFile
     let statusLabel =
-      demo.kind == .exercise && (!isOpen || scene.library.solved.fewestCommands(for: demo) != nil)
+      demo.kind == .exercise
+        && (!isOpen || scene.library.solvedExercises.fewestCommands(for: demo) != nil)
       ? [exerciseStatus(demo)]
       : isOpen
         ? [openNowLabel]
-        : demo.stops.map { [Span(pluralised($0, "stop"), .quiet)] }
-          ?? [Span("session", .quiet)]
+        : demo.stopCount.map { [Span(pluralised($0, "stop"), .muted)] }
+          ?? [Span("session", .muted)]
     let availableWidth = max(width - name.columns - statusLabel.columns - 2, 0)
     let title = demo.title.cut(columns: availableWidth, ellipsis: text(glyphs.ellipsis))
     return [name, Span(title.leftAligned(availableWidth + 2))] + statusLabel
@@ -155,10 +156,10 @@ extension StartDrawing {
 
   /// Returns an exercise's status: "to do", or the fewest commands with which it was solved.
   private func exerciseStatus(_ demo: DemoFile) -> Span {
-    guard let count = scene.library.solved.fewestCommands(for: demo) else {
-      return Span("to do", .quiet)
+    guard let count = scene.library.solvedExercises.fewestCommands(for: demo) else {
+      return Span("to do", .muted)
     }
-    return Span("\(text(glyphs.done)) \(pluralised(count, "command"))", .done)
+    return Span("\(text(glyphs.done)) \(pluralised(count, "command"))", .success)
   }
 
   /// Returns a demo's kind and number, such as `Lesson 4`, or its file name if it has no number.
@@ -177,42 +178,51 @@ extension StartDrawing {
     [
       Span(name.leftAligned(15), Style(.key)),
       Span(
-        (value + (isChanged ? " \(text(glyphs.mark))" : "")).leftAligned(16),
+        (value + (isChanged ? " \(text(glyphs.bullet))" : "")).leftAligned(16),
         isChanged ? Style(.notice, .bold) : .plain),
-      Span(scene.ascii(explanation), .quiet),
+      Span(scene.asciiIfNeeded(explanation), .muted),
     ]
   }
 
   /// Returns the text of the row that starts the new cluster, listing as many settings as fit.
   private func startClusterText(_ width: Int) -> String {
-    let draft = tab.draft(in: scene)
+    let draft = tab.draftConfiguration(in: scene)
     func rowText(_ settings: [Setting]) -> String {
       "Start the new cluster with "
-        + settings.map { "\($0.word)=\($0.text(in: draft))" }.joined(separator: " ")
+        + settings.map { "\($0.keyword)=\($0.text(in: draft))" }.joined(separator: " ")
     }
-    let basics: [[Setting]] = [
-      [.replicas, .checkpoints, .log, .assignAhead, .batch, .timeout, .clients, .seed, .latency],
-      [.replicas, .checkpoints, .log, .seed, .latency], [.replicas, .checkpoints, .log, .seed],
+    let settingLists: [[Setting]] = [
+      [
+        .replicas, .checkpointInterval, .logSize, .proposalWindow, .batch, .timeout, .clients,
+        .seed, .latency,
+      ],
+      [.replicas, .checkpointInterval, .logSize, .seed, .latency],
+      [.replicas, .checkpointInterval, .logSize, .seed],
     ]
     let optimisations: [Setting] = Setting.optimisations(in: draft)
-    let rows: [String] = basics.map { rowText($0 + optimisations) }
-    guard !optimisations.isEmpty else { return fitting(width, rows) }
-    return fitting(
+    let rowTexts: [String] = settingLists.map { rowText($0 + optimisations) }
+    guard !optimisations.isEmpty else { return firstFitting(width, rowTexts) }
+    return firstFitting(
       width,
-      rows + [rowText([.replicas] + optimisations), "Start the new cluster with these settings"])
+      rowTexts + [
+        rowText([.replicas] + optimisations), "Start the new cluster with these settings",
+      ])
   }
 
   /// Returns the details of a row: what Enter does, and the equivalent command.
   func startDetail(_ row: StartRow) -> [[Span]] {
-    func line(_ text: String) -> [Span] { [Span("Command: ", .label), Span(text, Style(.key))] }
+    func commandLine(_ text: String) -> [Span] {
+      [Span("Command: ", .label), Span(text, Style(.key))]
+    }
     let autosaveNote = [
       Span(
         scene.library.isAutosaved
           ? "Your current session is autosaved (pbftscope resume --list)."
-          : "Your current session is not autosaved. To keep it, type :save \"FILE\".", .quiet)
+          : "Your current session is not autosaved. To keep it, type :save \"FILE\".", .muted)
     ]
     switch row {
-    case .file: return [[Span("Enter restarts this file.")], line("open again"), autosaveNote]
+    case .file:
+      return [[Span("Enter restarts this file.")], commandLine("open again"), autosaveNote]
     case .demo(let index):
       let demo = scene.library.demos[index]
       let isOpen = demo.path == scene.library.openFile
@@ -224,28 +234,32 @@ extension StartDrawing {
           ? "Enter opens the exercise. "
           : "Enter opens the demo. "
       return [
-        title, [Span(enterHint)] + line(isOpen ? "open again" : "open \(demo.name)"), autosaveNote,
+        title, [Span(enterHint)] + commandLine(isOpen ? "open again" : "open \(demo.name)"),
+        autosaveNote,
       ]
     case .topic(let topic, let index):
-      let section = topic.section.isEmpty ? "" : " (section \(topic.section) of the paper)"
+      let citationText = topic.section.isEmpty ? "" : " (section \(topic.section) of the paper)"
       return [
-        [Span(topic.question, Style(.plain, .bold)), Span(section, .quiet)],
+        [Span(topic.question, Style(.plain, .bold)), Span(citationText, .muted)],
         [Span("Enter opens the lesson. ")]
-          + line("open \(scene.library.demos[index].name)"),
+          + commandLine("open \(scene.library.demos[index].name)"),
         autosaveNote,
       ]
     case .setting(let setting):
       return [
-        [Span(setting.word, Style(.plain, .bold)), Span(": \(scene.ascii(setting.explanation)).")],
+        [
+          Span(setting.keyword, Style(.plain, .bold)),
+          Span(": \(scene.asciiIfNeeded(setting.explanation))."),
+        ],
         [Span("Enter changes this setting. The last row starts the new cluster.")],
       ]
-    case .pace:
+    case .playbackSpeed:
       return [
         [Span("pace", Style(.plain, .bold)), Span(": \(scene.preferences.speed.explanation).")],
         [Span("Enter changes the pace. The keys * and _ change it on any tab.")],
       ]
     case .startCluster:
-      return [line("world \(tab.draft(in: scene).text)"), autosaveNote]
+      return [commandLine("world \(tab.draftConfiguration(in: scene).text)"), autosaveNote]
     }
   }
 }

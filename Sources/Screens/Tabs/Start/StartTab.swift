@@ -19,16 +19,18 @@ struct StartTab: TabDefinition {
       rank: 1),
     key([.pageUp], "PgUp", StartAction.move(-10), "up", "move up ten rows"),
     key([.pageDown], "PgDn", StartAction.move(10), "down", "move down ten rows"),
-    key([.tab], "Tab", StartAction.section(1), "next topic", "jump to the next section", rank: 1),
     key(
-      [.backTab], "S-Tab", StartAction.section(-1), "previous topic",
+      [.tab], "Tab", StartAction.jumpToSection(1), "next topic", "jump to the next section", rank: 1
+    ),
+    key(
+      [.backTab], "S-Tab", StartAction.jumpToSection(-1), "previous topic",
       "jump to the previous section"),
     key(
-      [.enter], "Enter", StartAction.choose, "open",
+      [.enter], "Enter", StartAction.activateSelection, "open",
       "open the selected demo, change the selected setting, or start the new cluster",
       command: "open again", rank: 0),
     key(
-      [.character("/")], "/", StartAction.find, "by name",
+      [.character("/")], "/", StartAction.openByName, "by name",
       "open a demo or a file by name", command: "open 2-primary-crash", rank: 2),
   ]
 
@@ -56,9 +58,9 @@ struct StartTab: TabDefinition {
   var search: TypedFilter? { filter }
 
   mutating func setSearch(_ filter: TypedFilter, in scene: Scene) {
-    let selected: StartRow? = filter.isEmpty ? selectedRow(in: scene) : nil
+    let rowToKeepSelected: StartRow? = filter.isEmpty ? selectedRow(in: scene) : nil
     self.filter = filter
-    selectedIndex = selected.flatMap(rows(in: scene).firstIndex) ?? 0
+    selectedIndex = rowToKeepSelected.flatMap(rows(in: scene).firstIndex) ?? 0
   }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {

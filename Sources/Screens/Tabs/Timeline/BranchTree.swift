@@ -10,26 +10,28 @@ struct BranchTree {
     /// The branch's depth in the tree; 0 for the root.
     let depth: Int
     /// The row of the parent branch; nil for the root.
-    let parent: Int?
+    let parentRowIndex: Int?
   }
 
   private(set) var rows: [Row] = []
   /// The highest step of any branch.
-  let end: Int
+  let maxStep: Int
 
   init(_ branches: [Branch]) {
-    end = branches.map(\.end).max() ?? 0
+    maxStep = branches.map(\.end).max() ?? 0
     var children: [[Int]] = branches.map { _ in [] }
     for index in branches.indices { branches[index].parent.map { children[$0].append(index) } }
-    var stack = [Row(branch: 0, depth: 0, parent: nil)]
+    var stack = [Row(branch: 0, depth: 0, parentRowIndex: nil)]
     while let row = stack.popLast() {
       let rowIndex = rows.count
       rows.append(row)
       // Push the latest fork last, so that it is popped and listed first.
-      let sorted = children[row.branch].sorted {
-        (branches[$0].fork, $1) < (branches[$1].fork, $0)
+      let sortedChildren = children[row.branch].sorted {
+        (branches[$0].forkStep, $1) < (branches[$1].forkStep, $0)
       }
-      stack += sorted.map { Row(branch: $0, depth: row.depth + 1, parent: rowIndex) }
+      stack += sortedChildren.map {
+        Row(branch: $0, depth: row.depth + 1, parentRowIndex: rowIndex)
+      }
     }
   }
 

@@ -4,7 +4,7 @@ internal import Simulation
 struct CachedBranchSummary: Hashable, Sendable {
   /// The branch's stable ID.
   let id: Int
-  let end: Int
+  let endStep: Int
   let summary: BranchSummary
 }
 
@@ -48,7 +48,7 @@ extension TimelineTab {
   private func cachedSummary(_ branch: Int, in scene: Scene) -> BranchSummary? {
     guard summaries.indices.contains(branch), let cached = summaries[branch] else { return nil }
     let current = scene.history.branches[branch]
-    return cached.id == current.id && cached.end == current.end ? cached.summary : nil
+    return cached.id == current.id && cached.endStep == current.end ? cached.summary : nil
   }
 
   /// Validates the selection and caches the summaries of the visible branches; called after every
@@ -58,10 +58,10 @@ extension TimelineTab {
   mutating func refresh(_ context: inout ActionContext) {
     let history: History = context.history
     let currentBranchID = history.branches[history.branch].id
-    if currentBranchID != followedBranch || !history.branches.indices.contains(selectedBranch) {
+    if currentBranchID != lastSeenBranchID || !history.branches.indices.contains(selectedBranch) {
       selectedBranch = history.branch
     }
-    followedBranch = currentBranchID
+    lastSeenBranchID = currentBranchID
     guard context.cursor.tab == .timeline, context.display.meetsMinimumSize else { return }
     let tree = BranchTree(history.branches)
     let drawing: TimelineDrawing = TimelineDrawing(scene: context.scene, tab: self)
@@ -71,7 +71,7 @@ extension TimelineTab {
     where cachedSummary(row.branch, in: context.scene) == nil {
       let branch = history.branches[row.branch]
       summaries[row.branch] = CachedBranchSummary(
-        id: branch.id, end: branch.end, summary: history.summary(of: row.branch))
+        id: branch.id, endStep: branch.end, summary: history.summary(of: row.branch))
     }
   }
 

@@ -9,7 +9,7 @@ struct TimelineLayout {
   let heading, detail: Region
   let list: ListViewport
   /// The three columns of the list: branch names, timeline bars and summaries.
-  let names, bars, summaries: Region
+  let namesRegion, barsRegion, summariesRegion: Region
   let bar: TimelineBar
 }
 
@@ -25,15 +25,16 @@ struct TimelineDrawing: ClickableDrawing {
     let nameWidths = tree.rows.map { history.branches[$0.branch].name.columns + $0.depth + 3 }
     // Keep the column wide enough for its heading even if all names are short.
     let width = min(max(nameWidths.max() ?? 0, 9), max(inside.columns / 4, 12))
-    let (left, others) = list.split(left: width)
-    let (right, middle) = others.split(right: summaryWidth)
+    let (left, remainingRegion) = list.split(left: width)
+    let (right, middle) = remainingRegion.split(right: summaryWidth)
     let bars = middle.inset(right: 1)
     let row = tree.row(of: tab.selectedBranch)
     return TimelineLayout(
       heading: heading, detail: rest.split(top: 1).rest,
-      list: ListViewport(list, count: tree.rows.count, centring: row), names: left, bars: bars,
-      summaries: right,
-      bar: TimelineBar(last: tree.end, columns: bars.columns))
+      list: ListViewport(list, count: tree.rows.count, centring: row), namesRegion: left,
+      barsRegion: bars,
+      summariesRegion: right,
+      bar: TimelineBar(lastStep: tree.maxStep, columns: bars.columns))
   }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
@@ -41,26 +42,28 @@ struct TimelineDrawing: ClickableDrawing {
     let tree = BranchTree(history.branches)
     let layout = timelineTabLayout(region, tree)
     drawTreeHeading(&buffer, layout)
-    let junctionRows = drawVerticals(&buffer, layout, tree)
+    let junctionRows = drawConnectingLines(&buffer, layout, tree)
     let currentPath = history.path(of: history.branch)
     for (row, line) in tree.rows[layout.list.visibleIndices].enumerated() {
-      drawName(&buffer, layout.names.row(row), line)
+      drawName(&buffer, layout.namesRegion.row(row), line)
       let segment = currentPath.first { $0.branch == line.branch }
       let branch = history.branches[line.branch]
       let currentMoment = history.moment
       TimelineRowDrawing(scene: scene).drawLine(
-        &buffer, layout.bars.row(row), layout.bar,
-        painter: TimelinePainter(history, branch: line.branch), steps: branch.fork...branch.end,
-        start: line.parent == nil
+        &buffer, layout.barsRegion.row(row), layout.bar,
+        markSelector: TimelineMarkSelector(history, branch: line.branch),
+        steps: branch.forkStep...branch.end,
+        forkGlyph: line.parentRowIndex == nil
           ? nil
-          : junctionRows.contains(row) ? glyphs.light.teeRight : glyphs.light.bottomLeft,
-        reached: segment.map { min($0.last, history.step) },
+          : junctionRows.contains(row) ? glyphs.lightLines.teeRight : glyphs.lightLines.bottomLeft,
+        reachedStep: segment.map { min($0.lastStep, history.step) },
         currentStep: currentMoment.branch == line.branch ? currentMoment.step : nil)
       buffer.put(
-        summarySpans(line.branch), at: layout.summaries.row(row).origin, maxWidth: summaryWidth)
+        summarySpans(line.branch), at: layout.summariesRegion.row(row).origin,
+        maxWidth: summaryWidth)
     }
     scene.drawScrollArrows(
-      &buffer, layout.list.region, from: layout.list.first, of: tree.rows.count)
+      &buffer, layout.list.region, from: layout.list.firstVisibleIndex, of: tree.rows.count)
     scene.drawDetails(&buffer, branchDetail(tab.selectedBranch), in: layout.detail, of: region)
   }
 
@@ -72,15 +75,18 @@ struct TimelineDrawing: ClickableDrawing {
     guard let row = layout.list.index(at: position) else { return nil }
     let index = tree.rows[row].branch
     let branch = history.branches[index]
-    let cell = position.x - layout.bars.x
-    let (first, last) = (layout.bar.cell(of: branch.fork), layout.bar.cell(of: branch.end))
-    guard layout.bars.contains(position), first...max(first + 1, last) ~= cell else {
+    let cell = position.x - layout.barsRegion.x
+    let (firstCell, lastCell) = (
+      layout.bar.cell(of: branch.forkStep), layout.bar.cell(of: branch.end)
+    )
+    guard layout.barsRegion.contains(position), firstCell...max(firstCell + 1, lastCell) ~= cell
+    else {
       return .action(.onTab(TimelineAction.choose(index, step: nil)))
     }
     // A click on the last cell goes to the branch's end, even if that cell also covers earlier
     // steps.
-    let step = cell >= last ? branch.end : layout.bar.step(at: cell)
-    return .action(.onTab(TimelineAction.choose(index, step: max(step, branch.fork))))
+    let step = cell >= lastCell ? branch.end : layout.bar.step(at: cell)
+    return .action(.onTab(TimelineAction.choose(index, step: max(step, branch.forkStep))))
   }
 
   private func drawTreeHeading(_ buffer: inout CellBuffer, _ layout: TimelineLayout) {
@@ -89,28 +95,33 @@ struct TimelineDrawing: ClickableDrawing {
       buffer.put(text, at: Position(x: x, y: y), style: Style(.label, .bold))
     }
     put("  branch", layout.heading.x)
-    put("0", layout.bars.x)
-    buffer.put([Span("\(layout.bar.last)", Style(.label, .bold))], endingAt: layout.bars.endX, y: y)
-    put("   end \(formatter.terms.view)  exec safe", layout.summaries.x)
+    put("0", layout.barsRegion.x)
+    buffer.put(
+      [Span("\(layout.bar.lastStep)", Style(.label, .bold))], endingAt: layout.barsRegion.endX, y: y
+    )
+    put("   end \(formatter.terms.view)  exec safe", layout.summariesRegion.x)
   }
 
   /// Draws the visible parts of the vertical lines that connect branches to their parents.
   ///
   /// Returns the visible rows whose bar starts on one of these lines; such a bar must start with a
   /// T-junction.
-  private func drawVerticals(
+  private func drawConnectingLines(
     _ buffer: inout CellBuffer, _ layout: TimelineLayout, _ tree: BranchTree
   ) -> Set<Int> {
-    let (list, first): (Region, Int) = (layout.list.region, layout.list.first)
+    let (list, firstVisibleRow): (Region, Int) = (layout.list.region, layout.list.firstVisibleIndex)
     var junctionRows: Set<Int> = []
     for (rowIndex, row) in tree.rows.enumerated() {
-      guard let parent = row.parent, rowIndex > first else { continue }
-      let cell = layout.bar.cell(of: history.branches[row.branch].fork)
-      let top = max(parent + 1 - first, 0)
-      for y in top..<max(min(rowIndex - first, list.rows), top) {
-        buffer[layout.bars.x + cell, list.y + y] = Cell(glyphs.light.vertical, Style(.frame))
-        let other = tree.rows[first + y].branch
-        if layout.bar.cell(of: history.branches[other].fork) == cell { junctionRows.insert(y) }
+      guard let parent = row.parentRowIndex, rowIndex > firstVisibleRow else { continue }
+      let cell = layout.bar.cell(of: history.branches[row.branch].forkStep)
+      let top = max(parent + 1 - firstVisibleRow, 0)
+      for y in top..<max(min(rowIndex - firstVisibleRow, list.rows), top) {
+        buffer[layout.barsRegion.x + cell, list.y + y] = Cell(
+          glyphs.lightLines.vertical, Style(.frame))
+        let otherBranch = tree.rows[firstVisibleRow + y].branch
+        if layout.bar.cell(of: history.branches[otherBranch].forkStep) == cell {
+          junctionRows.insert(y)
+        }
       }
     }
     return junctionRows
@@ -140,16 +151,16 @@ struct TimelineDrawing: ClickableDrawing {
   private func summarySpans(_ branch: Int) -> [Span] {
     let summary = tab.summary(of: branch, in: scene)
     let end = history.branches[branch].end
-    let safe =
-      summary.violations == 0
-      ? Span(text(glyphs.done).rightAligned(5), .done)
-      : Span("!\(summary.violations)".rightAligned(5), .fault)
+    let safetyLabel =
+      summary.violationCount == 0
+      ? Span(text(glyphs.done).rightAligned(5), .success)
+      : Span("!\(summary.violationCount)".rightAligned(5), .fault)
     return [
       Span("\(end)".rightAligned(6)),
       Span(
-        (summary.view.map { formatter.short($0) } ?? "-").rightAligned(viewWidth),
+        (summary.view.map { formatter.shortLabel($0) } ?? "-").rightAligned(viewWidth),
         Style(.viewChange)),
-      Span("\(summary.executed.number)".rightAligned(6)), safe,
+      Span("\(summary.lastExecuted.number)".rightAligned(6)), safetyLabel,
     ]
   }
 
@@ -158,21 +169,21 @@ struct TimelineDrawing: ClickableDrawing {
     let history = history
     let branch = history.branches[index]
     let summary = tab.summary(of: index, in: scene)
-    var origin = "the first branch"
+    var originText = "the first branch"
     if let parent = branch.parent {
-      origin = "branched from \(history.branches[parent].name) after step \(branch.fork)"
+      originText = "branched from \(history.branches[parent].name) after step \(branch.forkStep)"
     }
     var lines = [
       [
-        Span(branch.name, Style(.plain, .bold)), Span("  \(origin)", .label),
+        Span(branch.name, Style(.plain, .bold)), Span("  \(originText)", .label),
         Span(
-          ", ends at step \(branch.end) (\(summary.time.rounded) s): "
+          ", ends at step \(branch.end) (\(summary.time.roundedSecondsText) s): "
             + formatter.summary(summary)),
       ]
     ]
     lines.append(
       index == history.branch
-        ? [Span("This is the current branch.", .quiet)]
+        ? [Span("This is the current branch.", .muted)]
         : [
           Span("Enter ", Style(.key)), Span("goes to the end of this branch, "),
           Span("v ", Style(.key)),

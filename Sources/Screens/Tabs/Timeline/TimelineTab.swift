@@ -8,7 +8,7 @@ struct TimelineTab: TabDefinition {
   var selectedBranch: Int = 0
   /// The stable ID of the history's current branch at the last refresh, used to detect a branch
   /// switch.
-  var followedBranch: Int = 0
+  var lastSeenBranchID: Int = 0
   var summaries: [CachedBranchSummary?] = []
 
   static let title = "Timeline"
@@ -50,11 +50,13 @@ extension TimelineDrawing {
     let formatter = scene.plainFormatter
     return history.branches.indices.map { index in
       let branch = history.branches[index]
-      let origin =
-        branch.parent.map { "branched from \(history.branches[$0].name) after step \(branch.fork)" }
+      let originText =
+        branch.parent.map {
+          "branched from \(history.branches[$0].name) after step \(branch.forkStep)"
+        }
         ?? "the first branch"
       let currentSuffix = index == history.branch ? " (current)" : ""
-      return "\(branch.name)\(currentSuffix), \(origin), ends at step \(branch.end): "
+      return "\(branch.name)\(currentSuffix), \(originText), ends at step \(branch.end): "
         + formatter.summary(tab.summary(of: index, in: scene))
     }
   }

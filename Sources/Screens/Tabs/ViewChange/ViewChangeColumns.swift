@@ -9,29 +9,29 @@ internal import PBFT
 struct ViewChangeColumns {
   /// The horizontal ranges of the first two columns: the sender's name, and its checkpoint (in VR,
   /// its last normal view).
-  let label, base: Range<Int>
+  let senderRange, checkpointRange: Range<Int>
   let sequences: [(n: SequenceNumber, span: Range<Int>)]
   /// The horizontal range of a message's contents, from the checkpoint column to the vertical
   /// divider.
-  let contents: Range<Int>
+  let contentsRange: Range<Int>
   let deliveries: [(column: ViewChangeTable.Column, span: Range<Int>)]
   /// Whether the sequence-number columns have space for the long forms: `seq 5` instead of `5`, and
   /// `A (0)` instead of `A(0)`.
   let isWide: Bool
   /// Whether there is space to show each delivery status as a word rather than a symbol.
-  let hasWords: Bool
-  let hiddenSequences, hiddenDeliveries: Int
+  let showsStatusWords: Bool
+  let hiddenSequenceCount, hiddenDeliveryCount: Int
 
-  var divider: Int { contents.upperBound }
+  var dividerX: Int { contentsRange.upperBound }
 
   /// The preferred width of each part of the table, excluding the gap after it.
   struct PreferredWidths {
-    let label, base: Int
+    let sender, checkpoint: Int
     let wideEntry, narrowEntry: Int
     /// The width for the headings, timers and remarks between the senders' names and the vertical
     /// divider.
     let contents: Int
-    let symbol: Int
+    let deliverySymbol: Int
   }
 
   private static let deliveryWordWidth: Int = 9
@@ -40,28 +40,32 @@ struct ViewChangeColumns {
     _ table: ViewChangeTable, _ preferred: PreferredWidths, width: Int, sequence: SequenceNumber?,
     column: ViewChangeTable.Column?
   ) {
-    label = 0..<preferred.label
-    let start: Int = preferred.label + 1
-    base = start..<start + preferred.base
-    let entriesStart: Int = preferred.base == 0 ? start : base.upperBound + 1
+    senderRange = 0..<preferred.sender
+    let start: Int = preferred.sender + 1
+    checkpointRange = start..<start + preferred.checkpoint
+    let entriesStart: Int = preferred.checkpoint == 0 ? start : checkpointRange.upperBound + 1
     let availableWidth: Int = width - entriesStart - 2
-    let (count, recipients): (Int, Int) = (table.sequences.count, table.columns.count)
+    let (sequenceCount, recipientCount): (Int, Int) = (
+      table.sequences.count, table.deliveryColumns.count
+    )
     func fits(_ entry: Int, _ cell: Int, sequences: Int = table.sequences.count) -> Bool {
-      max(sequences * (entry + 1), 7) + recipients * (cell + 1) <= availableWidth
+      max(sequences * (entry + 1), 7) + recipientCount * (cell + 1) <= availableWidth
     }
-    hasWords = fits(preferred.narrowEntry, Self.deliveryWordWidth, sequences: min(count, 4))
-    let cellWidth: Int = hasWords ? Self.deliveryWordWidth : preferred.symbol
+    showsStatusWords = fits(
+      preferred.narrowEntry, Self.deliveryWordWidth, sequences: min(sequenceCount, 4))
+    let cellWidth: Int = showsStatusWords ? Self.deliveryWordWidth : preferred.deliverySymbol
     isWide = fits(preferred.wideEntry, cellWidth)
     let entryWidth: Int = isWide ? preferred.wideEntry : preferred.narrowEntry
-    let reservedWidth: Int = max(min(count, 3) * (entryWidth + 1), 7)
+    let reservedWidth: Int = max(min(sequenceCount, 3) * (entryWidth + 1), 7)
     let visibleDeliveryCount: Int = min(
-      recipients, max((availableWidth - reservedWidth) / (cellWidth + 1), 2))
+      recipientCount, max((availableWidth - reservedWidth) / (cellWidth + 1), 2))
     let remainingWidth: Int = max(availableWidth - visibleDeliveryCount * (cellWidth + 1), 0)
-    let visibleSequenceCount: Int = min(count, max(remainingWidth / (entryWidth + 1), 1))
+    let visibleSequenceCount: Int = min(sequenceCount, max(remainingWidth / (entryWidth + 1), 1))
     // Use wider gaps between columns if there is space.
-    let gap: Int = isWide && hasWords && fits(entryWidth + 2, cellWidth + 2) ? 3 : 1
-    let firstSequenceIndex: Int = ListViewport.first(
-      centring: table.sequences.firstIndex { $0 == sequence } ?? count - 1, of: count,
+    let gap: Int = isWide && showsStatusWords && fits(entryWidth + 2, cellWidth + 2) ? 3 : 1
+    let firstSequenceIndex: Int = ListViewport.startIndex(
+      centring: table.sequences.firstIndex { $0 == sequence } ?? sequenceCount - 1,
+      of: sequenceCount,
       in: visibleSequenceCount)
     sequences = table.sequences[firstSequenceIndex..<firstSequenceIndex + visibleSequenceCount]
       .enumerated().map { index, n in
@@ -73,20 +77,20 @@ struct ViewChangeColumns {
       min(
         preferred.contents - (entriesStart - start),
         remainingWidth - visibleDeliveryCount * (gap - 1)))
-    contents = start..<entriesStart + entriesWidth
-    let otherColumns: [ViewChangeTable.Column] = Array(table.columns.dropFirst())
-    let skipped: Int = ListViewport.first(
+    contentsRange = start..<entriesStart + entriesWidth
+    let otherColumns: [ViewChangeTable.Column] = Array(table.deliveryColumns.dropFirst())
+    let skippedColumnCount: Int = ListViewport.startIndex(
       centring: otherColumns.firstIndex { $0 == column } ?? 0, of: otherColumns.count,
       in: max(visibleDeliveryCount - 1, 0))
     deliveries =
-      (table.columns.prefix(1)
-      + otherColumns.dropFirst(skipped).prefix(max(visibleDeliveryCount - 1, 0)))
+      (table.deliveryColumns.prefix(1)
+      + otherColumns.dropFirst(skippedColumnCount).prefix(max(visibleDeliveryCount - 1, 0)))
       .enumerated().map { index, column in
         let x: Int = entriesStart + entriesWidth + 2 + index * (cellWidth + gap)
         return (column, x..<x + cellWidth)
       }
-    (hiddenSequences, hiddenDeliveries) = (
-      count - visibleSequenceCount, recipients - visibleDeliveryCount
+    (hiddenSequenceCount, hiddenDeliveryCount) = (
+      sequenceCount - visibleSequenceCount, recipientCount - visibleDeliveryCount
     )
   }
 }

@@ -31,20 +31,21 @@ struct ViewChangeGrid {
     )
     let entries: [ViewChangeTable.Entry] = table.rows.flatMap(\.entries.values).uniqued()
     func entryWidth(isWide: Bool) -> Int {
-      let heading: Int =
+      let headingWidth: Int =
         table.sequences.last.map { isWide ? $0.label.columns : "\($0.number)".columns } ?? 0
-      return entries.reduce(heading) { max($0, drawing.spans(of: $1, isWide: isWide).columns) }
+      return entries.reduce(headingWidth) { max($0, drawing.spans(of: $1, isWide: isWide).columns) }
     }
-    let labels: [Int] = table.reports.map {
-      drawing.rowName($0, in: table).columns + 1 + captions.word(for: $0).columns
+    let labelWidths: [Int] = table.reportRows.map {
+      drawing.rowName($0, in: table).columns + 1 + captions.statusLabel(for: $0).columns
     }
     let names: [String] =
-      captions.senderHeading + table.results.indices.map(captions.name) + ["R0 timed out  "]
+      captions.senderHeading + table.newViewRows.indices.map(captions.name) + ["R0 timed out  "]
     let preferredWidths: ViewChangeColumns.PreferredWidths = ViewChangeColumns.PreferredWidths(
-      label: (labels + names.map(\.columns)).max() ?? 0,
-      base: captions.baseHeading.map(\.columns).max() ?? 0,
+      sender: (labelWidths + names.map(\.columns)).max() ?? 0,
+      checkpoint: captions.checkpointOrViewHeading.map(\.columns).max() ?? 0,
       wideEntry: entryWidth(isWide: true), narrowEntry: entryWidth(isWide: false), contents: 26,
-      symbol: (table.columns.count > 8 || width < 56) && table.members.count <= 10 ? 2 : 3)
+      deliverySymbol: (table.deliveryColumns.count > 8 || width < 56) && table.members.count <= 10
+        ? 2 : 3)
     // Without a selection, scroll to the first sequence number that needs an explanation.
     let sequence: SequenceNumber? =
       if case .sequence(let n) = selectedItem { n } else { captions.disputedSequence }
@@ -57,12 +58,14 @@ struct ViewChangeGrid {
   private var headingStyle: Style { Style(.label, .bold) }
   private var divider: Piece {
     Piece(
-      columns: columns.divider..<columns.divider + 1,
-      spans: [Span(Screens.text(scene.glyphs.light.vertical), Style(.frame))])
+      columns: columns.dividerX..<columns.dividerX + 1,
+      spans: [Span(Screens.text(scene.glyphs.lightLines.vertical), Style(.frame))])
   }
   private var entryArea: Range<Int> {
-    let start: Int = columns.base.isEmpty ? columns.base.lowerBound : columns.base.upperBound + 1
-    return min(start, columns.divider)..<columns.divider
+    let start: Int =
+      columns.checkpointRange.isEmpty
+      ? columns.checkpointRange.lowerBound : columns.checkpointRange.upperBound + 1
+    return min(start, columns.dividerX)..<columns.dividerX
   }
 
   /// The two lines of headings.
@@ -70,38 +73,40 @@ struct ViewChangeGrid {
     var lines: [ViewChangeLine] = (0..<2).map { index in
       ViewChangeLine(
         [
-          Piece(columns: columns.label, spans: [Span(captions.senderHeading[index], headingStyle)]),
+          Piece(
+            columns: columns.senderRange, spans: [Span(captions.senderHeading[index], headingStyle)]
+          ),
           divider,
         ]
-          + captions.baseHeading.dropFirst(index).prefix(1).map {
-            Piece(columns: columns.base, spans: [Span($0, headingStyle)])
+          + captions.checkpointOrViewHeading.dropFirst(index).prefix(1).map {
+            Piece(columns: columns.checkpointRange, spans: [Span($0, headingStyle)])
           })
     }
     let hiddenCountSuffixes: [String] =
-      columns.hiddenSequences == 0
-      ? [""] : [", \(columns.hiddenSequences) more", " +\(columns.hiddenSequences)"]
+      columns.hiddenSequenceCount == 0
+      ? [""] : [", \(columns.hiddenSequenceCount) more", " +\(columns.hiddenSequenceCount)"]
     let titles: [String] = captions.entryHeading(namesSequences: !columns.isWide).flatMap { title in
       hiddenCountSuffixes.map { title + $0 }
     }
     lines[0].pieces.append(
       Piece(
         columns: entryArea,
-        spans: [Span(fitting(entryArea.count - 1, titles + [""]), headingStyle)]))
-    for kind in table.columns.map(\.kind).uniqued() {
+        spans: [Span(firstFitting(entryArea.count - 1, titles + [""]), headingStyle)]))
+    for kind in table.deliveryColumns.map(\.kind).uniqued() {
       let spans: [Range<Int>] = columns.deliveries.filter { $0.column.kind == kind }.map(\.span)
       guard let first = spans.first, let last = spans.last else { continue }
       let isLast: Bool = kind == columns.deliveries.last?.column.kind
       let area: Range<Int> =
         first.lowerBound..<(isLast ? max(width, last.upperBound) : last.upperBound)
-      let hidden: Int = isLast ? columns.hiddenDeliveries : 0
+      let hiddenCount: Int = isLast ? columns.hiddenDeliveryCount : 0
       let titles: [String] =
-        hidden == 0
+        hiddenCount == 0
         ? captions.deliveryHeading(kind)
-        : captions.deliveryHeading(kind).map { "\($0) (\(hidden) more)" } + [
-          "\(hidden) more", "+\(hidden)",
+        : captions.deliveryHeading(kind).map { "\($0) (\(hiddenCount) more)" } + [
+          "\(hiddenCount) more", "+\(hiddenCount)",
         ]
       lines[0].pieces.append(
-        Piece(columns: area, spans: [Span(fitting(area.count, titles + [""]), headingStyle)]))
+        Piece(columns: area, spans: [Span(firstFitting(area.count, titles + [""]), headingStyle)]))
     }
     lines[1].pieces += columns.sequences.map { n, span in
       Piece(
@@ -111,9 +116,10 @@ struct ViewChangeGrid {
     }
     lines[1].pieces += columns.deliveries.map { column, span in
       let id: ReplicaID = column.recipient
-      let marks: String = drawing.mark(of: id, in: table).joined()
-      let name: String = fitting(
-        span.count, (columns.hasWords ? ["to \(id) \(marks)"] : []) + ["\(id)\(marks)", "\(id)"])
+      let marks: String = drawing.statusSymbols(of: id, in: table).joined()
+      let name: String = firstFitting(
+        span.count,
+        (columns.showsStatusWords ? ["to \(id) \(marks)"] : []) + ["\(id)\(marks)", "\(id)"])
       return Piece(
         columns: span,
         spans: [Span(name, id == table.primary ? Style(.leader, .bold) : headingStyle)])
@@ -136,22 +142,23 @@ struct ViewChangeGrid {
     let style: Style =
       isCrashedOrFaulty ? .fault : row.sender == table.primary ? Style(.leader, .bold) : .plain.bold
     let statusStyle: Style =
-      row.isFalsified ? .fault : row.hasEntries && !row.isUnused ? Style(.viewChange) : .quiet
+      row.isFalsified ? .fault : row.hasEntries && !row.isUnused ? Style(.viewChange) : .muted
     let label: [Span] = [
       Span(name, isSelected ? style.reverse : style), " ",
-      Span(captions.word(for: row), statusStyle.changed(if: row.step == scene.world.step)),
+      Span(captions.statusLabel(for: row), statusStyle.changed(if: row.step == scene.world.step)),
     ]
     var pieces: [Piece] = [
-      Piece(columns: columns.label, spans: label, target: .replica(row.sender)), divider,
+      Piece(columns: columns.senderRange, spans: label, target: .replica(row.sender)), divider,
     ]
     pieces +=
-      row.hasEntries ? entries(of: row) : [Piece(columns: columns.contents, spans: timerSpans(row))]
+      row.hasEntries
+      ? entries(of: row) : [Piece(columns: columns.contentsRange, spans: timerSpans(row))]
     return ViewChangeLine(pieces + deliveries(of: row))
   }
 
   private func timerSpans(_ row: Row) -> [Span] {
     guard row.status == .notStarted, !table.isAbandoned else { return [] }
-    let availableWidth: Int = columns.contents.count - 1
+    let availableWidth: Int = columns.contentsRange.count - 1
     let prefix: String =
       availableWidth >= 21 ? "times out in " : availableWidth >= 14 ? "timer " : ""
     let bar: Span = scene.timerBar(row.sender, width: min(availableWidth - prefix.columns, 16))
@@ -159,24 +166,25 @@ struct ViewChangeGrid {
     let (terms, status): (Terminology, ViewStatus?) = (
       scene.formatter.terms, scene.world.viewStatus(of: row.sender)
     )
-    let role: [String] =
+    let roleTexts: [String] =
       if let status, !status.isActive {
         ["changing to \(terms.view) \(status.view.name)", "to \(terms.view) \(status.view.name)"]
       } else {
-        scene.world.leads(row.sender) ? ["\(terms.primary), timer off"] : []
+        scene.world.isLeading(row.sender) ? ["\(terms.primary), timer off"] : []
       }
-    return [Span(fitting(availableWidth, role + ["timer off"]), .quiet)]
+    return [Span(firstFitting(availableWidth, roleTexts + ["timer off"]), .muted)]
   }
 
   private func entries(of row: Row) -> [Piece] {
-    let base: String = row.checkpoint.map { "\($0.number)" } ?? row.lastNormalView?.name ?? ""
+    let checkpointText: String =
+      row.checkpoint.map { "\($0.number)" } ?? row.lastNormalView?.name ?? ""
     let pieces: [Piece] = columns.sequences.map { n, span in
       let spans: [Span] =
         row.entries[n].map { drawing.spans(of: $0, isWide: columns.isWide) } ?? [
-          Span(Screens.text(scene.glyphs.empty), .quiet)
+          Span(Screens.text(scene.glyphs.empty), .muted)
         ]
       return Piece(
-        columns: span, spans: row.isUnused ? [Span(spans.text, .quiet)] : spans,
+        columns: span, spans: row.isUnused ? [Span(spans.text, .muted)] : spans,
         target: clickTarget(.sequence(n)))
     }
     let placeholder: [Piece] =
@@ -184,38 +192,45 @@ struct ViewChangeGrid {
       ? [
         Piece(
           columns: entryArea,
-          spans: [Span(fitting(entryArea.count, ["nothing", ""]), .quiet)])
+          spans: [Span(firstFitting(entryArea.count, ["nothing", ""]), .muted)])
       ] : []
-    return [Piece(columns: columns.base, spans: [Span(base, row.isUnused ? .quiet : .plain)])]
+    return [
+      Piece(
+        columns: columns.checkpointRange,
+        spans: [Span(checkpointText, row.isUnused ? .muted : .plain)])
+    ]
       + pieces + placeholder
   }
 
   private func deliveries(of row: Row) -> [Piece] {
     columns.deliveries.compactMap { column, span in
       guard let delivery = row.deliveries[column] else { return nil }
-      let (word, mark): (String, DeliveryStatus.Category) = (
-        captions.word(for: delivery), delivery.record.status.category
+      let (statusWord, category): (String, DeliveryStatus.Category) = (
+        captions.statusLabel(for: delivery), delivery.record.status.category
       )
-      guard !word.isEmpty else { return nil }
+      guard !statusWord.isEmpty else { return nil }
       let symbol: String = drawing.symbol(of: delivery)
       let isOwn: Bool = delivery.record.status == .own
       let texts: [String] =
-        isOwn ? [word, "-"] : (mark.isPending ? [] : ["\(word) \(symbol)"]) + [word, symbol]
+        isOwn
+        ? [statusWord, "-"]
+        : (category.isPending ? [] : ["\(statusWord) \(symbol)"]) + [statusWord, symbol]
       let style: Style =
-        isOwn || mark == .late
-        ? .quiet
+        isOwn || category == .late
+        ? .muted
         : delivery.needsAcknowledgement
           ? Style(.notice)
-          : mark == .counted ? .done : mark.isPending || mark == .kept ? .plain.bold : .fault
+          : category == .counted
+            ? .success : category.isPending || category == .kept ? .plain.bold : .fault
       let deliveryItem: ViewChangeItem = .delivery(row.id, column)
       return Piece(
         columns: span,
         spans: [
           Span(
-            columns.hasWords ? fitting(span.count, texts) : texts[texts.count - 1],
+            columns.showsStatusWords ? firstFitting(span.count, texts) : texts[texts.count - 1],
             style.changed(if: delivery.record.step == scene.world.step && !isOwn))
         ],
-        target: row.hasCopy(in: column) ? clickTarget(deliveryItem) : nil,
+        target: row.hasSentMessage(in: column) ? clickTarget(deliveryItem) : nil,
         isSelected: selectedItem == deliveryItem,
         messageID: delivery.record.id)
     }
@@ -224,47 +239,52 @@ struct ViewChangeGrid {
   /// Returns the separator below the replicas' rows, showing `remark` and each recipient's count of
   /// view-change messages.
   func separator(remark: String) -> ViewChangeLine {
-    let lines: LineGlyphs = scene.glyphs.light
+    let lines: LineGlyphs = scene.glyphs.lightLines
     let text: String = remark.isEmpty ? "" : Screens.text(lines.horizontal) + " \(remark) "
-    let counts: [Piece] = columns.deliveries.compactMap { column, span in
-      guard column.kind == table.columns[0].kind, let votes = table.voteCounts[column.recipient]
+    let voteCountPieces: [Piece] = columns.deliveries.compactMap { column, span in
+      guard column.kind == table.deliveryColumns[0].kind,
+        let votes = table.voteCounts[column.recipient]
       else {
         return nil
       }
-      let count: String = "\(votes.have)/\(votes.need)"
+      let countText: String = "\(votes.have)/\(votes.need)"
       return Piece(
         columns: span,
         spans: [
           Span(
-            fitting(span.count, ["\(votes.have) of \(votes.need)", count, "\(votes.have)"]),
+            firstFitting(
+              span.count, ["\(votes.have) of \(votes.need)", countText, "\(votes.have)"]),
             Style(.viewChange))
         ])
     }
-    let availableWidth: Int = columns.divider - text.columns
+    let availableWidth: Int = columns.dividerX - text.columns
     let label: String =
-      counts.isEmpty
-      ? "" : fitting(availableWidth - 1, [" \(table.columns[0].kind.plural) held ", " held ", ""])
+      voteCountPieces.isEmpty
+      ? ""
+      : firstFitting(
+        availableWidth - 1, [" \(table.deliveryColumns[0].kind.pluralName) held ", " held ", ""])
     let horizontalLine: String = String(
       repeating: Screens.text(lines.horizontal), count: max(availableWidth - label.columns, 0))
     let spans: [Span] = [
       Span(text, .label), Span(horizontalLine, Style(.frame)), Span(label, .label),
       Span(Screens.text(lines.teeLeft), Style(.frame)),
     ]
-    return ViewChangeLine([Piece(columns: 0..<columns.divider + 1, spans: spans)] + counts)
+    return ViewChangeLine(
+      [Piece(columns: 0..<columns.dividerX + 1, spans: spans)] + voteCountPieces)
   }
 
   func line(ofResult index: Int) -> ViewChangeLine {
-    let row: Row = table.results[index]
+    let row: Row = table.newViewRows[index]
     let style: Style = (row.status == .sent ? Style(.viewChange, .bold) : .label).changed(
       if: row.step == scene.world.step)
     let label: Piece = Piece(
-      columns: columns.label, spans: [Span(captions.name(ofResult: index), style)])
-    let area: Range<Int> = columns.divider + 2..<max(width, columns.divider + 2)
-    let unsent: String = fitting(
+      columns: columns.senderRange, spans: [Span(captions.name(ofResult: index), style)])
+    let area: Range<Int> = columns.dividerX + 2..<max(width, columns.dividerX + 2)
+    let notSentText: String = firstFitting(
       area.count, (table.isAbandoned ? [] : ["not sent yet"]) + ["not sent"])
     let notSentPieces: [Piece] =
       row.status == .sent || columns.deliveries.isEmpty || !row.deliveries.isEmpty
-      ? [] : [Piece(columns: area, spans: [Span(unsent, .quiet)])]
+      ? [] : [Piece(columns: area, spans: [Span(notSentText, .muted)])]
     return ViewChangeLine(
       [label, divider] + (row.hasEntries ? entries(of: row) : []) + deliveries(of: row)
         + notSentPieces)
@@ -274,22 +294,25 @@ struct ViewChangeGrid {
   /// have moved to this view.
   var footer: ViewChangeLine {
     var pieces: [Piece] = [
-      Piece(columns: columns.label, spans: [Span(captions.word(for: table.results[0]), .quiet)]),
+      Piece(
+        columns: columns.senderRange,
+        spans: [Span(captions.statusLabel(for: table.newViewRows[0]), .muted)]),
       divider,
     ]
     if let derivation = table.derivations.first, derivation.isDecided,
       !derivation.viewChanges.isEmpty,
       derivation.decision == nil
     {
-      pieces.append(Piece(columns: columns.base, spans: [Span("min-s", .quiet)]))
-      if let last = columns.sequences.first(where: { $0.n == derivation.selection.maxS }),
-        last.n > derivation.selection.minS
+      pieces.append(Piece(columns: columns.checkpointRange, spans: [Span("min-s", .muted)]))
+      if let maxSColumn = columns.sequences.first(where: { $0.n == derivation.selection.maxS }),
+        maxSColumn.n > derivation.selection.minS
       {
         pieces.append(
-          Piece(columns: last.span.lowerBound..<columns.divider, spans: [Span("max-s", .quiet)]))
+          Piece(
+            columns: maxSColumn.span.lowerBound..<columns.dividerX, spans: [Span("max-s", .muted)]))
       }
     }
-    var bars: [Piece] = []
+    var timerBars: [Piece] = []
     for (column, span) in columns.deliveries
     where scene.world.summary(of: column.recipient).view == table.view {
       guard
@@ -298,14 +321,14 @@ struct ViewChangeGrid {
       else { continue }
       let bar: Span = scene.timerBar(column.recipient, width: span.count)
       if bar.columns > 0, bar.columns <= span.count {
-        bars.append(Piece(columns: span, spans: [bar]))
+        timerBars.append(Piece(columns: span, spans: [bar]))
       }
     }
-    if let first = columns.deliveries.first?.span, let bar = bars.first, bar.columns != first {
-      let label: String = fitting(first.count, ["timeout in", "timer:", ""])
-      pieces.append(Piece(columns: first, spans: [Span(label, .quiet)]))
+    if let first = columns.deliveries.first?.span, let bar = timerBars.first, bar.columns != first {
+      let label: String = firstFitting(first.count, ["timeout in", "timer:", ""])
+      pieces.append(Piece(columns: first, spans: [Span(label, .muted)]))
     }
-    return ViewChangeLine(pieces + bars)
+    return ViewChangeLine(pieces + timerBars)
   }
 
   /// The legend for the table's symbols; nil if the table uses none.
@@ -314,15 +337,15 @@ struct ViewChangeGrid {
       columns.deliveries.compactMap { row.deliveries[$0.column] }
     }
     var meanings: [String] = visibleDeliveries.filter {
-      !columns.hasWords && $0.record.status != .own && $0.record.status != .unsent
+      !columns.showsStatusWords && $0.record.status != .own && $0.record.status != .unsent
     }.map {
-      "\(drawing.symbol(of: $0)) \(captions.word(for: $0))"
+      "\(drawing.symbol(of: $0)) \(captions.statusLabel(for: $0))"
     }.uniqued()
-    let hasPrePrepared: Bool = table.reports.flatMap(\.entries.values).contains {
+    let hasPrePrepared: Bool = table.reportRows.flatMap(\.entries.values).contains {
       if case .prePrepared = $0 { true } else { false }
     }
     if hasPrePrepared { meanings.append("(Q) only pre-prepared") }
-    return meanings.isEmpty ? nil : [Span(meanings.joined(separator: "   "), .quiet)]
+    return meanings.isEmpty ? nil : [Span(meanings.joined(separator: "   "), .muted)]
   }
 }
 
@@ -330,9 +353,9 @@ extension ViewChangeDrawing {
   /// Returns a row's name, such as `R1 ★`, or `R3 ◆ (2)` for a Byzantine replica's second
   /// VIEW-CHANGE.
   fileprivate func rowName(_ row: ViewChangeTable.Row, in table: ViewChangeTable) -> String {
-    var parts: [String] = ["\(row.sender)"] + mark(of: row.sender, in: table)
+    var parts: [String] = ["\(row.sender)"] + statusSymbols(of: row.sender, in: table)
     if case .report(_, let version) = row.id,
-      table.reports.count(where: { $0.sender == row.sender }) > 1
+      table.reportRows.count(where: { $0.sender == row.sender }) > 1
     {
       parts.append("(\(version + 1))")
     }
@@ -341,7 +364,7 @@ extension ViewChangeDrawing {
 
   /// Returns the symbols that mark a replica as the new primary, crashed or faulty, joined in one
   /// string; empty if none applies.
-  fileprivate func mark(of id: ReplicaID, in table: ViewChangeTable) -> [String] {
+  fileprivate func statusSymbols(of id: ReplicaID, in table: ViewChangeTable) -> [String] {
     let fault: Unicode.Scalar? =
       world.isCrashed(id) ? glyphs.crashed : world.isFaulty(id) ? glyphs.faulty : nil
     let marks: String = [id == table.primary ? glyphs.primary : nil, fault].compactMap {
@@ -366,14 +389,14 @@ extension ViewChangeDrawing {
     case .reported(let digest, let view):
       [name(digest)] + (view.map { [Span("\(gap)(\($0.name))")] } ?? [])
     case .prePrepared(let digest):
-      [Span(scene.requestLabel(digest), Style(scene.role(of: digest))), Span("\(gap)(Q)", .quiet)]
+      [Span(scene.requestLabel(digest), Style(scene.role(of: digest))), Span("\(gap)(Q)", .muted)]
     case .proposed(let digest):
       [
         digest == Batch.null.digest
           ? Span(scene.requestLabel(digest), .plain.bold) : scene.badge(digest, padded: false)
       ]
-    case .wrong(let digest):
-      [Span((digest.map(scene.requestLabel) ?? "none") + gap + text(glyphs.refused), .fault)]
+    case .wrongProposal(let digest):
+      [Span((digest.map(scene.requestLabel) ?? "none") + gap + text(glyphs.rejected), .fault)]
     case .undecided: [Span("?", Style(.notice, .bold))]
     }
   }

@@ -14,15 +14,15 @@ extension ViewChangeTable {
   /// Everything that can be selected, column by column from the top; the sequence numbers come last.
   var items: [ViewChangeItem] {
     let rows: [Row] = rows
-    return columns.flatMap { column in
-      rows.filter { $0.hasCopy(in: column) }.map { .delivery($0.id, column) }
+    return deliveryColumns.flatMap { column in
+      rows.filter { $0.hasSentMessage(in: column) }.map { .delivery($0.id, column) }
     }
       + sequences.map(ViewChangeItem.sequence)
   }
 }
 
 extension ViewChangeTable.Row {
-  func hasCopy(in column: ViewChangeTable.Column) -> Bool {
+  func hasSentMessage(in column: ViewChangeTable.Column) -> Bool {
     deliveries[column].map { ![.unsent, .own].contains($0.record.status) } ?? false
   }
 }
@@ -37,7 +37,7 @@ enum ViewChangeAction: TabAction {
   case nextView
   case show(View)
   /// Opens a window with details of the selected item, followed by those of the whole view change.
-  case details
+  case showDetails
 
   func perform(on tab: inout ViewChangeTab, _ context: inout ActionContext) {
     let table: ViewChangeTable = tab.table(in: context.scene)
@@ -47,7 +47,7 @@ enum ViewChangeAction: TabAction {
     case .choose(let item): tab.choose(item, in: table)
     case .nextView: tab.showNextView(after: table, &context)
     case .show(let view): tab.show(view, in: context.scene)
-    case .details: tab.showDetails(of: table, &context)
+    case .showDetails: tab.showDetails(of: table, &context)
     }
   }
 }
@@ -57,10 +57,10 @@ extension ViewChangeTab {
   /// them.
   func table(in scene: Scene) -> ViewChangeTable {
     let table: ViewChangeTable = ViewChangeTable(
-      of: view, viewChangeEvents.past(of: scene.history), in: scene.world)
+      of: view, viewChangeEvents.pastEvents(of: scene.history), in: scene.world)
     let isQuestionOpen: Bool =
       scene.activeQuestion.map { !$0.isRevealed && $0.question.kind == .proposals } ?? false
-    return isQuestionOpen ? table.withoutResults : table
+    return isQuestionOpen ? table.withoutProposals : table
   }
 
   /// The selected item, if the table still has it.
@@ -79,7 +79,7 @@ extension ViewChangeTab {
   ) {
     let items: [ViewChangeItem] = table.items
     guard !items.isEmpty else {
-      return context.refuse(
+      return context.showError(
         table.hasBegun
           ? "this view change has no message to select"
           : "no view change has started; press f to expire a timer and start one")
@@ -90,7 +90,7 @@ extension ViewChangeTab {
           ? firstPendingDelivery(in: table, at: context.cursor.replica) ?? items[0] : items.last,
         in: table)
     }
-    if items.count == 1 { context.refuse("there is nothing else to select") }
+    if items.count == 1 { context.showError("there is nothing else to select") }
     choose(items[(currentIndex + distance + items.count) % items.count], in: table)
   }
 
@@ -100,7 +100,7 @@ extension ViewChangeTab {
   private func firstPendingDelivery(in table: ViewChangeTable, at replica: ReplicaID)
     -> ViewChangeItem?
   {
-    func pending(_ rows: [ViewChangeTable.Row], _ columns: [ViewChangeTable.Column])
+    func firstPendingItem(_ rows: [ViewChangeTable.Row], _ columns: [ViewChangeTable.Column])
       -> ViewChangeItem?
     {
       for column in columns {
@@ -110,12 +110,13 @@ extension ViewChangeTab {
       }
       return nil
     }
-    let columnsToReplica: [ViewChangeTable.Column] = table.columns.filter {
+    let columnsToReplica: [ViewChangeTable.Column] = table.deliveryColumns.filter {
       $0.recipient == replica
     }
-    return pending(table.results, columnsToReplica) ?? pending(table.results, table.columns)
-      ?? pending(table.reports.filter { $0.sender == replica }, table.columns)
-      ?? pending(table.reports, table.columns)
+    return firstPendingItem(table.newViewRows, columnsToReplica) ?? firstPendingItem(
+      table.newViewRows, table.deliveryColumns)
+      ?? firstPendingItem(table.reportRows.filter { $0.sender == replica }, table.deliveryColumns)
+      ?? firstPendingItem(table.reportRows, table.deliveryColumns)
   }
 
   fileprivate mutating func moveAcross(
@@ -127,11 +128,13 @@ extension ViewChangeTab {
     let rowID: ViewChangeTable.RowID? = if case .delivery(let id, _) = item { id } else { nil }
     let row: ViewChangeTable.Row? =
       table.rows.first { $0.id == rowID }
-      ?? table.rows.last { row in table.columns.contains(where: row.hasCopy) }
+      ?? table.rows.last { row in table.deliveryColumns.contains(where: row.hasSentMessage) }
     let rowItems: [ViewChangeItem] =
       table.sequences.map(ViewChangeItem.sequence)
-      + (row.map { row in table.columns.filter(row.hasCopy).map { .delivery(row.id, $0) } } ?? [])
-    if rowItems.count == 1 { context.refuse("this row has no other column to select") }
+      + (row.map { row in
+        table.deliveryColumns.filter(row.hasSentMessage).map { .delivery(row.id, $0) }
+      } ?? [])
+    if rowItems.count == 1 { context.showError("this row has no other column to select") }
     choose(
       rowItems[((rowItems.firstIndex(of: item) ?? 0) + distance + rowItems.count) % rowItems.count],
       in: table)
@@ -141,7 +144,7 @@ extension ViewChangeTab {
     after table: ViewChangeTable, _ context: inout ActionContext
   ) {
     guard table.views.count > 1, let currentIndex = table.views.firstIndex(of: table.view) else {
-      return context.refuse(
+      return context.showError(
         table.hasBegun
           ? "the change to view \(table.view.name) is the only view change so far"
           : "no view change has started yet")
@@ -154,7 +157,7 @@ extension ViewChangeTab {
   /// If that is the latest one, the tab also moves on to later ones as they begin.
   fileprivate mutating func show(_ view: View, in scene: Scene) {
     let latest: View = ViewChangeTable(
-      of: nil, viewChangeEvents.past(of: scene.history), in: scene.world
+      of: nil, viewChangeEvents.pastEvents(of: scene.history), in: scene.world
     )
     .view
     self.view = view == latest ? nil : view
@@ -169,9 +172,9 @@ extension ViewChangeTab {
       case .sequence(let n): captions.details(of: n)
       case nil: captions.details(of: context.cursor.replica)
       }
-    let rest: [String] = captions.lines.filter { !lines.contains($0) }
+    let remainingLines: [String] = captions.lines.filter { !lines.contains($0) }
     let heading: [String] = lines.isEmpty ? [] : ["", "The rest of the view change:"]
     let title: String = "Details of \(selection(in: context.scene).name)"
-    context.request(.open(TextWindow(title: title, lines: lines + heading + rest)))
+    context.request(.open(TextWindow(title: title, lines: lines + heading + remainingLines)))
   }
 }

@@ -12,27 +12,29 @@ struct ViewChangeDrawing: Drawing {
 
   func captions(of table: ViewChangeTable) -> ViewChangeCaptions {
     let symbols = ViewChangeFormatter.Symbols(
-      done: text(glyphs.done), refused: text(glyphs.refused), faulty: text(glyphs.faulty))
+      done: text(glyphs.done), refused: text(glyphs.rejected), faulty: text(glyphs.faulty))
     return ViewChangeCaptions(table, in: world, formatter, symbols)
   }
 
   func parts(_ region: Region) -> [ScreenPart] {
     let table: ViewChangeTable = tab.table(in: scene)
-    let (panel, rest): (Region, Region) = region.split(
-      left: display.isBig && region.columns >= 76 ? scene.viewPanelWidths(table.view)[0] : 0)
-    let pieces: [(piece: ViewChangeLine.Piece, region: Region)] = viewChangePieces(table, in: rest)
+    let (panel, tableRegion): (Region, Region) = region.split(
+      left: display.usesLargeDisplay && region.columns >= 76
+        ? scene.viewPanelWidths(table.view)[0] : 0)
+    let pieces: [(piece: ViewChangeLine.Piece, region: Region)] = viewChangePieces(
+      table, in: tableRegion)
     let tablePart: ScreenPart = ScreenPart(
-      "page", rest,
-      click: { position in pieces.last { $0.region.contains(position) }?.piece.target }
+      "page", tableRegion,
+      hitTest: { position in pieces.last { $0.region.contains(position) }?.piece.target }
     ) { buffer in
       for (piece, pieceRegion) in pieces { scene.put(&buffer, [piece.spans], in: pieceRegion) }
       for (piece, pieceRegion) in pieces where piece.isSelected {
-        let marked: Region = Region(
+        let highlightRegion: Region = Region(
           x: pieceRegion.x - 1, y: pieceRegion.y,
           columns: min(piece.spans.columns, pieceRegion.columns) + 2, rows: 1)
-        buffer[marked.x, marked.y] = Cell("[", Style(.focus))
-        buffer[marked.endX - 1, marked.y] = Cell("]", Style(.focus))
-        buffer.restyle(marked) { $0.reverse }
+        buffer[highlightRegion.x, highlightRegion.y] = Cell("[", Style(.focus))
+        buffer[highlightRegion.endX - 1, highlightRegion.y] = Cell("]", Style(.focus))
+        buffer.restyle(highlightRegion) { $0.reverse }
       }
     }
     return (panel.isEmpty ? [] : [scene.viewPanel(table.view, panel)]) + [tablePart]
@@ -76,9 +78,9 @@ struct ViewChangeDrawing: Drawing {
     func allocate(text spans: [Span]?) -> [ViewChangeLine] {
       allocate(spans.map { [ViewChangeLine(text: $0, width: size.columns)] } ?? [])
     }
-    let results: [ViewChangeLine] = allocate(
-      table.results.indices.prefix(3).map(grid.line(ofResult:)))
-    var reportCount: Int = min(table.reports.count, 4, max(freeRows - 2, 1))
+    let newViewLines: [ViewChangeLine] = allocate(
+      table.newViewRows.indices.prefix(3).map(grid.line(ofResult:)))
+    var reportCount: Int = min(table.reportRows.count, 4, max(freeRows - 2, 1))
     freeRows -= reportCount + 2
     let heading: [ViewChangeLine] = allocate([grid.headings[0]]) + [grid.headings[1]]
     let stages: [ViewChangeLine] = allocate(text: stageLine(table, captions, width: size.columns))
@@ -86,44 +88,50 @@ struct ViewChangeDrawing: Drawing {
     // If the table already highlights the selected replica, the "Selected:" caption gets a row only
     // after the important notes do.
     let isSelectedReplicaInTable: Bool =
-      item == nil && table.reports.contains { $0.sender == scene.replica }
+      item == nil && table.reportRows.contains { $0.sender == scene.replica }
     var caption: [ViewChangeLine] =
       isSelectedReplicaInTable ? [] : allocate(text: selectionCaption(table, width: size.columns))
     let title: [ViewChangeLine] = allocate([titleLine(table, captions, width: size.columns)])
     let legend: [ViewChangeLine] = allocate(text: grid.legend)
-    let extraReportCount: Int = min(table.reports.count - reportCount, max(freeRows - 2, 0))
+    let extraReportCount: Int = min(table.reportRows.count - reportCount, max(freeRows - 2, 0))
     (reportCount, freeRows) = (reportCount + extraReportCount, freeRows - extraReportCount)
-    let selected: SequenceNumber? = if case .sequence(let n) = item { n } else { nil }
-    var notes: NoteLayout = NoteLayout(captions.notes(selecting: selected), width: size.columns)
+    let selectedSequence: SequenceNumber? = if case .sequence(let n) = item { n } else { nil }
+    var notes: NoteLayout = NoteLayout(
+      captions.notes(selecting: selectedSequence), width: size.columns)
     notes.fill(upTo: .rejection, rows: &freeRows)
     if isSelectedReplicaInTable {
       caption = allocate(text: selectionCaption(table, width: size.columns))
     }
     let gapBelow: [ViewChangeLine] = allocate([ViewChangeLine()])
-    if !display.isBig { notes.fill(upTo: .background, rows: &freeRows) }
+    if !display.usesLargeDisplay { notes.fill(upTo: .background, rows: &freeRows) }
     let gapAbove: [ViewChangeLine] = allocate([ViewChangeLine()])
-    if !display.isBig, size.rows >= 24 { notes.fill(upTo: .detail, rows: &freeRows) }
-    let first: Int = ListViewport.first(
-      centring: selectedReport(in: table, item), of: table.reports.count, in: reportCount)
-    let hidden: [(Int, Unicode.Scalar)] = [
-      (first, glyphs.arrowUp), (table.reports.count - first - reportCount, glyphs.arrowDown),
+    if !display.usesLargeDisplay, size.rows >= 24 { notes.fill(upTo: .detail, rows: &freeRows) }
+    let firstVisibleIndex: Int = ListViewport.startIndex(
+      centring: selectedRowIndex(in: table, item), of: table.reportRows.count, in: reportCount)
+    let hiddenCountsAndArrows: [(Int, Unicode.Scalar)] = [
+      (firstVisibleIndex, glyphs.arrowUp),
+      (table.reportRows.count - firstVisibleIndex - reportCount, glyphs.arrowDown),
     ]
-    let remark: String = hidden.filter { $0.0 > 0 }.map { "\(text($0.1)) \($0.0) more" }.joined(
+    let remark: String = hiddenCountsAndArrows.filter { $0.0 > 0 }.map {
+      "\(text($0.1)) \($0.0) more"
+    }.joined(
       separator: " ")
-    let reports: [ViewChangeLine] = table.reports[first..<first + reportCount].map(
+    let reportLines: [ViewChangeLine] = table.reportRows[
+      firstVisibleIndex..<firstVisibleIndex + reportCount
+    ].map(
       grid.line(ofReport:))
     let body: [ViewChangeLine] =
-      heading + reports + [grid.separator(remark: remark)] + results + footer + legend
+      heading + reportLines + [grid.separator(remark: remark)] + newViewLines + footer + legend
     let padding: [ViewChangeLine] = Array(repeating: ViewChangeLine(), count: max(freeRows, 0))
     return [title, stages, gapAbove, body, gapBelow, notes.lines, padding, caption].flatMap(\.self)
   }
 
   /// Returns the index of the replica row that scrolling must keep visible.
-  private func selectedReport(in table: ViewChangeTable, _ item: ViewChangeItem?) -> Int {
+  private func selectedRowIndex(in table: ViewChangeTable, _ item: ViewChangeItem?) -> Int {
     if case .delivery(let id, _) = item {
-      return table.reports.firstIndex { $0.id == id } ?? table.reports.count - 1
+      return table.reportRows.firstIndex { $0.id == id } ?? table.reportRows.count - 1
     }
-    return table.reports.firstIndex { $0.sender == scene.replica } ?? 0
+    return table.reportRows.firstIndex { $0.sender == scene.replica } ?? 0
   }
 
   /// Returns the title line, which names this view change and lists the other selectable views on
@@ -132,18 +140,20 @@ struct ViewChangeDrawing: Drawing {
     -> ViewChangeLine
   {
     var pieces: [ViewChangeLine.Piece] = []
-    var end: Int = width
-    if table.views.count > 1, let here = table.views.firstIndex(of: table.view) {
-      let first: Int = ListViewport.first(centring: here, of: table.views.count, in: 3)
+    var endX: Int = width
+    if table.views.count > 1, let currentViewIndex = table.views.firstIndex(of: table.view) {
+      let firstVisibleIndex: Int = ListViewport.startIndex(
+        centring: currentViewIndex, of: table.views.count, in: 3)
       let choices: [(Span, ViewChangeAction)] =
         [
           (
             Span(
-              "\(scene.key(.onTab(ViewChangeAction.nextView))) \(formatter.terms.view)s", .label),
+              "\(scene.keyLabel(.onTab(ViewChangeAction.nextView))) \(formatter.terms.view)s",
+              .label),
             .nextView
           )
         ]
-        + table.views.dropFirst(first).prefix(3).map { view in
+        + table.views.dropFirst(firstVisibleIndex).prefix(3).map { view in
           (
             view == table.view ? Span("[\(view.name)]", Style(.focus)) : Span(view.name),
             .show(view)
@@ -152,15 +162,16 @@ struct ViewChangeDrawing: Drawing {
       for (span, action) in choices.reversed() {
         pieces.append(
           ViewChangeLine.Piece(
-            columns: end - span.columns..<end, spans: [span], target: .action(.onTab(action))))
-        end -= span.columns + 1
+            columns: endX - span.columns..<endX, spans: [span], target: .action(.onTab(action))))
+        endX -= span.columns + 1
       }
     }
-    let (name, facts): (String, [String]) = captions.title
+    let (name, detailTexts): (String, [String]) = captions.title
     let spans: [Span] = [
-      Span(name, Style(.viewChange, .bold)), Span(fitting(end - 1 - name.columns, facts)),
+      Span(name, Style(.viewChange, .bold)),
+      Span(firstFitting(endX - 1 - name.columns, detailTexts)),
     ]
-    return ViewChangeLine([ViewChangeLine.Piece(columns: 0..<max(end, 0), spans: spans)] + pieces)
+    return ViewChangeLine([ViewChangeLine.Piece(columns: 0..<max(endX, 0), spans: spans)] + pieces)
   }
 
   /// Returns the line of the four view-change stages, with a tick on completed stages and an arrow
@@ -171,26 +182,26 @@ struct ViewChangeDrawing: Drawing {
     func line(_ names: [String], gap: String, isNumbered: Bool) -> [Span] {
       let stages: [[Span]] = names.enumerated().map { index, name in
         let text: String = isNumbered ? "\(index + 1) \(name)" : name
-        if index < table.completeStages {
-          return [Span("\(text) \(Screens.text(glyphs.done))", .done)]
+        if index < table.completedStageCount {
+          return [Span("\(text) \(Screens.text(glyphs.done))", .success)]
         }
-        guard index == table.completeStages else { return [Span(text, .quiet)] }
+        guard index == table.completedStageCount else { return [Span(text, .muted)] }
         return [
           table.isAbandoned
-            ? Span("\(text) \(Screens.text(glyphs.refused))", .fault)
+            ? Span("\(text) \(Screens.text(glyphs.rejected))", .fault)
             : Span("\(Screens.text(glyphs.arrowRight)) \(text)", Style(.viewChange, .bold))
         ]
       }
       return Array(stages.joined(separator: [Span(gap)]))
     }
-    let numberedLines: [[Span]] = captions.stages.flatMap { names in
+    let numberedLines: [[Span]] = captions.stageNames.flatMap { names in
       ["    ", "   ", "  "].map { line(names, gap: $0, isNumbered: true) }
     }
-    return fitting(
+    return firstFitting(
       width,
       numberedLines
         + ["  ", " "].map {
-          line(captions.stages[captions.stages.count - 1], gap: $0, isNumbered: false)
+          line(captions.stageNames[captions.stageNames.count - 1], gap: $0, isNumbered: false)
         })
   }
 
@@ -202,12 +213,12 @@ struct ViewChangeDrawing: Drawing {
       if !table.items.isEmpty {
         hints.append((.onTab(ViewChangeAction.move(1)), "select a message"))
       }
-      if !world.isCrashed(id) { hints.append((.fire, "time out now")) }
+      if !world.isCrashed(id) { hints.append((.fireTimer, "time out now")) }
     }
-    hints.append((.actions, "actions and details"))
+    hints.append((.actionsMenu, "actions and details"))
     let idSuffix: String = selection.copies.first?.id.map { " (#\($0))" } ?? ""
     let name: [Span] = [Span("Selected: ", .label), Span(selection.name + idSuffix + "   ")]
-    return fitting(
+    return firstFitting(
       width,
       (0...hints.count).reversed().map { name + scene.keyHints(hints.prefix($0)) } + [[name[1]]])
   }
@@ -232,11 +243,11 @@ private struct NoteLayout {
   /// Adds notes in their shortest wording, then uses any remaining rows to expand the important
   /// ones.
   mutating func fill(upTo lowestImportance: ViewChangeNote.Importance, rows: inout Int) {
-    let order: [Int] = notes.indices.filter {
+    let indicesByImportance: [Int] = notes.indices.filter {
       linesByNoteIndex[$0] == nil && notes[$0].importance <= lowestImportance
     }
     .sorted { (notes[$0].importance, $0) < (notes[$1].importance, $1) }
-    for index in order where rows > 0 {
+    for index in indicesByImportance where rows > 0 {
       let wordings: [[[Span]]] = notes[index].texts.map { wrapped($0, notes[index].importance) }
       guard let shortest = wordings.min(by: { $0.count < $1.count }), shortest.count <= rows else {
         continue
@@ -244,12 +255,12 @@ private struct NoteLayout {
       linesByNoteIndex[index] = shortest
       rows -= shortest.count
     }
-    for index in order where notes[index].importance <= .choice {
-      guard let old = linesByNoteIndex[index] else { continue }
-      let longest: [[Span]] = wrapped(notes[index].texts[0], notes[index].importance)
-      guard longest.count - old.count <= rows else { continue }
-      linesByNoteIndex[index] = longest
-      rows -= longest.count - old.count
+    for index in indicesByImportance where notes[index].importance <= .choice {
+      guard let currentLines = linesByNoteIndex[index] else { continue }
+      let longestWording: [[Span]] = wrapped(notes[index].texts[0], notes[index].importance)
+      guard longestWording.count - currentLines.count <= rows else { continue }
+      linesByNoteIndex[index] = longestWording
+      rows -= longestWording.count - currentLines.count
     }
   }
 
@@ -258,7 +269,7 @@ private struct NoteLayout {
       switch importance {
       case .problem, .rejection: Style(.fault)
       case .selected: .plain.bold
-      case .detail: .quiet
+      case .detail: .muted
       case .progress, .choice, .waiting, .background: .plain
       }
     return [Span(text, style)].wrapped(width: width)

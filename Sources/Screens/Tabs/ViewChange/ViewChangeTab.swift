@@ -66,7 +66,7 @@ struct ViewChangeTab: TabDefinition {
   mutating func clearSelection() { item = nil }
 
   func actions(in scene: Scene) -> [OfferedAction] {
-    [OfferedAction(action: .onTab(ViewChangeAction.details), title: "Show details")]
+    [OfferedAction(action: .onTab(ViewChangeAction.showDetails), title: "Show details")]
   }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
@@ -116,9 +116,9 @@ struct ViewChangeTab: TabDefinition {
           + (requestedViews.isEmpty ? "" : "; views requested so far: \(requestedViews)")
       ]
     }
-    let pending: [String] = scene.inFlight.filter { envelope in
+    let inFlightLines: [String] = scene.inFlight.filter { envelope in
       table.rows.contains { $0.deliveries.values.contains { $0.record.id == envelope.id } }
     }.map(scene.description)
-    return ViewChangeDrawing(scene: scene, tab: self).captions(of: table).lines + pending
+    return ViewChangeDrawing(scene: scene, tab: self).captions(of: table).lines + inFlightLines
   }
 }

@@ -9,16 +9,16 @@ struct Accomplice: Adversary {
   private(set) var proposals: Equivocator.SentProposals?
   private var hasVoted: Bool = false
 
-  mutating func learn(_ sent: Equivocator.SentProposals) {
-    if proposals != sent { (proposals, hasVoted) = (sent, false) }
+  mutating func recordProposals(_ sentProposals: Equivocator.SentProposals) {
+    if proposals != sentProposals { (proposals, hasVoted) = (sentProposals, false) }
   }
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
+  ) -> [OutgoingMessage] {
     guard let proposals, message.kind == .prepare || message.kind == .commit,
       message.view == proposals.view, message.sequence == proposals.sequence
-    else { return [Outgoing(message)] }
+    else { return [OutgoingMessage(message)] }
     return []
   }
 

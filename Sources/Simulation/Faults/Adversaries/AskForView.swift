@@ -17,7 +17,8 @@ struct AskForView: Adversary {
       replica.settings.usesMACs
         ? ViewChange(view: view, claims: replica.claims, replica: replica.id, by: replica.signer)
         : ViewChange(
-          view: view, stable: replica.stable, prepared: replica.log.slots.compactMap(\.certificate),
+          view: view, stable: replica.stableProof,
+          prepared: replica.log.slots.compactMap(\.certificate),
           replica: replica.id, by: replica.signer))
     return replica.otherMembers.map { (message, .replica($0)) }
   }

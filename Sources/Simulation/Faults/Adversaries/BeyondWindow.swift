@@ -4,6 +4,6 @@ internal import PBFT
 struct BeyondWindow: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard replica.ownProposal(in: message) != nil else { return nil }
-    return message.altered(.sequence(replica.high.next), by: replica.signer)
+    return message.altered(.sequence(replica.highWatermark.next), by: replica.signer)
   }
 }

@@ -24,7 +24,8 @@ struct BogusState: Adversary {
     switch message {
     case .checkpoint(let checkpoint)
     where checkpoint.replica == replica.id && variant == .checkpoint:
-      return message.altered(.digest(Self.digest, nil), by: replica.signer.matching(message))
+      return message.altered(
+        .digest(Self.digest, nil), by: replica.signer.usingAuthentication(of: message))
     case .data(let data):
       guard case .state = data.item else { return nil }
       return .data(

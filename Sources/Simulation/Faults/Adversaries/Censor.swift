@@ -10,7 +10,7 @@ struct Censor: Adversary {
     guard let (prePrepare, batch) = replica.ownProposal(in: message), let batch,
       batch.requests.contains(where: { $0.client == client })
     else { return nil }
-    let rest = Batch(batch.requests.filter { $0.client != client })
-    return replica.proposal(rest, at: prePrepare.sequence, in: prePrepare.view)
+    let remainingBatch = Batch(batch.requests.filter { $0.client != client })
+    return replica.proposal(remainingBatch, at: prePrepare.sequence, in: prePrepare.view)
   }
 }

@@ -13,10 +13,10 @@ struct ConflictingViewChanges: Adversary {
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
+  ) -> [OutgoingMessage] {
     guard let viewChange = replica.ownViewChange(in: message),
       hasNamedRecipients || replica.isInUpperHalf(recipient)
-    else { return [Outgoing(message)] }
-    return [Outgoing(.viewChange(viewChange.withoutProofs(by: replica.signer)))]
+    else { return [OutgoingMessage(message)] }
+    return [OutgoingMessage(.viewChange(viewChange.withoutProofs(by: replica.signer)))]
   }
 }

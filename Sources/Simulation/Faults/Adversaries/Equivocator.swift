@@ -8,7 +8,7 @@ internal import PBFT
 /// replicas and a vote for a bogus digest to the rest.
 struct Equivocator: Adversary {
   /// A request and the backups to which it is proposed.
-  private typealias Share = (request: Request, replicas: [ReplicaID])
+  private typealias RequestAssignment = (request: Request, replicas: [ReplicaID])
 
   let plan: Equivocation
   /// The conflicting proposals; nil until they have been sent.
@@ -49,9 +49,10 @@ struct Equivocator: Adversary {
       }
     }
 
-    private func votes(from replica: Replica, _ vote: (Digest) -> Message) -> [AddressedMessage] {
-      replica.otherMembers.compactMap { other in
-        digests[other.index].map { (vote($0), .replica(other)) }
+    private func votes(from replica: Replica, _ makeVote: (Digest) -> Message) -> [AddressedMessage]
+    {
+      replica.otherMembers.compactMap { recipient in
+        digests[recipient.index].map { (makeVote($0), .replica(recipient)) }
       }
     }
   }
@@ -60,8 +61,8 @@ struct Equivocator: Adversary {
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
-    altered(message, to: recipient, from: replica).map { [Outgoing($0)] } ?? []
+  ) -> [OutgoingMessage] {
+    altered(message, to: recipient, from: replica).map { [OutgoingMessage($0)] } ?? []
   }
 
   private func altered(
@@ -72,8 +73,8 @@ struct Equivocator: Adversary {
       switch message {
       case .prePrepare(_, let batch):
         // Do not propose either of the conflicting requests again.
-        let repeated = batch?.requests.contains(where: sentProposals.requests.contains) ?? false
-        return repeated ? nil : message
+        let isRepeated = batch?.requests.contains(where: sentProposals.requests.contains) ?? false
+        return isRepeated ? nil : message
       case .commit(let commit)
       where commit.view == sentProposals.view && commit.sequence == sentProposals.sequence:
         return nil
@@ -102,29 +103,30 @@ struct Equivocator: Adversary {
 
   private mutating func propose(as replica: Replica) -> [AddressedMessage] {
     guard sentProposals == nil, replica.isActive, replica.isPrimary,
-      let shares = shares(of: replica.waiting.map(\.request), among: replica.otherMembers)
+      let assignments = requestAssignments(
+        of: replica.waitingRequests.map(\.request), among: replica.otherMembers)
     else { return [] }
     // Use the lowest unexecuted sequence number that the honest replica code assigned to one of the
     // requests.
     guard
       let slot = replica.log.slots.first(where: { slot in
         slot.sequence > replica.lastExecuted
-          && shares.contains { slot.batch?.requests.contains($0.request) ?? false }
+          && assignments.contains { slot.batch?.requests.contains($0.request) ?? false }
       })
     else { return [] }
     var digests: [Digest?] = Array(repeating: nil, count: replica.settings.machineCount)
     var messages: [AddressedMessage] = []
-    for share in shares {
-      let batch = Batch([share.request])
+    for assignment in assignments {
+      let batch = Batch([assignment.request])
       let proposal: Message = replica.proposal(batch, at: slot.sequence, in: replica.view)
-      for backup in share.replicas where backup != replica.id {
+      for backup in assignment.replicas where backup != replica.id {
         digests[backup.index] = batch.digest
         messages.append((proposal, .replica(backup)))
       }
     }
     sentProposals = SentProposals(
       view: replica.view, sequence: slot.sequence, digests: digests,
-      requests: shares.map(\.request))
+      requests: assignments.map(\.request))
     return messages
   }
 
@@ -139,24 +141,26 @@ struct Equivocator: Adversary {
 
   /// Assigns a request to each group of backups; returns nil until all the required requests have
   /// arrived.
-  private func shares(of requests: [Request], among others: [ReplicaID]) -> [Share]? {
+  private func requestAssignments(of requests: [Request], among otherReplicas: [ReplicaID])
+    -> [RequestAssignment]?
+  {
     if plan.shares.isEmpty {
       guard requests.count >= 2 else { return nil }
-      let backups: [ReplicaID] = others.filter { !accomplices.contains($0) }
-      let half = (backups.count + 1) / 2
+      let backups: [ReplicaID] = otherReplicas.filter { !accomplices.contains($0) }
+      let firstGroupSize = (backups.count + 1) / 2
       return [
-        (requests[0], backups.prefix(half) + accomplices),
-        (requests[1], Array(backups.dropFirst(half))),
+        (requests[0], backups.prefix(firstGroupSize) + accomplices),
+        (requests[1], Array(backups.dropFirst(firstGroupSize))),
       ]
     }
-    var shares: [Share] = []
+    var assignments: [RequestAssignment] = []
     for share in plan.shares {
       guard let request = requests.first(where: { RequestName($0) == share.request }) else {
         return nil
       }
-      shares.append((request, share.replicas))
+      assignments.append((request, share.replicas))
     }
-    return shares
+    return assignments
   }
 }
 
@@ -168,36 +172,36 @@ struct Equivocator: Adversary {
 extension Equivocator {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
-  ) -> [Outgoing] {
+  ) -> [OutgoingMessage] {
     let proposal = nodeContext.proposal(in: message)
-    guard let sentProposals else { return proposal == nil ? [Outgoing(message)] : [] }
+    guard let sentProposals else { return proposal == nil ? [OutgoingMessage(message)] : [] }
     guard plan.votes else { return [] }
     // Do not propose either of the conflicting requests again.
     let isRepeated =
       proposal?.batch.requests.contains(where: sentProposals.requests.contains) ?? false
-    return isRepeated ? [] : [Outgoing(message)]
+    return isRepeated ? [] : [OutgoingMessage(message)]
   }
 
   mutating func unpromptedMessages(of nodeContext: FaultyNodeContext, at now: Instant)
     -> [AddressedMessage]
   {
     guard sentProposals == nil, nodeContext.isLeader,
-      let shares = shares(
+      let assignments = requestAssignments(
         of: nodeContext.unexecutedEntries.flatMap(\.batch.requests),
         among: nodeContext.otherReplicas),
       let n = nodeContext.unexecutedEntries.first?.sequence
     else { return [] }
     var digests: [Digest?] = Array(repeating: nil, count: nodeContext.settings.machineCount)
     var messages: [AddressedMessage] = []
-    for share in shares {
-      let batch = Batch([share.request])
-      for replica in share.replicas where replica != nodeContext.id {
+    for assignment in assignments {
+      let batch = Batch([assignment.request])
+      for replica in assignment.replicas where replica != nodeContext.id {
         digests[replica.index] = batch.digest
         messages.append((nodeContext.makeProposal(batch, at: n), .replica(replica)))
       }
     }
     sentProposals = SentProposals(
-      view: nodeContext.view, sequence: n, digests: digests, requests: shares.map(\.request))
+      view: nodeContext.view, sequence: n, digests: digests, requests: assignments.map(\.request))
     return messages
   }
 }

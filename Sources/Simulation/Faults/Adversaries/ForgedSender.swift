@@ -7,20 +7,23 @@ struct ForgedSender: Adversary {
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
-    guard message.author == .replica(replica.id) else { return [Outgoing(message)] }
+  ) -> [OutgoingMessage] {
+    guard message.author == .replica(replica.id) else { return [OutgoingMessage(message)] }
     return [
-      Outgoing(message),
-      Outgoing(message.altered(.sender(claimedSender), by: replica.signer.matching(message))),
+      OutgoingMessage(message),
+      OutgoingMessage(
+        message.altered(.sender(claimedSender), by: replica.signer.usingAuthentication(of: message))
+      ),
     ]
   }
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
-  ) -> [Outgoing] {
-    guard message.author == .replica(nodeContext.id) else { return [Outgoing(message)] }
+  ) -> [OutgoingMessage] {
+    guard message.author == .replica(nodeContext.id) else { return [OutgoingMessage(message)] }
     return [
-      Outgoing(message), Outgoing(message.altered(.sender(claimedSender), by: nodeContext.signer)),
+      OutgoingMessage(message),
+      OutgoingMessage(message.altered(.sender(claimedSender), by: nodeContext.signer)),
     ]
   }
 }

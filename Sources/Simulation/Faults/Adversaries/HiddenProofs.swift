@@ -8,7 +8,7 @@ struct HiddenProofs: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let viewChange = replica.ownViewChange(in: message) else { return nil }
     let strippedViewChange: ViewChange =
-      viewChange.claims.map { viewChange.claiming($0.withoutProgress, by: replica.signer) }
+      viewChange.claims.map { viewChange.withClaims($0.withoutProgress, by: replica.signer) }
       ?? viewChange.withoutProofs(by: replica.signer)
     return .viewChange(strippedViewChange)
   }
@@ -17,7 +17,7 @@ struct HiddenProofs: Adversary {
 extension ViewChange {
   /// Returns a copy of this VIEW-CHANGE with an empty P.
   func withoutProofs(by signer: Signer) -> ViewChange {
-    if let claims { return claiming(claims.with(prepared: []), by: signer) }
+    if let claims { return withClaims(claims.with(prepared: []), by: signer) }
     return ViewChange(view: view, stable: stable, prepared: [], replica: replica, by: signer)
   }
 }

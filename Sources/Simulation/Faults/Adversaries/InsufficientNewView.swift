@@ -18,7 +18,8 @@ struct InsufficientNewView: Adversary {
     // With MACs, V can hold more than a quorum.
     var viewChanges: [ViewChange] =
       replica.settings.usesMACs
-      ? Array(original.viewChanges.prefix(replica.settings.needs.newView)) : original.viewChanges
+      ? Array(original.viewChanges.prefix(replica.settings.voteThresholds.newView))
+      : original.viewChanges
     switch flaw {
     case .few: viewChanges.removeLast()
     case .twice: viewChanges[viewChanges.count - 1] = viewChanges[0]

@@ -11,14 +11,15 @@ struct InventedCheckpoint: Adversary {
     let interval = replica.settings.checkpointInterval
     let n = SequenceNumber((replica.lastExecuted.number / interval + 1) * interval)
     if let claims = original.claims {
-      let falseClaims: Claims = claims.starting(at: n, BogusState.digest)
-      return .viewChange(original.claiming(falseClaims, by: replica.signer))
+      let falseClaims: Claims = claims.withStableCheckpoint(at: n, BogusState.digest)
+      return .viewChange(original.withClaims(falseClaims, by: replica.signer))
     }
-    let stable = StableProof.invented(
+    let forgedProof = StableProof.invented(
       n, BogusState.digest, from: replica.settings.members.replicas, by: replica.signer)
     return .viewChange(
       ViewChange(
-        view: original.view, stable: stable, prepared: original.prepared.filter { $0.sequence > n },
+        view: original.view, stable: forgedProof,
+        prepared: original.prepared.filter { $0.sequence > n },
         replica: replica.id, by: replica.signer))
   }
 }

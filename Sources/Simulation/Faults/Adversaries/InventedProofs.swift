@@ -12,21 +12,24 @@ struct InventedProofs: Adversary {
     let n = original.stable.sequence.next
     let genuineProof = original.prepared.first { $0.sequence == n }
     let digest =
-      replica.waiting.map { Batch([$0.request]).digest }.first { $0 != genuineProof?.digest }
+      replica.waitingRequests.map { Batch([$0.request]).digest }.first {
+        $0 != genuineProof?.digest
+      }
       ?? .bogus
     let view = View(max(original.view.numberInEpoch - 1, 0), in: original.view.epoch)
     let primary = replica.settings.primary(of: view)
     let backups = replica.settings.members.replicas.filter { $0 != primary }
-    let invented = PreparedProof(
+    let forgedProof = PreparedProof(
       prePrepare: PrePrepare(
         view: view, sequence: n, digest: digest, replica: primary, by: replica.signer),
-      prepares: backups.prefix(replica.settings.members.cluster.prepares).map {
+      prepares: backups.prefix(replica.settings.members.cluster.prepareQuorum).map {
         Prepare(view: view, sequence: n, digest: digest, replica: $0, by: replica.signer)
       })
     return .viewChange(
       ViewChange(
         view: original.view, stable: original.stable,
-        prepared: [invented] + original.prepared.filter { $0.sequence != n }, replica: replica.id,
+        prepared: [forgedProof] + original.prepared.filter { $0.sequence != n },
+        replica: replica.id,
         by: replica.signer))
   }
 }

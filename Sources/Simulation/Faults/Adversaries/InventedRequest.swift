@@ -8,10 +8,10 @@ struct InventedRequest: Adversary {
       let original = batch?.requests.first
     else { return nil }
     // A faulty replica can sign only with its own key (§2).
-    let invented = Request(
+    let forgedRequest = Request(
       .put(key: "x", value: "INVENTED"), timestamp: original.timestamp, client: original.client,
       by: replica.requestSigner)
-    return replica.proposal(Batch([invented]), at: prePrepare.sequence, in: prePrepare.view)
+    return replica.proposal(Batch([forgedRequest]), at: prePrepare.sequence, in: prePrepare.view)
   }
 
   func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message? {

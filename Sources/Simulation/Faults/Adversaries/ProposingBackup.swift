@@ -4,19 +4,19 @@ internal import PBFT
 /// were the primary.
 struct ProposingBackup: Adversary {
   /// The latest request of each client that the backup has proposed in `view`.
-  private var proposed: [Request] = []
+  private var proposedRequests: [Request] = []
   private var view = View(0)
 
   mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
     guard replica.isActive, !replica.isPrimary else { return [] }
     if view != replica.view {
       view = replica.view
-      proposed = []
+      proposedRequests = []
     }
     var messages: [AddressedMessage] = []
-    for entry in replica.waiting where !proposed.contains(entry.request) {
-      proposed.removeAll { $0.client == entry.request.client }
-      proposed.append(entry.request)
+    for entry in replica.waitingRequests where !proposedRequests.contains(entry.request) {
+      proposedRequests.removeAll { $0.client == entry.request.client }
+      proposedRequests.append(entry.request)
       let message = replica.proposal(
         Batch([entry.request]), at: replica.lastExecuted.next, in: replica.view)
       messages += replica.otherMembers.map { (message, .replica($0)) }
@@ -24,5 +24,7 @@ struct ProposingBackup: Adversary {
     return messages
   }
 
-  func combineState(into fingerprint: inout Fingerprint) { fingerprint.combine(view, proposed) }
+  func combineState(into fingerprint: inout Fingerprint) {
+    fingerprint.combine(view, proposedRequests)
+  }
 }

@@ -7,13 +7,13 @@ internal import PBFT
 struct RepeatedRequest: Adversary {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
+  ) -> [OutgoingMessage] {
     guard let (prePrepare, batch) = replica.ownProposal(in: message), let batch else {
-      return [Outgoing(message)]
+      return [OutgoingMessage(message)]
     }
     return [
-      Outgoing(message),
-      Outgoing(replica.proposal(batch, at: prePrepare.sequence.next, in: prePrepare.view)),
+      OutgoingMessage(message),
+      OutgoingMessage(replica.proposal(batch, at: prePrepare.sequence.next, in: prePrepare.view)),
     ]
   }
 }

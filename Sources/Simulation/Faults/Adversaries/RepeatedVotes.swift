@@ -6,8 +6,8 @@ struct RepeatedVotes: Adversary {
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
-    let copies = replica.isOwnVote(message) ? count : 1
-    return Array(repeating: Outgoing(message), count: copies)
+  ) -> [OutgoingMessage] {
+    let copyCount = replica.isOwnVote(message) ? count : 1
+    return Array(repeating: OutgoingMessage(message), count: copyCount)
   }
 }

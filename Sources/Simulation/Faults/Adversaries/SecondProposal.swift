@@ -8,17 +8,17 @@ internal import PBFT
 struct SecondProposal: Adversary {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
+  ) -> [OutgoingMessage] {
     guard let (prePrepare, batch) = replica.ownProposal(in: message) else {
-      return [Outgoing(message)]
+      return [OutgoingMessage(message)]
     }
     let conflictingBatch = replica.otherRequest(than: batch).map { Batch([$0]) } ?? .null
-    guard conflictingBatch.digest != prePrepare.digest else { return [Outgoing(message)] }
+    guard conflictingBatch.digest != prePrepare.digest else { return [OutgoingMessage(message)] }
     // The second proposal should arrive after the first, but while the first is still in the log.
     let pause = Duration(microseconds: replica.settings.resendPeriod.microseconds / 4)
     return [
-      Outgoing(message),
-      Outgoing(
+      OutgoingMessage(message),
+      OutgoingMessage(
         replica.proposal(conflictingBatch, at: prePrepare.sequence, in: prePrepare.view),
         after: pause),
     ]

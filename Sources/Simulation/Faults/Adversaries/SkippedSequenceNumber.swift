@@ -20,23 +20,25 @@ struct SkippedSequenceNumber: Adversary {
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
-    guard let (prePrepare, _) = replica.ownProposal(in: message) else { return [Outgoing(message)] }
+  ) -> [OutgoingMessage] {
+    guard let (prePrepare, _) = replica.ownProposal(in: message) else {
+      return [OutgoingMessage(message)]
+    }
     let n = prePrepare.sequence
     if gap?.view != prePrepare.view {
       // Skip a sequence number only for a new proposal, never for a retransmission.
       guard n > lastAssignedSequence(by: replica), sequences?.contains(n) ?? true else {
-        return [Outgoing(message)]
+        return [OutgoingMessage(message)]
       }
       gap = Position(view: prePrepare.view, sequence: n)
     }
-    guard let gap, n >= gap.sequence else { return [Outgoing(message)] }
-    return [Outgoing(message.altered(.sequence(n.next), by: replica.signer))]
+    guard let gap, n >= gap.sequence else { return [OutgoingMessage(message)] }
+    return [OutgoingMessage(message.altered(.sequence(n.next), by: replica.signer))]
   }
 
   private func lastAssignedSequence(by replica: Replica) -> SequenceNumber {
     if let lastAssigned, lastAssigned.view == replica.view { return lastAssigned.sequence }
-    return replica.newView?.prePrepares.last?.sequence ?? replica.low
+    return replica.newView?.prePrepares.last?.sequence ?? replica.lowWatermark
   }
 
   mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {

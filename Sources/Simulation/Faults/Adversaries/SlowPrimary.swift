@@ -4,9 +4,9 @@ internal import PBFT
 struct SlowPrimary: Adversary {
   let pause: Duration
   /// The scheduled send times of the recent proposals, earliest first.
-  private var departures: [Departure] = []
+  private var scheduledSends: [ScheduledSend] = []
 
-  private struct Departure: Hashable, Sendable {
+  private struct ScheduledSend: Hashable, Sendable {
     let view: View
     let sequence: SequenceNumber
     let time: Instant
@@ -16,25 +16,27 @@ struct SlowPrimary: Adversary {
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
-    guard let (prePrepare, _) = replica.ownProposal(in: message) else { return [Outgoing(message)] }
-    let existingDeparture = departures.first {
+  ) -> [OutgoingMessage] {
+    guard let (prePrepare, _) = replica.ownProposal(in: message) else {
+      return [OutgoingMessage(message)]
+    }
+    let existingSend = scheduledSends.first {
       $0.view == prePrepare.view && $0.sequence == prePrepare.sequence
     }
-    let time = existingDeparture?.time ?? max(now, departures.last?.time ?? now) + pause
-    if existingDeparture == nil {
-      departures.removeAll { $0.sequence <= replica.low || $0.view < replica.view }
-      departures.append(
-        Departure(view: prePrepare.view, sequence: prePrepare.sequence, time: time))
+    let sendTime = existingSend?.time ?? max(now, scheduledSends.last?.time ?? now) + pause
+    if existingSend == nil {
+      scheduledSends.removeAll { $0.sequence <= replica.lowWatermark || $0.view < replica.view }
+      scheduledSends.append(
+        ScheduledSend(view: prePrepare.view, sequence: prePrepare.sequence, time: sendTime))
     }
-    let delay = max(0, time.microseconds - now.microseconds)
-    return [Outgoing(message, after: Duration(microseconds: delay))]
+    let delay = max(0, sendTime.microseconds - now.microseconds)
+    return [OutgoingMessage(message, after: Duration(microseconds: delay))]
   }
 
   func combineState(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(departures.count)
-    for departure in departures {
-      fingerprint.combine(departure.view, departure.sequence, departure.time)
+    fingerprint.combine(scheduledSends.count)
+    for scheduledSend in scheduledSends {
+      fingerprint.combine(scheduledSend.view, scheduledSend.sequence, scheduledSend.time)
     }
   }
 }

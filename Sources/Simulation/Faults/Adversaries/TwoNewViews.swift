@@ -13,14 +13,16 @@ struct TwoNewViews: Adversary {
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
+  ) -> [OutgoingMessage] {
     guard let original = replica.ownNewView(in: message),
       hasNamedRecipients || replica.isInUpperHalf(recipient)
-    else { return [Outgoing(message)] }
+    else { return [OutgoingMessage(message)] }
     let viewChanges = original.viewChanges.map {
       $0.replica == replica.id ? $0.withoutProofs(by: replica.signer) : $0
     }
-    return [Outgoing(.newView(replica.newView(original.view, from: viewChanges) ?? original))]
+    return [
+      OutgoingMessage(.newView(replica.newView(original.view, from: viewChanges) ?? original))
+    ]
   }
 }
 
@@ -28,10 +30,10 @@ extension Replica {
   /// Returns a NEW-VIEW from this replica with the given V and the O computed from it; nil if V
   /// does not determine O.
   func newView(_ view: View, from viewChanges: [ViewChange]) -> NewView? {
-    guard let rows = reproposals(from: viewChanges) else { return nil }
+    guard let reproposedEntries = reproposals(from: viewChanges) else { return nil }
     return NewView(
       view: view, viewChanges: viewChanges,
-      prePrepares: rows.map {
+      prePrepares: reproposedEntries.map {
         PrePrepare(view: view, sequence: $0.sequence, digest: $0.digest, replica: id, by: signer)
       }, replica: id, by: signer)
   }

@@ -6,13 +6,13 @@ struct Withholding: Adversary {
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
-    message.kind == kind ? [] : [Outgoing(message)]
+  ) -> [OutgoingMessage] {
+    message.kind == kind ? [] : [OutgoingMessage(message)]
   }
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
-  ) -> [Outgoing] {
-    message.kind == kind ? [] : [Outgoing(message)]
+  ) -> [OutgoingMessage] {
+    message.kind == kind ? [] : [OutgoingMessage(message)]
   }
 }

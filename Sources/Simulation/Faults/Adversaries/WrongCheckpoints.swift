@@ -6,6 +6,7 @@ struct WrongCheckpoints: Adversary {
     guard case .checkpoint(let checkpoint) = message, checkpoint.replica == replica.id else {
       return nil
     }
-    return message.altered(.digest(.bogus, nil), by: replica.signer.matching(message))
+    return message.altered(
+      .digest(.bogus, nil), by: replica.signer.usingAuthentication(of: message))
   }
 }

@@ -6,9 +6,9 @@ struct HiddenLog: Adversary {
     guard let original = nodeContext.ownMessage(in: message) else { return nil }
     switch original.content {
     case .doViewChange(_, let lastNormal):
-      let empty = ViewLog(after: .zero, [], committed: .zero)
+      let emptyLog = ViewLog(after: .zero, [], committed: .zero)
       return nodeContext.makeMessage(
-        .doViewChange(empty, lastNormal: lastNormal), in: original.view)
+        .doViewChange(emptyLog, lastNormal: lastNormal), in: original.view)
     case .promise: return nodeContext.makeMessage(.promise([]), in: original.view)
     default: return nil
     }

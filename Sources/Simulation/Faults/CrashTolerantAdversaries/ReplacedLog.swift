@@ -8,13 +8,13 @@ struct ReplacedLog: Adversary {
     let batch = nodeContext.forgedBatch
     switch original.content {
     case .startView(let log):
-      let replaced = [batch] + log.batches.dropFirst()
+      let falsifiedBatches = [batch] + log.batches.dropFirst()
       return nodeContext.makeMessage(
-        .startView(ViewLog(after: log.start, Array(replaced), committed: log.committed)),
+        .startView(ViewLog(after: log.start, Array(falsifiedBatches), committed: log.committed)),
         in: original.view)
     case .accept(_, let n, let committed):
       let promises = (nodeContext.node as? PaxosReplica)?.promises ?? []
-      let firstInheritedSequence = promises.flatMap(\.accepted).map(\.sequence).min()
+      let firstInheritedSequence = promises.flatMap(\.acceptedEntries).map(\.sequence).min()
       guard n == firstInheritedSequence else { return nil }
       return nodeContext.makeMessage(.accept(batch, n, committed: committed), in: original.view)
     default: return nil

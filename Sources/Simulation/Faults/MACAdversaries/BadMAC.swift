@@ -10,22 +10,27 @@ struct BadMAC: Adversary {
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
+  ) -> [OutgoingMessage] {
     guard message.author == .replica(replica.id), !message.authenticator.isEmpty else {
-      return [Outgoing(message)]
+      return [OutgoingMessage(message)]
     }
     let signer: Signer = replica.signer.withAuthenticator(message.authenticator)
     if case .client = recipient {
       return [
-        Outgoing(
-          includes(recipient) ? message.altered(nil, by: signer.withCorruptSignatures) : message)
+        OutgoingMessage(
+          getsInvalidMAC(recipient)
+            ? message.altered(nil, by: signer.withCorruptSignatures) : message)
       ]
     }
     let affectedReceivers: [ReplicaID] = message.authenticator.receivers.filter {
-      includes(.replica($0))
+      getsInvalidMAC(.replica($0))
     }
-    return [Outgoing(message.altered(nil, by: signer.failing(for: ReplicaSet(affectedReceivers))))]
+    return [
+      OutgoingMessage(message.altered(nil, by: signer.failing(for: ReplicaSet(affectedReceivers))))
+    ]
   }
 
-  private func includes(_ receiver: Principal) -> Bool { receivers?.contains(receiver) ?? true }
+  private func getsInvalidMAC(_ receiver: Principal) -> Bool {
+    receivers?.contains(receiver) ?? true
+  }
 }

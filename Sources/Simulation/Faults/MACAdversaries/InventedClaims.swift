@@ -7,7 +7,7 @@ internal import PBFT
 /// than the one that the replica prepared there.
 struct InventedClaims: Adversary {
   /// Whether the false claim goes into both *P* and *Q*, rather than only into *Q*.
-  let isPrepared: Bool
+  let claimsPrepared: Bool
 
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let original = replica.ownViewChange(in: message), let claims = original.claims,
@@ -15,26 +15,27 @@ struct InventedClaims: Adversary {
     else { return nil }
     let n: SequenceNumber = claims.low.next
     let preparedDigest: Digest? = replica.claims.prepared.first { $0.sequence == n }?.digest
-    let digest: Digest = batches(at: replica).map(\.digest).first { $0 != preparedDigest } ?? .bogus
-    let invented: Claims.Entry = Claims.Entry(
+    let digest: Digest =
+      candidateBatches(at: replica).map(\.digest).first { $0 != preparedDigest } ?? .bogus
+    let inventedEntry: Claims.Entry = Claims.Entry(
       n, digest, in: View(original.view.numberInEpoch - 1, in: original.view.epoch))
     // The false entry replaces the true ones, because receivers limit the entries per sequence
     // number.
     let withInventedEntry: ([Claims.Entry]) -> [Claims.Entry] = {
-      [invented] + $0.filter { $0.sequence != n }
+      [inventedEntry] + $0.filter { $0.sequence != n }
     }
     let falseClaims: Claims = claims.with(
-      prepared: isPrepared ? withInventedEntry(claims.prepared) : nil,
+      prepared: claimsPrepared ? withInventedEntry(claims.prepared) : nil,
       prePrepared: withInventedEntry(claims.prePrepared))
-    return .viewChange(original.claiming(falseClaims, by: replica.signer))
+    return .viewChange(original.withClaims(falseClaims, by: replica.signer))
   }
 
   /// Answers a FETCH for the falsely claimed batch, which the honest replica code does not hold at
   /// that sequence number.
   func answers(to message: Message, at replica: Replica) -> [AddressedMessage] {
     guard case .fetch(let fetch) = message, case .batch(let n, let digest) = fetch.item,
-      n == replica.low.next,
-      let batch = batches(at: replica).first(where: { $0.digest == digest })
+      n == replica.lowWatermark.next,
+      let batch = candidateBatches(at: replica).first(where: { $0.digest == digest })
     else { return [] }
     let data: DataMessage = DataMessage(
       fetch.item, .batch(batch), replica: replica.id, by: replica.signer.addressing(fetch.replica))
@@ -43,7 +44,7 @@ struct InventedClaims: Adversary {
 
   /// Returns the authentic batches that a false VIEW-CHANGE entry can name: waiting requests first,
   /// then logged batches.
-  private func batches(at replica: Replica) -> [Batch] {
-    replica.waiting.map { Batch([$0.request]) } + replica.log.slots.compactMap(\.batch)
+  private func candidateBatches(at replica: Replica) -> [Batch] {
+    replica.waitingRequests.map { Batch([$0.request]) } + replica.log.slots.compactMap(\.batch)
   }
 }

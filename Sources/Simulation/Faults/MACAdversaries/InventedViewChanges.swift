@@ -8,7 +8,9 @@ internal import PBFT
 struct InventedViewChanges: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let original = replica.ownNewView(in: message) else { return nil }
-    let invented: [ViewChange] = original.viewChanges.map { $0.withoutProofs(by: replica.signer) }
-    return .newView(replica.newView(original.view, from: invented) ?? original)
+    let forgedViewChanges: [ViewChange] = original.viewChanges.map {
+      $0.withoutProofs(by: replica.signer)
+    }
+    return .newView(replica.newView(original.view, from: forgedViewChanges) ?? original)
   }
 }

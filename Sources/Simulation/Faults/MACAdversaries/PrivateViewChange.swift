@@ -8,10 +8,12 @@ internal import PBFT
 struct PrivateViewChange: Adversary {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
-    guard let viewChange = replica.ownViewChange(in: message) else { return [Outgoing(message)] }
+  ) -> [OutgoingMessage] {
+    guard let viewChange = replica.ownViewChange(in: message) else {
+      return [OutgoingMessage(message)]
+    }
     let primary: ReplicaID = replica.settings.primary(of: viewChange.view)
     guard recipient == .replica(primary) else { return [] }
-    return [Outgoing(message.altered(nil, by: replica.signer.addressing(primary)))]
+    return [OutgoingMessage(message.altered(nil, by: replica.signer.addressing(primary)))]
   }
 }

@@ -33,11 +33,11 @@ struct Diff: ParsableCommand {
     var lines = DiffReport.settingsDifference(sideA, sideB).map { [$0] } ?? []
     let firstDifference = try FirstDifference(&sideA, &sideB)
     let report = DiffReport(sideA, sideB, firstDifference)
-    let difference = report.difference ?? report.branches
+    let difference = report.differenceLines ?? report.branchDifferenceLines
     if let difference {
       lines += difference
     } else {
-      lines.append((lines.isEmpty ? "same: " : "otherwise the same: ") + report.length)
+      lines.append((lines.isEmpty ? "same: " : "otherwise the same: ") + report.lengthText)
     }
     try LineWriter.print(lines)
     if lines.count > 1 || difference != nil { throw ExitCode(1) }
@@ -64,7 +64,8 @@ struct FirstDifference {
       guard let first = self.entryA, let second = self.entryB else { return }
       // Identical lines need no parsing.
       if first.bytes != second.bytes,
-        !TraceFields.differing(try sideA.fields(of: first), try sideB.fields(of: second)).isEmpty
+        !TraceFields.differingNames(try sideA.fields(of: first), try sideB.fields(of: second))
+          .isEmpty
       {
         return
       }
@@ -76,5 +77,5 @@ struct FirstDifference {
 
 extension DiffSide.Entry {
   /// The fields to show in a report, or nil if the line is not JSON.
-  var fields: TraceFields? { parsed ?? (try? TraceFields(parsing: bytes)) }
+  var fields: TraceFields? { parsedFields ?? (try? TraceFields(parsing: bytes)) }
 }

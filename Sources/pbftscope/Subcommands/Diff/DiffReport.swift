@@ -16,7 +16,7 @@ struct DiffReport {
   /// Describes how the cluster settings of two runs differ, or returns nil if they are equal.
   static func settingsDifference(_ sideA: DiffSide, _ sideB: DiffSide) -> String? {
     // Ignore the program version, because different versions can produce the same run.
-    let names = TraceFields.differing(sideA.header, sideB.header).filter { $0 != "program" }
+    let names = TraceFields.differingNames(sideA.header, sideB.header).filter { $0 != "program" }
     guard !names.isEmpty else { return nil }
     let differences = names.map { fieldDifference($0, sideA.header, sideB.header) }
     return "the cluster settings differ: " + differences.joined(separator: "; ")
@@ -26,30 +26,32 @@ struct DiffReport {
   private static func fieldDifference(
     _ name: String, _ fieldsA: TraceFields, _ fieldsB: TraceFields
   ) -> String {
-    let (first, second): (String, String) = (
+    let (valueA, valueB): (String, String) = (
       fieldsA[name]?.canonicalText ?? "none", fieldsB[name]?.canonicalText ?? "none"
     )
     // A long value is shown from just before the difference.
-    let isLong: Bool = first.count > 40 || second.count > 40
-    let start: Int = isLong ? max(0, zip(first, second).prefix { $0 == $1 }.count - 12) : 0
+    let isLong: Bool = valueA.count > 40 || valueB.count > 40
+    let excerptStart: Int = isLong ? max(0, zip(valueA, valueB).prefix { $0 == $1 }.count - 12) : 0
     func excerpt(_ json: String) -> String {
-      start > 0 ? TraceFields.short("…" + json.dropFirst(start)) : TraceFields.short(json)
+      excerptStart > 0
+        ? TraceFields.abbreviated("…" + json.dropFirst(excerptStart))
+        : TraceFields.abbreviated(json)
     }
     // If the excerpts look the same, as for the string "1" and the number 1, show the raw JSON
     // instead.
-    return excerpt(first) == excerpt(second) && start == 0
-      ? "\(name) \(first.prefix(40)) in A, \(second.prefix(40)) in B"
-      : "\(name) \(excerpt(first)) in A, \(excerpt(second)) in B"
+    return excerpt(valueA) == excerpt(valueB) && excerptStart == 0
+      ? "\(name) \(valueA.prefix(40)) in A, \(valueB.prefix(40)) in B"
+      : "\(name) \(excerpt(valueA)) in A, \(excerpt(valueB)) in B"
   }
 
   /// The length of the longer run, such as `143 steps`.
-  var length: String {
-    let steps = max(sideA.steps ?? 0, sideB.steps ?? 0, firstDifference.lastStep)
+  var lengthText: String {
+    let steps = max(sideA.stepCount ?? 0, sideB.stepCount ?? 0, firstDifference.lastStep)
     return pluralised(steps, "step")
   }
 
   /// The lines that describe the first difference and its context; nil if the runs do not differ.
-  var difference: [String]? {
+  var differenceLines: [String]? {
     switch (firstDifference.entryA, firstDifference.entryB) {
     case (let first?, let second?): return mismatchLines(first, second)
     case (nil, let extraEntry?):
@@ -64,17 +66,18 @@ struct DiffReport {
     let locations = [(sideA, first), (sideB, second)].compactMap { side, entry in
       entry.line.map { "\(side.name) line \($0)" }
     }
-    let steps =
+    let stepsText =
       first.step == second.step
       ? "step \(first.step)" : "step \(first.step) of A and step \(second.step) of B"
     let location = locations.isEmpty ? "" : " (\(locations.joined(separator: ", ")))"
     var lines = [
-      "first difference at \(steps)\(location):", "A: \(describe(first))", "B: \(describe(second))",
+      "first difference at \(stepsText)\(location):", "A: \(describe(first))",
+      "B: \(describe(second))",
     ]
     if let fields = first.fields, let otherFields = second.fields,
       fields["kind"] == otherFields["kind"]
     {
-      let names = TraceFields.differing(fields, otherFields).filter { $0 != "step" }
+      let names = TraceFields.differingNames(fields, otherFields).filter { $0 != "step" }
       let differences = names.prefix(4).map { Self.fieldDifference($0, fields, otherFields) }
       let omittedNote = names.count > 4 ? ["and \(names.count - 4) more"] : []
       if !names.isEmpty {
@@ -84,18 +87,20 @@ struct DiffReport {
     return lines + contextLines
   }
 
-  private func earlyEndLine(_ short: DiffSide, _ long: DiffSide, _ continuation: String) -> String {
-    "\(short.name) ends at step \(short.steps ?? firstDifference.lastStep); \(long.name) continues: \(continuation)"
+  private func earlyEndLine(_ shorterSide: DiffSide, _ longerSide: DiffSide, _ continuation: String)
+    -> String
+  {
+    "\(shorterSide.name) ends at step \(shorterSide.stepCount ?? firstDifference.lastStep); \(longerSide.name) continues: \(continuation)"
   }
 
   /// The report for two runs with the same events, of which one has extra final steps in which only
   /// time passes.
   private var trailingStepsDifference: [String]? {
-    guard let steps = sideA.steps, let otherSteps = sideB.steps, steps != otherSteps else {
+    guard let steps = sideA.stepCount, let otherSteps = sideB.stepCount, steps != otherSteps else {
       return nil
     }
-    let (short, long) = steps < otherSteps ? (sideA, sideB) : (sideB, sideA)
-    return [earlyEndLine(short, long, "time passes, to step \(max(steps, otherSteps))")]
+    let (shorterSide, longerSide) = steps < otherSteps ? (sideA, sideB) : (sideB, sideA)
+    return [earlyEndLine(shorterSide, longerSide, "time passes, to step \(max(steps, otherSteps))")]
       + contextLines
   }
 
@@ -115,16 +120,16 @@ struct DiffReport {
 
   /// The report on history branches that differ or exist in only one run; nil if there are no such
   /// branches.
-  var branches: [String]? {
+  var branchDifferenceLines: [String]? {
     guard let branchesA = sideA.branches, let branchesB = sideB.branches else { return nil }
-    func missing(
+    func missingNames(
       _ candidates: [ScenarioPlayback.ComparedBranch], in others: [ScenarioPlayback.ComparedBranch]
     ) -> String {
       candidates.map(\.name).filter { name in !others.contains { $0.name == name } }
         .joined(separator: ", ")
     }
     var differences = [
-      ("A", missing(branchesA, in: branchesB)), ("B", missing(branchesB, in: branchesA)),
+      ("A", missingNames(branchesA, in: branchesB)), ("B", missingNames(branchesB, in: branchesA)),
     ]
     .filter { !$0.1.isEmpty }.map { "only \($0.0) has \($0.1)" }
     for branch in branchesA {
@@ -138,12 +143,12 @@ struct DiffReport {
     }
     if differences.isEmpty { return nil }
     return [
-      "the current branches are the same (\(length)), but other branches differ: "
+      "the current branches are the same (\(lengthText)), but other branches differ: "
         + differences.joined(separator: "; ")
     ]
   }
 
   private static func describe(_ branch: ScenarioPlayback.ComparedBranch) -> String {
-    "runs from step \(branch.fork) to \(branch.end) and ends in state \(branch.hash)"
+    "runs from step \(branch.forkStep) to \(branch.endStep) and ends in state \(branch.hash)"
   }
 }

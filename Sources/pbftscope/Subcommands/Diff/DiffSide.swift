@@ -26,7 +26,7 @@ struct DiffSide {
     /// The event as `run --plain` prints it; nil for an entry from a trace file.
     let plainText: String?
     /// The fields, if the line had to be parsed to find its step.
-    var parsed: TraceFields?
+    var parsedFields: TraceFields?
   }
 
   init(_ name: String, _ path: String, _ limit: Int) throws {
@@ -36,7 +36,7 @@ struct DiffSide {
     let isBuiltIn: Bool = access(path, F_OK) != 0 && BuiltInScenario(named: path) != nil
     let input: (file: InputFile, isJSON: Bool)? = isBuiltIn ? nil : try Self.open(path)
     if let input, input.isJSON {
-      let reader: LineReader = LineReader(input.file, longestLine: TextLimits.traceLineLength)
+      let reader: LineReader = LineReader(input.file, longestLine: TextLimits.maxTraceLineLength)
       header = try Self.header(reader)
       source = .trace(reader)
       return
@@ -50,16 +50,16 @@ struct DiffSide {
   private static func open(_ path: String) throws -> (file: InputFile, isJSON: Bool) {
     do throws(FileError) {
       let file: InputFile = try InputFile(path, expected: "a scenario or a trace")
-      let line: String = FileKind.firstLine(of: try file.beginning()) ?? ""
+      let line: String = FileKind.firstLine(of: try file.peekStart()) ?? ""
       return (file, ["{", "["].contains(Typography.tidied(line).unicodeScalars.first))
-    } catch { throw fail(error.line) }
+    } catch { throw fail(error.message) }
   }
 
   private static func header(_ reader: LineReader) throws -> TraceFields {
     let advice: String = "expected a file written by `pbftscope run FILE --trace`"
     let fields: TraceFields
     do {
-      fields = try TraceFields(parsing: try reader.next() ?? [])
+      fields = try TraceFields(parsing: try reader.nextTraceLine() ?? [])
     } catch let error as JSONError {
       throw fail(
         "\(reader.path): line \(reader.lineNumber): this is not a trace; \(error); \(advice)")
@@ -79,7 +79,7 @@ struct DiffSide {
   mutating func next() throws -> Entry? {
     switch source {
     case .trace(let reader):
-      guard let bytes = try reader.next() else { return nil }
+      guard let bytes = try reader.nextTraceLine() else { return nil }
       if let step: Int = Self.leadingStep(of: bytes) {
         return Entry(bytes: bytes, step: step, line: reader.lineNumber, plainText: nil)
       }
@@ -90,7 +90,7 @@ struct DiffSide {
         )
       }
       return Entry(
-        bytes: bytes, step: step, line: reader.lineNumber, plainText: nil, parsed: fields)
+        bytes: bytes, step: step, line: reader.lineNumber, plainText: nil, parsedFields: fields)
     case .scenario(var playback):
       let traceEvent = playback.next()
       source = .scenario(playback)
@@ -104,7 +104,7 @@ struct DiffSide {
 
   /// The fields of one of this side's entries.
   func fields(of entry: Entry) throws -> TraceFields {
-    try entry.parsed ?? parse(entry.bytes, line: entry.line ?? 0)
+    try entry.parsedFields ?? parse(entry.bytes, line: entry.line ?? 0)
   }
 
   private func parse(_ bytes: [UInt8], line: Int) throws -> TraceFields {
@@ -134,12 +134,14 @@ struct DiffSide {
   }
 
   /// The number of steps in the run; nil for a trace, which omits steps without events.
-  var steps: Int? { if case .scenario(let playback) = source { playback.steps } else { nil } }
+  var stepCount: Int? {
+    if case .scenario(let playback) = source { playback.stepCount } else { nil }
+  }
 
   /// The branches of the run; nil for a trace, which records a single timeline.
   var branches: [ScenarioPlayback.ComparedBranch]? {
     if case .scenario(let playback) = source { playback.branches } else { nil }
   }
 
-  var isScenario: Bool { steps != nil }
+  var isScenario: Bool { stepCount != nil }
 }

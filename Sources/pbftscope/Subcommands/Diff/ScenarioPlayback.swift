@@ -13,14 +13,14 @@ struct ScenarioPlayback {
   /// All branches of the run, in order of creation.
   let branches: [ComparedBranch]
   /// The number of steps on the replayed branch.
-  let steps: Int
+  let stepCount: Int
 
   /// The properties of a branch that `diff` compares.
   struct ComparedBranch: Equatable {
     let name: String
     /// The step after which the branch diverges from its parent.
-    let fork: Int
-    let end: Int
+    let forkStep: Int
+    let endStep: Int
     /// The hash of the state at the end of the branch.
     let hash: StateHash
   }
@@ -29,37 +29,39 @@ struct ScenarioPlayback {
   private var labeller: DigestLabeller
   /// The last step that each scenario line produced, in order; empty if the scenario goes back in
   /// time.
-  private let lines: [(last: Int, line: Int)]
+  private let lastStepByLine: [(last: Int, line: Int)]
 
   /// Plays a scenario; an error in it ends the program with exit code 2.
   init(_ scenario: Scenario, path: String, limit: Int) throws {
     var player = ScenarioPlayer(scenario, limit: limit)
-    var lines: [(last: Int, line: Int)] = []
+    var lastStepByLine: [(last: Int, line: Int)] = []
     do throws(LanguageError) {
       try player.play { line, traceEvents in
-        guard let last = traceEvents.last?.step else { return }
-        if lines.last?.line == line.number { lines.removeLast() }
-        lines.append((last, line.number))
+        guard let lastStep = traceEvents.last?.step else { return }
+        if lastStepByLine.last?.line == line.number { lastStepByLine.removeLast() }
+        lastStepByLine.append((lastStep, line.number))
       }
     } catch {
       throw fail("\(path): \(error.description)")
     }
     // Reject a session whose replay differs from what was saved.
-    if scenario.session != nil, let failed = player.outcomes.first(where: { !$0.passed }) {
+    if scenario.session != nil, let failedOutcome = player.outcomes.first(where: { !$0.passed }) {
       throw fail(
-        "\(path): line \(failed.line): `\(failed.text)` failed: \(failed.failure ?? "")")
+        "\(path): line \(failedOutcome.line): `\(failedOutcome.text)` failed: \(failedOutcome.failure ?? "")"
+      )
     }
     let history = player.history
     configuration = history.world.configuration
     branches = history.branches.enumerated().map { index, branch in
       ComparedBranch(
-        name: branch.name, fork: branch.fork, end: branch.end,
+        name: branch.name, forkStep: branch.forkStep, endStep: branch.end,
         hash: history.stateHash(at: Moment(branch: index, step: branch.end)))
     }
-    steps = history.end
+    stepCount = history.end
     let isLinear =
-      branches.count == 1 && zip(lines, lines.dropFirst()).allSatisfy { $0.last <= $1.last }
-    self.lines = isLinear ? lines : []
+      branches.count == 1
+      && zip(lastStepByLine, lastStepByLine.dropFirst()).allSatisfy { $0.last <= $1.last }
+    self.lastStepByLine = isLinear ? lastStepByLine : []
     labeller = DigestLabeller(
       configuration, requestLabels: history.world(at: history.end).requestLabels)
     replay = Replay(history)
@@ -75,8 +77,8 @@ struct ScenarioPlayback {
   }
 
   /// Formats an event as `run --plain` prints it.
-  func plainText(_ traceEvent: TraceEvent) -> String { labeller.formatter.plain(traceEvent) }
+  func plainText(_ traceEvent: TraceEvent) -> String { labeller.formatter.traceLine(traceEvent) }
 
   /// Returns the number of the scenario line that produced a step.
-  func line(of step: Int) -> Int? { lines.first { step <= $0.last }?.line }
+  func line(of step: Int) -> Int? { lastStepByLine.first { step <= $0.last }?.line }
 }

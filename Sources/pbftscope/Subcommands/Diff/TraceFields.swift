@@ -31,7 +31,7 @@ struct TraceFields {
 
   /// Returns the names of the fields whose values differ, in the order of `first` and then of
   /// `second`.
-  static func differing(_ first: TraceFields, _ second: TraceFields) -> [String] {
+  static func differingNames(_ first: TraceFields, _ second: TraceFields) -> [String] {
     let names: [String] =
       first.orderedFields.filter { second[$0.name] != $0.value }.map(\.name)
       + second.orderedFields.filter { first[$0.name] == nil }.map(\.name)
@@ -46,12 +46,12 @@ struct TraceFields {
   /// A readable form of the line: its step, time and kind, then the other fields with long values
   /// shortened.
   var summary: String {
-    let rest: [String] = orderedFields.filter { !["step", "t", "kind"].contains($0.name) }
-      .map { "\($0.name)=\(Self.short($0.value.text))" }
+    let otherFields: [String] = orderedFields.filter { !["step", "t", "kind"].contains($0.name) }
+      .map { "\($0.name)=\(Self.abbreviated($0.value.text))" }
     let time: String =
       number("t").map { ", " + EventFormatter.seconds(Instant(microseconds: $0)) } ?? ""
     let head: String = "step \(number("step") ?? 0)\(time): \(text("kind") ?? "?")"
-    return ([head] + rest).joined(separator: " ")
+    return ([head] + otherFields).joined(separator: " ")
   }
 
   private static func unquoted(_ json: String) -> String {
@@ -60,7 +60,7 @@ struct TraceFields {
   }
 
   /// Shortens a value to at most 40 characters, or a digest to its first four digits.
-  static func short(_ json: String) -> String {
+  static func abbreviated(_ json: String) -> String {
     let text: String = unquoted(json)
     if text.count == 64, text.allSatisfy(\.isHexDigit) { return String(text.prefix(4)) }
     return text.count <= 40 ? text : String(text.prefix(38)) + "…"

@@ -13,10 +13,10 @@ extension SearchStart {
   /// The scenario pauses to show the sentences of `explanation`.
   func scenario(with attack: Attack, _ explanation: AttackExplanation) -> Scenario {
     var lines: [Scenario.Statement] = statements + [.lesson(.show(.diagram))]
-    var replay: World = world
+    var replayWorld: World = world
     for (index, command) in attack.commands.enumerated() {
       lines += Self.lines(
-        for: command, explanation.sentences.filter { $0.command == index }, in: &replay)
+        for: command, explanation.sentences.filter { $0.commandIndex == index }, in: &replayWorld)
     }
     func scenario(checking checks: [Scenario.Statement]) -> Scenario {
       Scenario(
@@ -25,13 +25,15 @@ extension SearchStart {
     }
     // A scenario's `control` line is checked in a run with all rules enabled. If the attack fails
     // in that run, the disabled rules are its cause.
-    let controlled: Scenario = scenario(checking: [
+    let scenarioWithControlCheck: Scenario = scenario(checking: [
       .expect(attack.goal), .control(.not(attack.goal)),
     ])
-    var player: ScenarioPlayer = ScenarioPlayer(controlled, isControlRun: true, keepingPast: false)
-    let isPrevented: Bool =
+    var player: ScenarioPlayer = ScenarioPlayer(
+      scenarioWithControlCheck, isControlRun: true, keepingPast: false)
+    let isPreventedByRules: Bool =
       !world.settings.rulesDisabledByUser.isEmpty && (try? player.play()) != nil && player.passed
-    return isPrevented ? controlled : scenario(checking: [.expect(attack.goal)])
+    return isPreventedByRules
+      ? scenarioWithControlCheck : scenario(checking: [.expect(attack.goal)])
   }
 
   /// Returns the scenario lines for a command and the sentences that explain it.
@@ -42,25 +44,30 @@ extension SearchStart {
     for command: Command, _ sentences: [BranchBuilder.StepNote], in world: inout World
   ) -> [Scenario.Statement] {
     var (lines, now): ([Scenario.Statement], Int) = ([], world.now.microseconds)
-    let start: Int = world.step
+    let startStep: Int = world.step
     let events: [TraceEvent] = (try? world.perform(command)) ?? []
-    let end: Int = world.now.microseconds
-    var atEnd: [String] = []
+    let endMicroseconds: Int = world.now.microseconds
+    var finalSentences: [String] = []
     for sentence in sentences {
       let eventTime: Int =
-        events.first { $0.step == start + sentence.offset }?.time.microseconds ?? end
-      let time: Int = (eventTime + 999) / 1_000 * 1_000
-      guard time < end else {
-        atEnd.append(sentence.text)
+        events.first { $0.step == startStep + sentence.offset }?.time.microseconds
+        ?? endMicroseconds
+      let pauseMicroseconds: Int = (eventTime + 999) / 1_000 * 1_000
+      guard pauseMicroseconds < endMicroseconds else {
+        finalSentences.append(sentence.text)
         continue
       }
-      if time > now { lines.append(.command(.run(Duration(microseconds: time - now)))) }
+      if pauseMicroseconds > now {
+        lines.append(.command(.run(Duration(microseconds: pauseMicroseconds - now))))
+      }
       lines.append(.stop(sentence.text))
-      now = time
+      now = pauseMicroseconds
     }
-    let rest: Command =
-      if case .run = command { .run(Duration(microseconds: end - now)) } else { command }
-    return lines + [.command(rest)] + atEnd.dropLast().map { .say($0) }
-      + atEnd.suffix(1).map { .stop($0) }
+    let remainingCommand: Command =
+      if case .run = command { .run(Duration(microseconds: endMicroseconds - now)) } else {
+        command
+      }
+    return lines + [.command(remainingCommand)] + finalSentences.dropLast().map { .say($0) }
+      + finalSentences.suffix(1).map { .stop($0) }
   }
 }

@@ -35,12 +35,14 @@ struct SearchStart {
       try disable(rulesOff)
       return
     }
-    let opened: SessionFile.Opened = try SessionFile.loadOrExit(file, text: text)
+    let loadedRun: SessionFile.LoadedRun = try SessionFile.loadOrExit(file, text: text)
     let history: History =
-      opened.session == nil ? try Self.play(opened.scenario, of: file) : opened.history
-    for line in opened.report.lines { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
+      loadedRun.session == nil ? try Self.play(loadedRun.scenario, of: file) : loadedRun.history
+    for line in loadedRun.report.lines {
+      StandardStreams.writeMessage("pbftscope: \(file): \(line)")
+    }
     world = history.world
-    statements = Self.statements(leadingTo: history, of: opened.scenario)
+    statements = Self.statements(leadingTo: history, of: loadedRun.scenario)
     try disable(rulesOff)
   }
 

@@ -45,7 +45,7 @@ struct SearchSubcommand: ParsableCommand {
   var byzantine: Int?
 
   @Option(help: "The most faults and view changes in one plan.")
-  var moves: Int = SearchLimits.defaultMoves
+  var moves: Int = SearchLimits.defaultMoveLimit
 
   @Option(help: "The time limit. Default: \(SearchLimits.defaultSeconds), or none with --plans.")
   var seconds: Int?
@@ -63,30 +63,32 @@ struct SearchSubcommand: ParsableCommand {
   var output: String?
 
   func run() throws {
-    let (jobs, shard): (Int, Shard) = try parallel.checked()
+    let (jobs, shard): (Int, Shard) = try parallel.validatedValues()
     // Open the output first, so that a bad path fails before the possibly slow search.
-    let target: OutputFile? = try output.map(outputFile)
+    let scenarioFile: OutputFile? = try output.map(outputFile)
     let start: SearchStart = try SearchStart(file: file, settings: world, rulesOff: without)
     let limits: SearchLimits = SearchLimits(
-      byzantine: byzantine, moves: moves, plans: plans, seconds: seconds, seed: seed)
+      maxByzantine: byzantine, moveLimit: moves, planLimit: plans, maxSeconds: seconds, seed: seed)
     var search: AttackSearch = try makeSearch(from: start.world, limits)
-    let elapsed: Double = finish(&search, shard: shard, jobs: jobs, seconds: limits.seconds)
+    let elapsedSeconds: Double = runToCompletion(
+      &search, shard: shard, jobs: jobs, seconds: limits.maxSeconds)
     let explanation: AttackExplanation? = search.attack.map {
       AttackExplanation($0, from: start.world)
     }
-    var scenario: String?
+    var scenarioText: String?
     if let attack = search.attack, let explanation {
-      scenario = start.scenario(with: attack, explanation).text
+      scenarioText = start.scenario(with: attack, explanation).text
     }
     var lines: [String] =
       [search.summary(from: start.world, limits: limits)] + (explanation?.lines ?? [])
     var savedPath: String?
-    if let target, let scenario {
-      target.write(scenario)
-      try target.finishAndReport()
-      savedPath = target.path
+    if let scenarioFile, let scenarioText {
+      scenarioFile.write(scenarioText)
+      try scenarioFile.finishAndReport()
+      savedPath = scenarioFile.path
       lines.append(
-        "saved the scenario as \(target.path); open it with: pbftscope \(shellWord(target.path))")
+        "saved the scenario as \(scenarioFile.path); open it with: pbftscope \(shellQuoted(scenarioFile.path))"
+      )
     }
     if parallel.json {
       let attackJSON: JSON? = search.attack.map { attack in
@@ -94,13 +96,14 @@ struct SearchSubcommand: ParsableCommand {
           ("plan", .number(attack.planNumber)), ("moves", .number(attack.moveCount)),
           ("explanation", .array((explanation?.lines ?? []).map(JSON.string))),
           ("file", savedPath.map(JSON.string) ?? .null),
-          ("scenario", scenario.map(JSON.string) ?? .null),
+          ("scenario", scenarioText.map(JSON.string) ?? .null),
         ])
       }
       let result: JSON = .object([
         ("goal", .string(search.goal.text)), ("seed", .string("\(seed)")),
         ("shard", .string(shard.description)), ("plans", .number(search.planCount)),
-        ("steps", .number(search.stepCount)), ("milliseconds", .number(Int(elapsed * 1_000))),
+        ("steps", .number(search.stepCount)),
+        ("milliseconds", .number(Int(elapsedSeconds * 1_000))),
         ("attack", attackJSON ?? .null),
       ])
       lines = [result.text]
@@ -126,16 +129,19 @@ struct SearchSubcommand: ParsableCommand {
   }
 
   /// Runs the search with a progress line, and returns how many seconds it took.
-  private func finish(_ search: inout AttackSearch, shard: Shard, jobs: Int, seconds limit: Int?)
+  private func runToCompletion(
+    _ search: inout AttackSearch, shard: Shard, jobs: Int, seconds limit: Int?
+  )
     -> Double
   {
     let start: ContinuousClock.Instant = ContinuousClock.now
     var progress: ProgressLine = ProgressLine()
     search.finish(shard: shard, jobs: jobs) { search in
-      let second: Int = Int(Bench.seconds(since: start))
+      let elapsedSeconds: Int = Int(Bench.seconds(since: start))
       progress.show(
-        "searching: \(search.planCount.grouped) plans tried, \(second) s", atSecond: second)
-      return second >= limit ?? .max
+        "searching: \(search.planCount.withThousandsSeparators) plans tried, \(elapsedSeconds) s",
+        atSecond: elapsedSeconds)
+      return elapsedSeconds >= limit ?? .max
     }
     progress.clear()
     return Bench.seconds(since: start)

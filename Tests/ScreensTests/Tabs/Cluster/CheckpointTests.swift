@@ -36,35 +36,45 @@ import Testing
       driver.model.goTo(step: step)
       let (world, scene) = (driver.model.world, Scene(driver.model))
       for replica in world.replicas {
-        let status = scene.watermarkLine(replica.id, width: 40).text
-        let window = replica.high.number - replica.low.number
-        let executed = max(replica.lastExecuted.number - replica.low.number, 0)
-        let ticks = status.count { $0 == "▐" }
-        let cells = ticks + status.count { $0 == "·" }
-        #expect(cells >= min(window, 4) && cells <= window, "\(status)")
-        if cells == window { #expect(ticks == executed, "step \(step): \(status)") }
-        #expect((ticks == cells) == (executed == window), "step \(step): \(status)")
-        #expect(status.hasPrefix("watermarks \(replica.low.number)-\(replica.high.number) "))
+        let watermarkText = scene.watermarkLine(replica.id, width: 40).text
+        let windowSize = replica.highWatermark.number - replica.lowWatermark.number
+        let executedCount = max(replica.lastExecuted.number - replica.lowWatermark.number, 0)
+        let filledCellCount = watermarkText.count { $0 == "▐" }
+        let cellCount = filledCellCount + watermarkText.count { $0 == "·" }
+        #expect(cellCount >= min(windowSize, 4) && cellCount <= windowSize, "\(watermarkText)")
+        if cellCount == windowSize {
+          #expect(filledCellCount == executedCount, "step \(step): \(watermarkText)")
+        }
+        #expect(
+          (filledCellCount == cellCount) == (executedCount == windowSize),
+          "step \(step): \(watermarkText)")
+        #expect(
+          watermarkText.hasPrefix(
+            "watermarks \(replica.lowWatermark.number)-\(replica.highWatermark.number) "))
         // Independently count the matching CHECKPOINTs for the next checkpoint.
-        let unstableCheckpoints = replica.checkpoints.filter { $0.sequence > replica.low }
-        let next = unstableCheckpoints.map(\.sequence).min()
-        let ownDigest = replica.ownCheckpoints.first { $0.sequence == next }?.digest
-        let reportedDigests = unstableCheckpoints.filter { $0.sequence == next }.map(\.digest)
+        let unstableCheckpoints = replica.checkpoints.filter { $0.sequence > replica.lowWatermark }
+        let nextCheckpointSequence = unstableCheckpoints.map(\.sequence).min()
+        let ownDigest = replica.ownCheckpoints.first { $0.sequence == nextCheckpointSequence }?
+          .digest
+        let reportedDigests = unstableCheckpoints.filter { $0.sequence == nextCheckpointSequence }
+          .map(\.digest)
         let matchingCount =
           ownDigest.map { digest in reportedDigests.count { $0 == digest } }
           ?? reportedDigests.map { digest in
             reportedDigests.count { $0 == digest }
           }.max()
         let label = scene.checkpointLabel(replica.id, width: 28)?.text ?? ""
-        if let next, let matchingCount {
+        if let nextCheckpointSequence, let matchingCount {
           let tally =
-            "checkpoint \(next.number) "
-            + (0..<world.settings.needs.stable).map { $0 < matchingCount ? "●" : "○" }.joined()
+            "checkpoint \(nextCheckpointSequence.number) "
+            + (0..<world.settings.voteThresholds.stableCheckpoint).map {
+              $0 < matchingCount ? "●" : "○"
+            }.joined()
           #expect(label.hasPrefix(tally), "step \(step), \(replica.id): \(label), not \(tally)")
           tallies.insert(tally)
         } else {
           #expect(
-            label.isEmpty || label == "checkpoint \(replica.low.number) stable ✓",
+            label.isEmpty || label == "checkpoint \(replica.lowWatermark.number) stable ✓",
             "step \(step), \(replica.id): \(label)")
         }
       }

@@ -11,7 +11,7 @@ import Testing
   private func stepAndCollectCommentary(_ driver: inout ScreenDriver, _ count: Int) -> [String] {
     (0..<count).map { _ in
       driver.press(.right)
-      return driver.model.commentary.lastEvent[0]
+      return driver.model.commentary.lastEventTexts[0]
     }
   }
 
@@ -66,10 +66,10 @@ import Testing
       driver.command(line)
     }
     let sentences = stepAndCollectCommentary(&driver, 9)
-    let resend = try #require(
+    let resendIndex = try #require(
       sentences.firstIndex { $0.contains("resends NEW-VIEW") }, "\(sentences)")
-    #expect(sentences[resend].contains(/^R1 .*: R. reports that it has not entered view 1\.$/))
-    #expect(!sentences[..<resend].contains { $0.contains("receives NEW-VIEW") })
+    #expect(sentences[resendIndex].contains(/^R1 .*: R. reports that it has not entered view 1\.$/))
+    #expect(!sentences[..<resendIndex].contains { $0.contains("receives NEW-VIEW") })
   }
 
   @Test(arguments: ["protocol=pbft", "auth=macs", "protocol=vr"])
@@ -80,7 +80,9 @@ import Testing
     #expect(!sentences.contains { $0.contains("ignores") }, "\(sentences)")
   }
 
-  @Test func `the screen explains that a backup requests the next view after an invalid NEW-VIEW`() throws {
+  @Test func `the screen explains that a backup requests the next view after an invalid NEW-VIEW`()
+    throws
+  {
     var driver = try ScreenDriver(
       "auth=macs latency=50ms", "request alice put x 1", "run 1s", "misbehave R1 omit-in-new-view",
       "fire R2 view-change", "fire R3 view-change", "run until R2 refused new-view-computed")

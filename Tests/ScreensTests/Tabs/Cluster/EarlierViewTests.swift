@@ -37,12 +37,13 @@ import Testing
 
   @Test(arguments: [("vr", "logged", "in view 0"), ("paxos", "accepted", "in ballot 0")])
   func `a phase from an earlier view or ballot is marked in VR and Multi-Paxos`(
-    _ name: String, _ phase: String, _ mark: String
+    _ protocolName: String, _ phase: String, _ expectedViewText: String
   ) throws {
     let driver = try ScreenDriver(
-      "protocol=\(name)", "run until R1 \(phase) 1", "crash R0", "fire R1 view-change")
+      "protocol=\(protocolName)", "run until R1 \(phase) 1", "crash R0", "fire R1 view-change")
     #expect(
-      driver.words(of: "R1").contains(mark) && !driver.words(of: "R2").contains(mark),
+      driver.words(of: "R1").contains(expectedViewText)
+        && !driver.words(of: "R2").contains(expectedViewText),
       "\(driver.text)")
   }
 }

@@ -18,7 +18,7 @@ import Testing
       "forge R0>R1 PRE-PREPARE v0 n1 alice/1", "forge R0>R2 PRE-PREPARE v0 n1 bob/1",
       "forge R0>R1 COMMIT v0 n1 alice/1", "forge R0>R2 COMMIT v0 n1 bob/1", "run 12s",
     ] { driver.command(line) }
-    var executed: [ReplicaID: [SequenceNumber: Digest]] = [:]
+    var executedDigests: [ReplicaID: [SequenceNumber: Digest]] = [:]
     var mismatchCount = 0
     for step in 1...driver.model.history.end {
       driver.model.goTo(step: step)
@@ -26,14 +26,14 @@ import Testing
         .history
         .recentEvents.last?
         .map(\.kind) ?? []
-      { executed[id, default: [:]][n] = digest }
+      { executedDigests[id, default: [:]][n] = digest }
       let world = driver.model.world
       for replica in world.replicas {
         for slot in replica.log.slots {
           guard let loggedDigest = slot.prePrepare?.digest,
-            let executedDigest = executed[replica.id]?[slot.sequence]
+            let executedDigest = executedDigests[replica.id]?[slot.sequence]
           else { continue }
-          let executedInstead = world.executed(
+          let executedInstead = world.executedDigest(
             insteadOf: loggedDigest, at: slot.sequence, by: replica.id)
           #expect(
             executedInstead == (executedDigest == loggedDigest ? nil : executedDigest),

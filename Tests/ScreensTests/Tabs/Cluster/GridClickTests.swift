@@ -26,8 +26,9 @@ import Testing
     #expect(driver.model.tabs[QuorumsTab.self].selectedVoteRow == .vote(.prepare, ReplicaID(3)))
     #expect(driver.render(columns, rows).text.contains("vote  R1 stores R3's PREPARE v0 seq 1 B"))
     driver.press(.character("3"))
-    let end = try #require(driver.firstPosition(of: "[R3]", below: "▲▼")).x
-    driver.click(Position(x: end, y: try #require(driver.firstPosition(of: "PREPARE 2f")).y))
+    let selectedColumnX = try #require(driver.firstPosition(of: "[R3]", below: "▲▼")).x
+    driver.click(
+      Position(x: selectedColumnX, y: try #require(driver.firstPosition(of: "PREPARE 2f")).y))
     #expect(driver.render(columns, rows).text.contains("Why R3 has not prepared seq 1"))
   }
 
@@ -39,10 +40,11 @@ import Testing
     driver.resize(columns, rows)
     for id in driver.model.world.machines {
       driver.press(.escape, .character("C"))
-      let card = try #require(driver.pane(of: id, columns, rows))
+      let paneRegion = try #require(driver.pane(of: id, columns, rows))
       let y =
-        card.y + (try #require(driver.lines(of: "\(id)").firstIndex { $0.contains("prepared") }))
-      driver.click(Position(x: card.x + 9, y: y))
+        paneRegion.y
+        + (try #require(driver.lines(of: "\(id)").firstIndex { $0.contains("prepared") }))
+      driver.click(Position(x: paneRegion.x + 9, y: y))
       guard let cell = driver.model.shown(WhyWindow.self)?.cell else {
         Issue.record("no window for \(id)")
         continue
@@ -51,7 +53,7 @@ import Testing
         cell.milestone == .committed && cell.sequence == SequenceNumber(1)
           && driver.model.replica == id)
       driver.press(.escape)
-      driver.click(Position(x: card.x + 1, y: y))
+      driver.click(Position(x: paneRegion.x + 1, y: y))
       #expect(
         driver.model.overlay == nil && driver.model.notice?.text.contains("seq 1 selected") == true)
       driver.press(.character("Q"))
@@ -97,7 +99,7 @@ import Testing
     #expect(driver.model.replica == ReplicaID(2) && driver.model.tab == .cluster)
     driver.click(position)
     #expect(driver.model.tab == .message)
-    let id = try #require(driver.model.messageTab.id)
+    let id = try #require(driver.model.messageTab.messageID)
     let wasReceived = driver.traceEvents.contains {
       if case .receive(id, _, _, .replica(ReplicaID(2)), _) = $0.kind { true } else { false }
     }
@@ -115,11 +117,11 @@ extension ScreenDriver {
   fileprivate func firstPosition(of text: String, below: String = "") -> Position? {
     let buffer = draw(model, model.display.size)
     let rows = buffer.lines(of: buffer.region)
-    let first = below.isEmpty ? 0 : rows.firstIndex { $0.contains(below) } ?? rows.count
-    for y in first..<rows.count {
+    let firstRowIndex = below.isEmpty ? 0 : rows.firstIndex { $0.contains(below) } ?? rows.count
+    for y in firstRowIndex..<rows.count {
       let row = Array(rows[y])
-      let words = Array(text)
-      if let x = row.indices.first(where: { row[$0...].starts(with: words) }) {
+      let characters = Array(text)
+      if let x = row.indices.first(where: { row[$0...].starts(with: characters) }) {
         return Position(x: x, y: y)
       }
     }

@@ -19,9 +19,9 @@ import Testing
         driver.render(columns, rows), "big-\(state.rawValue)-\(columns)x\(rows)")
     }
     driver.press(.character("i"))
-    let ascii = driver.render(83, 22)
-    #expect(ascii.isASCII)
-    try expectGolden(ascii, "big-\(state.rawValue)-83x22-ascii")
+    let asciiScreen = driver.render(83, 22)
+    #expect(asciiScreen.isASCII)
+    try expectGolden(asciiScreen, "big-\(state.rawValue)-83x22-ascii")
   }
 
   @Test func `the timeline responds to the mouse on a screen too small for the normal display`()
@@ -34,10 +34,10 @@ import Testing
       _ = driver.model.update(.mouse(Mouse(.left, .press, at: Position(x: 30, y: 15))))
       _ = driver.model.update(.mouse(Mouse(.left, .drag, at: Position(x: 26, y: 15))))
     }
-    var small = driver
-    _ = small.model.update(.resize(Size(columns: 43, rows: 17)))
-    drag(&small)
-    #expect(small.model.history.step == end, "what is too small shows no line of time")
+    var tooSmallDriver = driver
+    _ = tooSmallDriver.model.update(.resize(Size(columns: 43, rows: 17)))
+    drag(&tooSmallDriver)
+    #expect(tooSmallDriver.model.history.step == end, "what is too small shows no line of time")
     drag(&driver)
     let step = driver.model.history.step
     #expect(step > 0 && step < end)
@@ -55,21 +55,23 @@ import Testing
       driver.press(.right)
       let world = driver.model.world
       let screen = driver.render(160, 45)
-      let lines = screen.text
+      let screenText = screen.text
       for replica in world.replicas {
         let n = SequenceNumber(1)
         let slot = replica.log[n]
         let isExecuted = n <= replica.lastExecuted
         let phase = slot?.phase(in: world.settings) ?? .empty
-        let word = isExecuted ? "executed" : phase == .empty ? "no proposal" : phase.word
-        phasesSeen.insert(word)
+        let phaseName = isExecuted ? "executed" : phase == .empty ? "no proposal" : phase.name
+        phasesSeen.insert(phaseName)
         let pane = screen.lines(of: try #require(driver.pane(of: replica.id, 160, 45)))
-        #expect(pane.contains { $0.contains(" \(word) ") }, "\(replica.id): \(word)\n\(lines)")
-        if word == "pre-prepared" {
+        #expect(
+          pane.contains { $0.contains(" \(phaseName) ") },
+          "\(replica.id): \(phaseName)\n\(screenText)")
+        if phaseName == "pre-prepared" {
           let voteCount = slot?.matchingPrepares(in: world.settings) ?? 0
           #expect(pane.contains { $0.contains("prepares " + ["○○", "●○"][voteCount]) })
         }
-        if word == "prepared" {
+        if phaseName == "prepared" {
           let voteCount = slot?.matchingCommits() ?? 0
           #expect(pane.contains { $0.contains("commits " + ["○○○", "●○○", "●●○"][voteCount]) })
         }
@@ -82,22 +84,25 @@ import Testing
   @Test func `large mode shows a crash and a view change`() throws {
     var driver = try GoldenState.changing.driver()
     driver.press(.character("+"))
-    let crashed = driver.render(83, 22).lines(
+    let crashedPaneLines = driver.render(83, 22).lines(
       of: try #require(driver.pane(of: ReplicaID(0), 83, 22)))
-    #expect(crashed.contains { $0.contains("CRASHED") } && crashed.joined().contains("█"))
-    let changing = driver.render(83, 22).lines(
+    #expect(
+      crashedPaneLines.contains { $0.contains("CRASHED") }
+        && crashedPaneLines.joined().contains("█"))
+    let viewChangePaneLines = driver.render(83, 22).lines(
       of: try #require(driver.pane(of: ReplicaID(1), 83, 22)))
-    #expect(changing.contains { $0.contains("view-changes ●○○") })
+    #expect(viewChangePaneLines.contains { $0.contains("view-changes ●○○") })
     #expect(driver.model.world.replicas[1].viewChanges.count { $0.view == View(1) } == 1)
   }
 
   @Test(arguments: [4, 7, 13])
-  func `large mode shows the focused replica at every screen and cluster size`(_ count: Int) throws
+  func `large mode shows the focused replica at every screen and cluster size`(_ replicaCount: Int)
+    throws
   {
-    var driver = try ScreenDriver(replicas: count)
+    var driver = try ScreenDriver(replicas: replicaCount)
     driver.press(.step, times: 20)
     driver.press(.character("+"))
-    for _ in 0..<count {
+    for _ in 0..<replicaCount {
       for (columns, rows) in Self.sizes {
         let pane = try #require(driver.pane(of: driver.model.replica, columns, rows))
         #expect(
@@ -117,11 +122,11 @@ import Testing
     driver.press(.character("-"))
     #expect(driver.model.notice?.isError == true && driver.shows("already at normal size"))
     driver.press(.character("+"))
-    #expect(driver.model.display.isBig && driver.render(44, 16).text.contains("R0"))
+    #expect(driver.model.display.usesLargeDisplay && driver.render(44, 16).text.contains("R0"))
     driver.press(.character("+"))
-    #expect(driver.model.display.isBig && driver.shows("already large"))
+    #expect(driver.model.display.usesLargeDisplay && driver.shows("already large"))
     driver.press(.character("-"))
-    #expect(!driver.model.display.isBig && driver.model.notice?.isError == false)
+    #expect(!driver.model.display.usesLargeDisplay && driver.model.notice?.isError == false)
   }
 
   @Test func `large mode shows the last event and what the cluster is waiting for`() throws {

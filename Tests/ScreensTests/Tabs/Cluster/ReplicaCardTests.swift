@@ -7,8 +7,8 @@ import Testing
 
 @Suite struct `Replica panes and rows on the Cluster tab` {
   @Test(arguments: 4...16)
-  func `every replica is visible with its phase`(_ count: Int) throws {
-    var driver = try ScreenDriver("n=\(count)", "run until pre-prepared 1 at all correct")
+  func `every replica is visible with its phase`(_ replicaCount: Int) throws {
+    var driver = try ScreenDriver("n=\(replicaCount)", "run until pre-prepared 1 at all correct")
     for (columns, rows) in [(60, 18), (80, 24), (120, 36), (200, 60)] {
       driver.resize(columns, rows)
       for id in driver.model.world.machines {
@@ -55,14 +55,16 @@ import Testing
     for tab in "CNDLQMBV" {
       if tab == "V" { driver.command("fire R1 view-change") }
       driver.press(.character(tab))
-      let coloured = driver.render(100, 30).cells.filter {
+      let colouredCells = driver.render(100, 30).cells.filter {
         [.digestA, .digestB, .digestC, .digestD].contains($0.style.role)
       }
-      #expect(Set(coloured.filter { $0.glyph == "B" }.map(\.style.role)) == [.digestB], "\(tab)")
+      #expect(
+        Set(colouredCells.filter { $0.glyph == "B" }.map(\.style.role)) == [.digestB], "\(tab)")
     }
   }
 
-  @Test func `after an equivocation, the large display shows which request each replica accepted`() throws
+  @Test func `after an equivocation, the large display shows which request each replica accepted`()
+    throws
   {
     var driver = try ScreenDriver(
       "K=2 L=4 W=4 seed=3", "equivocate R0 alice/1>R1,R2 bob/1>R3", "request bob append x b",

@@ -16,20 +16,24 @@ import Testing
     #expect(!driver.shows("view 1 x"))
   }
 
-  @Test func `a replica's log merges repeated messages even when other lines lie between them`() throws {
+  @Test func `a replica's log merges repeated messages even when other lines lie between them`()
+    throws
+  {
     let driver = try ScreenDriver("", "crash R0", "crash R1", "run 20s")
-    let counts = ClusterDrawing(scene: driver.scene).logLines(
+    let repeatCounts = ClusterDrawing(scene: driver.scene).logLines(
       of: .replica(ReplicaID(2)), width: 28, atMost: .max
     )
     .map(\.spans.text).filter { $0.hasPrefix("sent VIEW-CHANGE") }
     .map { $0.firstMatch(of: #/ x(\d+)$/#).flatMap { Int($0.1) } ?? 1 }
     // Count the messages to R0, because every multicast goes to R0, but a resend in response to a
     // STATUS does not.
-    let multicasts = driver.traceEvents.count {
+    let multicastCount = driver.traceEvents.count {
       guard case .send(_, .viewChange, let from, let to, _) = $0.kind else { return false }
       return from == .replica(ReplicaID(2)) && to == .replica(ReplicaID(0))
     }
-    #expect(counts.reduce(0, +) == multicasts && 2 * counts.count < multicasts, "\(counts)")
+    #expect(
+      repeatCounts.reduce(0, +) == multicastCount && 2 * repeatCounts.count < multicastCount,
+      "\(repeatCounts)")
   }
 
   @Test func `the newest log lines are the same however many lines are requested`() throws {
@@ -38,8 +42,8 @@ import Testing
       ClusterDrawing(scene: scene).logLines(of: .replica(ReplicaID(2)), width: 18, atMost: count)
         .map(\.spans.text)
     }
-    let all: [String] = lines(.max)
-    for count in 1...all.count { #expect(lines(count) == Array(all.prefix(count))) }
+    let allLines: [String] = lines(.max)
+    for count in 1...allLines.count { #expect(lines(count) == Array(allLines.prefix(count))) }
   }
 
   @Test func `on a wide screen, the log marks a vote for a different request`() throws {

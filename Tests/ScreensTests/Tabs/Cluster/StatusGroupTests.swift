@@ -29,20 +29,24 @@ import Testing
   ///
   /// A broadcast counts once.
   private func statusTrafficCounts(_ history: History) -> (statuses: Int, answers: Int) {
-    var (statuses, answers) = (0, 0)
+    var (statusCount, responseCount) = (0, 0)
     for step in 1...history.step {
       let traceEvents = history.traceEvents(of: step)
-      let isAnswer = traceEvents.contains {
+      let isResponseToStatus = traceEvents.contains {
         if case .receive(_, .status, _, _, _) = $0.kind { true } else { false }
       }
-      var seen: [Message] = []
+      var countedMessages: [Message] = []
       for case .send(_, let message, _, _, _) in traceEvents.map(\.kind)
-      where !seen.contains(message) {
-        seen.append(message)
-        if message.kind == .status { statuses += 1 } else if isAnswer { answers += 1 }
+      where !countedMessages.contains(message) {
+        countedMessages.append(message)
+        if message.kind == .status {
+          statusCount += 1
+        } else if isResponseToStatus {
+          responseCount += 1
+        }
       }
     }
-    return (statuses, answers)
+    return (statusCount, responseCount)
   }
 
   @Test func `the Ladder tab collapses consecutive STATUS rows, and the ; key expands them`()
@@ -57,24 +61,25 @@ import Testing
       }
     }
     /// Returns the sum of the numbers that `pattern` captures in the rows of the sequence diagram.
-    func count(_ pattern: Regex<(Substring, Substring)>) -> Int {
+    func sumOfCaptures(_ pattern: Regex<(Substring, Substring)>) -> Int {
       rows().reduce(0) { sum, row in
         sum + (row.firstMatch(of: pattern).flatMap { Int($0.output.1) } ?? 0)
       }
     }
-    let (statuses, answers) = statusTrafficCounts(driver.model.history)
-    try #require(statuses > 3 && answers > 1)
-    let folded = rows()
+    let (statusCount, responseCount) = statusTrafficCounts(driver.model.history)
+    try #require(statusCount > 3 && responseCount > 1)
+    let collapsedRows = rows()
     // A single STATUS message is not collapsed.
-    let uncollapsedCount = folded.count { $0.contains(" STATUS v") }
-    #expect(count(#/ (\d+) STATUS(?: |,)/#) + uncollapsedCount == statuses, "\(folded)")
-    #expect(folded.contains { $0.contains("response") })
+    let uncollapsedCount = collapsedRows.count { $0.contains(" STATUS v") }
+    #expect(
+      sumOfCaptures(#/ (\d+) STATUS(?: |,)/#) + uncollapsedCount == statusCount, "\(collapsedRows)")
+    #expect(collapsedRows.contains { $0.contains("response") })
     driver.press(.character(";"))
-    let expanded = rows()
-    #expect(expanded.count { $0.contains(" STATUS v") } == statuses, "\(expanded)")
-    #expect(!expanded.contains { $0.contains("response") })
+    let expandedRows = rows()
+    #expect(expandedRows.count { $0.contains(" STATUS v") } == statusCount, "\(expandedRows)")
+    #expect(!expandedRows.contains { $0.contains("response") })
     driver.press(.character(";"))
-    #expect(rows() == folded)
+    #expect(rows() == collapsedRows)
   }
 
   @Test func `Enter expands a collapsed row on the Ladder tab and keeps it selected`() throws {
@@ -82,15 +87,15 @@ import Testing
     driver.press(.character("L"))
     for _ in 0..<100 {
       driver.press(.up)
-      let position = try #require(driver.model.ladder.selected)
+      let position = try #require(driver.model.ladder.selectedPosition)
       let diagramRow = driver.model.visibleLadderRows(200).first {
         $0.diagramRow.position == position
       }?
       .diagramRow
       guard case .folded? = diagramRow?.content else { continue }
       driver.press(.enter, .enter)
-      #expect(!driver.model.display.foldsStatus && driver.model.tab == .ladder)
-      #expect(driver.model.ladder.selected == position)
+      #expect(!driver.model.display.collapsesStatusMessages && driver.model.tab == .ladder)
+      #expect(driver.model.ladder.selectedPosition == position)
       return
     }
     Issue.record("no line was folded")
@@ -105,7 +110,8 @@ import Testing
     // R3 accepted the resent messages, so they get lines of their own.
     #expect(text.contains("PRE-PREPARE"), "\(text)")
     driver.press(.character(";"))
-    let expanded = driver.render(120, 120).text
-    #expect(expanded.split(separator: "\n").count { $0.contains("STATUS") } > 2, "\(expanded)")
+    let expandedText = driver.render(120, 120).text
+    #expect(
+      expandedText.split(separator: "\n").count { $0.contains("STATUS") } > 2, "\(expandedText)")
   }
 }

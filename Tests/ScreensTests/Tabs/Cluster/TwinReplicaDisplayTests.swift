@@ -20,7 +20,7 @@ import Testing
   {
     var driver = try ScreenDriver()
     for line in Self.scenarios[index] { driver.command(line) }
-    var divergentSteps = 0
+    var divergentStepCount = 0
     for step in 1...driver.model.history.end {
       driver.model.goTo(step: step)
       let world = driver.model.world
@@ -40,11 +40,11 @@ import Testing
         }
         #expect(countedCommits == column.commits.have, "step \(step)")
         if table.columns[twin.id.index].acceptedDigest != column.acceptedDigest {
-          divergentSteps += 1
+          divergentStepCount += 1
         }
       }
     }
-    #expect(index == 2 || divergentSteps > 0)
+    #expect(index == 2 || divergentStepCount > 0)
   }
 
   @Test
@@ -61,12 +61,12 @@ import Testing
         driver.model.goTo(step: step)
         let (scene, world) = (Scene(driver.model), driver.model.world)
         guard let twin = world.twin(of: ReplicaID(0)) else { continue }
-        for request in world.clients.compactMap(\.outstanding) {
+        for request in world.clients.compactMap(\.outstandingRequest) {
           func containsRequest(_ log: Log) -> Bool {
             log.slots.contains { $0.batch?.requests.contains(request) == true }
           }
           let isOnlyAtTwin = containsRequest(twin.log) && !containsRequest(world.replicas[0].log)
-          if isOnlyAtTwin, world.progress().first?.request == request {
+          if isOnlyAtTwin, world.waitingRequests().first?.request == request {
             #expect(CommentaryDrawing(scene: scene).waitingTexts[0].contains("R0' has "))
           }
           let reasons = Narrator(world).reasonsForWaiting
@@ -90,8 +90,7 @@ import Testing
   }
 
   @Test
-  func `the Quorums tab explains a vote that reaches only the other copy of a replica`() throws
-  {
+  func `the Quorums tab explains a vote that reaches only the other copy of a replica`() throws {
     var driver = try ScreenDriver()
     for line in ["twin R3 R1 alice | R0 R2 bob", "run 400ms"] { driver.command(line) }
     var reasonsSeen: Set<String> = []
@@ -106,10 +105,12 @@ import Testing
       where explanation.contains(words) {
         reasonsSeen.insert(words)
       }
-      guard let copy = driver.model.world.inFlight.first(where: \.toTwin) else { continue }
-      driver.model.showMessage(copy.id)
+      guard let envelopeToTwin = driver.model.world.inFlight.first(where: \.toTwin) else {
+        continue
+      }
+      driver.model.showMessage(envelopeToTwin.id)
       driver.press(.control("l"))
-      #expect(driver.shows("#\(copy.id) to R3' "), "step \(step): \(driver.text)")
+      #expect(driver.shows("#\(envelopeToTwin.id) to R3' "), "step \(step): \(driver.text)")
     }
     #expect(reasonsSeen.count == 2)
   }

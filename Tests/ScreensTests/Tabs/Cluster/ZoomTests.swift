@@ -58,10 +58,11 @@ import Testing
     try expectGolden(driver.render(80, 24), "zoom-messages-80x24")
     _ = driver.model.update(.resize(Size(columns: 80, rows: 24)))
     let lines = driver.render(80, 24).text.split(separator: "\n")
-    let first = try #require(inFlight.first { e in lines.contains { $0.contains("#\(e.id) ") } })
-    let y = try #require(lines.firstIndex { $0.contains("#\(first.id) ") })
+    let firstVisibleEnvelope = try #require(
+      inFlight.first { envelope in lines.contains { $0.contains("#\(envelope.id) ") } })
+    let y = try #require(lines.firstIndex { $0.contains("#\(firstVisibleEnvelope.id) ") })
     _ = driver.model.update(.mouse(Mouse(.left, at: Position(x: 8, y: y))))
-    #expect(driver.model.cursor.message == first.id && driver.model.display.isZoomed)
+    #expect(driver.model.cursor.message == firstVisibleEnvelope.id && driver.model.display.isZoomed)
   }
 
   @Test func `the zoom key is inactive while a window or a searchable list is open`() throws {
@@ -77,11 +78,11 @@ import Testing
     for tabKey: Key in [.character("T"), .character("L")] {
       var driver = try GoldenState.changing.driver()
       driver.press(tabKey)
-      let before = try #require(driver.region(of: "page", 80, 24))
+      let normalRegion = try #require(driver.region(of: "page", 80, 24))
       driver.press(.character("z"))
       #expect(driver.text.containsWords("press z or Esc to go back"))
-      let after = try #require(driver.region(of: "page", 80, 24))
-      #expect(after.rows > before.rows)
+      let zoomedRegion = try #require(driver.region(of: "page", 80, 24))
+      #expect(zoomedRegion.rows > normalRegion.rows)
     }
   }
 }

@@ -9,7 +9,7 @@ import Testing
 @Suite struct RequestCostTests {
   /// Returns a request's costs: message delays (0 if unknown), messages, signatures made and
   /// checked, and MACs made and checked.
-  private func counts(_ driver: ScreenDriver, _ timestamp: Int = 1) -> [Int] {
+  private func costCounts(_ driver: ScreenDriver, _ timestamp: Int = 1) -> [Int] {
     var tracker = MessageCostTracker()
     tracker.follow(driver.model.history)
     let name = RequestName(ClientID(0), Timestamp(timestamp))
@@ -33,15 +33,17 @@ import Testing
     ("n=7", [5, 92, 22, 98, 0, 0]), ("n=7 auth=macs tentative=on", [4, 92, 0, 0, 98, 98]),
     ("replies=quorum digest-replies=on seed=5", [5, 29, 13, 32, 0, 0]),
   ])
-  func `a request needs as many message delays, messages and signatures as in the paper`(_ settings: String, _ expected: [Int]) throws {
-    #expect(counts(try ScreenDriver(settings, "run 900ms")) == expected)
+  func `a request needs as many message delays, messages and signatures as in the paper`(
+    _ settings: String, _ expected: [Int]
+  ) throws {
+    #expect(costCounts(try ScreenDriver(settings, "run 900ms")) == expected)
   }
 
   @Test(arguments: [("", [2, 8, 5, 8, 0, 0]), ("auth=macs", [2, 8, 0, 0, 8, 8])])
   func `a fast read takes two message delays`(_ settings: String, _ expected: [Int]) throws {
     let driver = try ScreenDriver(
       "reads=fast " + settings, "run 1s", "request alice get x", "run 1s")
-    #expect(counts(driver, 2) == expected)
+    #expect(costCounts(driver, 2) == expected)
   }
 
   @Test(arguments: [4, 7])
@@ -56,13 +58,14 @@ import Testing
 
   @Test func `reordering adds no message delays, but relaying and retrying do`() throws {
     // R3 gets COMMITs before its PRE-PREPARE, and the client needs R3's reply.
-    let late = try ScreenDriver("replies=quorum", "cut R1>alice", "delay R0>R3 300ms", "run 900ms")
-    #expect(counts(late)[0] == 5)
+    let reorderedDriver = try ScreenDriver(
+      "replies=quorum", "cut R1>alice", "delay R0>R3 300ms", "run 900ms")
+    #expect(costCounts(reorderedDriver)[0] == 5)
     // The backups relay the repeated request to the primary.
-    #expect(counts(try ScreenDriver("", "drop #1", "cut alice>R0", "run 2s"))[0] == 6)
+    #expect(costCounts(try ScreenDriver("", "drop #1", "cut alice>R0", "run 2s"))[0] == 6)
     // The only reply with the full result is lost, so the client retransmits and the replicas
     // resend their stored replies.
-    #expect(counts(try ScreenDriver("digest-replies=on", "cut R1>alice", "run 2s"))[0] == 7)
+    #expect(costCounts(try ScreenDriver("digest-replies=on", "cut R1>alice", "run 2s"))[0] == 7)
     let afterViewChange = try ScreenDriver("", "crash R0", "run 5s")
     #expect(afterViewChange.plainOutput("cost").first == "alice/1: delayed by a view change")
   }
@@ -70,16 +73,15 @@ import Testing
   @Test func `requests in one batch share the cost of their votes`()
     throws
   {
-    let batch = try ScreenDriver(
+    let batchingDriver = try ScreenDriver(
       "auth=macs batch=2 W=1 clients=3", "step 1", "request bob put y b", "request carol put z c",
       "run 2s")
-    #expect(batch.plainOutput("cost bob/1")[1].hasSuffix("votes shared by 2 requests"))
-    #expect(batch.plainOutput("cost bob/1")[2] == "  32 MACs made, 32 checked")
-    #expect(counts(try ScreenDriver("", "duplicate #1", "run 900ms")) == [5, 29, 13, 33, 0, 0])
+    #expect(batchingDriver.plainOutput("cost bob/1")[1].hasSuffix("votes shared by 2 requests"))
+    #expect(batchingDriver.plainOutput("cost bob/1")[2] == "  32 MACs made, 32 checked")
+    #expect(costCounts(try ScreenDriver("", "duplicate #1", "run 900ms")) == [5, 29, 13, 33, 0, 0])
   }
 
-  @Test func `the reported message and MAC counts of a request follow the current step`() throws
-  {
+  @Test func `the reported message and MAC counts of a request follow the current step`() throws {
     var driver = try ScreenDriver("auth=macs", "run 900ms")
     driver.type("D")
     #expect(driver.shows("5 message delays, 29 messages, 32 MACs made, 32 checked"))
@@ -102,8 +104,8 @@ extension ScreenDriver {
   /// Returns the lines that the line-based `--plain` mode prints for a command, without changing
   /// the model.
   func plainOutput(_ line: String) -> [String] {
-    var (copy, lines) = (model, [String]())
-    _ = copy.handleLine(line) { lines.append($0) }
+    var (modelCopy, lines) = (model, [String]())
+    _ = modelCopy.handleLine(line) { lines.append($0) }
     return lines
   }
 }

@@ -37,12 +37,12 @@ import Testing
         let scene = Scene(driver.model)
         let line = ClusterDrawing(scene: scene).logLines(of: .replica(to), width: 40, atMost: 40)
           .first {
-            $0.message == id && $0.verdictMark != nil
+            $0.messageID == id && $0.verdictMark != nil
           }
         let logMark = try #require(line?.verdictMark?.text)
         marksSeen.insert(logMark)
         // The Ladder tab draws the status symbol at the head of the message's arrow.
-        let diagram = driver.model.ladderDrawing.wholeLadder
+        let diagram = driver.model.ladderDrawing.fullSequenceDiagram
         let inFlight = Dictionary(driver.model.world.inFlight.map { ($0.id, $0) }) { first, _ in
           first
         }
@@ -53,19 +53,20 @@ import Testing
             #expect(text(scene.glyph(of: outcome.category)) == logMark, "#\(id) at step \(step)")
           }
         }
-        let votes: [VoteKind] = [.prepare, .commit]
-        guard let kind = votes.first(where: { $0.message == message.kind }),
+        let voteKinds: [VoteKind] = [.prepare, .commit]
+        guard let kind = voteKinds.first(where: { $0.messageKind == message.kind }),
           let n = message.sequence,
           case .replica(let sender) = message.author, result.verdict != .nothingNew
         else { continue }
         if result.verdict == .accepted {
-          let before = driver.model.history.world(at: step - 1)
-          let slot = before.replicas[to.index].log[n]
-          let hadEnough =
+          let worldBefore = driver.model.history.world(at: step - 1)
+          let slot = worldBefore.replicas[to.index].log[n]
+          let hadQuorum =
             kind == .prepare
-            ? slot?.matchingPrepares(in: before.settings) ?? 0 >= before.settings.needs.prepares
-            : slot?.matchingCommits() ?? 0 >= before.settings.needs.quorum
-          #expect(logMark == (hadEnough ? "≡" : "✓"), "#\(id) at step \(step)")
+            ? slot?.matchingPrepares(in: worldBefore.settings) ?? 0
+              >= worldBefore.settings.voteThresholds.prepares
+            : slot?.matchingCommits() ?? 0 >= worldBefore.settings.voteThresholds.quorum
+          #expect(logMark == (hadQuorum ? "≡" : "✓"), "#\(id) at step \(step)")
         }
         let events = driver.model.history.traceEvents(in: 1...step).joined()
         let table = QuorumTable(n, in: driver.model.world, strays: Array(events))
@@ -83,21 +84,24 @@ import Testing
 
   @Test
   func `no two delivery status symbols look alike`() {
-    let shapes = ["►▶▸▹▻‣>", "◄◀◂◃◅<", "○◦◯o", "●•∙", "✗✘×xX", "✓✔√", "■▪◼", "◇◊"]
+    let lookalikeGroups = ["►▶▸▹▻‣>", "◄◀◂◃◅<", "○◦◯o", "●•∙", "✗✘×xX", "✓✔√", "■▪◼", "◇◊"]
     for glyphs in [Glyphs.unicode, .ascii] {
       let marks = glyphs.delivery
       let statusMarks = [
-        marks.counted, marks.kept, marks.late, marks.refused, marks.lost, marks.withheld,
+        marks.counted, marks.stored, marks.late, marks.rejected, marks.lost, marks.withheld,
         marks.held,
         marks.inFlightRight, marks.inFlightLeft, marks.unknown,
       ].map { Character($0) }
       #expect(Set(statusMarks).count == statusMarks.count)
-      for shape in shapes { #expect(statusMarks.count { shape.contains($0) } <= 1, "\(shape)") }
+      for group in lookalikeGroups {
+        #expect(statusMarks.count { group.contains($0) } <= 1, "\(group)")
+      }
     }
   }
 
   @Test
-  func `a message stored for a later view gets its final status symbol once it is processed`() throws
+  func `a message stored for a later view gets its final status symbol once it is processed`()
+    throws
   {
     var driver = try ScreenDriver()
     // R3 receives votes for view 1 before its delayed NEW-VIEW.

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Screens
 
-@Suite("Pictures of the ladder") struct LadderPictureTests {
+@Suite("Rendering of the Ladder tab") struct LadderPictureTests {
   /// Returns a driver in which messages are lost, held, duplicated, delayed, rejected and
   /// reordered.
   static func driverWithFaults() throws -> ScreenDriver {
@@ -34,16 +34,17 @@ import Testing
   }
 
   @Test(arguments: [12, 120])
-  func `the selected row of the Ladder tab shows its full timestamp, even late in a run`(_ seconds: Int) throws
-  {
+  func `the selected row of the Ladder tab shows its full timestamp, even late in a run`(
+    _ seconds: Int
+  ) throws {
     var driver = try ScreenDriver()
     driver.command("load 300ms")
     driver.command("run \(seconds)s")
     driver.press(.character("L"), .up, .up)
-    let position = try #require(driver.model.ladder.selected)
+    let position = try #require(driver.model.ladder.selectedPosition)
     let diagram = driver.model.ladderDrawing.visibleSequenceDiagram(9)
     let diagramRow = try #require(diagram.diagramRows.first { $0.position == position })
-    let time = diagramRow.time.rounded
+    let time = diagramRow.time.roundedSecondsText
     #expect(
       time.columns >= 5 && driver.text.split(separator: "\n").contains { $0.contains("\(time)►") })
   }

@@ -13,7 +13,7 @@ import Testing
     var selectedRows: [SequenceDiagramRow] = []
     while true {
       driver.press(.up)
-      guard driver.model.notice == nil, let position = driver.model.ladder.selected,
+      guard driver.model.notice == nil, let position = driver.model.ladder.selectedPosition,
         let diagramRow = driver.model.visibleLadderRows(9).first(where: {
           $0.diagramRow.position == position
         }
@@ -68,18 +68,19 @@ import Testing
     var driver = try driver(fuzzer.history)
     let expectedDeliveries = SequenceDiagramFuzzer.expectedDeliveries(of: fuzzer.history)
     let diagramRows = selectEveryRow(&driver)
-    let copies = diagramRows.flatMap { $0.copies.map(\.id) }
+    let messageIDs = diagramRows.flatMap { $0.copies.map(\.id) }
     #expect(
-      copies.count == expectedDeliveries.count && Set(copies) == Set(expectedDeliveries.keys),
+      messageIDs.count == expectedDeliveries.count
+        && Set(messageIDs) == Set(expectedDeliveries.keys),
       "seed \(seed)")
     #expect(zip(diagramRows, diagramRows.dropFirst()).allSatisfy { $0.position > $1.position })
     // Check the rows one screenful at a time, from the top.
     var shownIDs: Set<Int> = []
-    while driver.model.ladder.selected != nil {
+    while driver.model.ladder.selectedPosition != nil {
       expectVisibleRowsMatch(driver.model, expectedDeliveries, seed)
       shownIDs.formUnion(
         driver.model.visibleLadderRows(40).flatMap { $0.diagramRow.copies.map(\.id) })
-      for _ in 0..<20 where driver.model.ladder.selected != nil { driver.press(.down) }
+      for _ in 0..<20 where driver.model.ladder.selectedPosition != nil { driver.press(.down) }
     }
     #expect(shownIDs == Set(expectedDeliveries.keys), "seed \(seed)")
     guard seed == 1 else { return }
@@ -97,8 +98,8 @@ import Testing
       var fuzzer = try SequenceDiagramFuzzer(seed: seed, steps: 250)
       var driver = try driver(fuzzer.history)
       for _ in 0..<20 {
-        switch fuzzer.below(6) {
-        case 0: driver.command("goto \(fuzzer.below(driver.model.history.end))")
+        switch fuzzer.randomInt(below: 6) {
+        case 0: driver.command("goto \(fuzzer.randomInt(below: driver.model.history.end))")
         case 1: driver.press(.stepBack, times: 3)
         case 2: driver.press(.up, times: 7)
         case 3: driver.press(.character("n"))
@@ -131,23 +132,24 @@ import Testing
       driver.model, SequenceDiagramFuzzer.expectedDeliveries(of: driver.model.history), 9)
     driver.press(.character("/"), .down, .right, .escape)
     var previousChunkCount = driver.model.ladder.cache.chunks.count
-    var ticks = 0
-    while driver.model.ladder.isLookingUp {
+    var tickCount = 0
+    while driver.model.ladder.isScanningHistory {
       #expect(driver.model.tickInterval != nil)
       _ = driver.model.update(.tick)
       let chunkCount = driver.model.ladder.cache.chunks.count
       #expect(chunkCount <= previousChunkCount + LadderRows.chunksPerInput)
-      (previousChunkCount, ticks) = (chunkCount, ticks + 1)
-      if ticks > 10 { break }
+      (previousChunkCount, tickCount) = (chunkCount, tickCount + 1)
+      if tickCount > 10 { break }
     }
     // The model stops requesting ticks once it has searched the whole history for rows that match
     // the filter.
-    #expect(!driver.model.ladder.isLookingUp && driver.model.tickInterval == nil)
+    #expect(!driver.model.ladder.isScanningHistory && driver.model.tickInterval == nil)
     var referenceChunk = SequenceDiagramChunk(from: 1)
     driver.model.history.visit(1...7_000) { referenceChunk.append($0) }
     let filter = driver.model.ladder.filter
-    #expect(driver.model.ladder.count == referenceChunk.diagramRows.count { filter.matches($0) })
-    #expect(driver.model.ladder.count ?? 0 > 0)
+    #expect(
+      driver.model.ladder.matchCount == referenceChunk.diagramRows.count { filter.matches($0) })
+    #expect(driver.model.ladder.matchCount ?? 0 > 0)
   }
 
   @Test
@@ -158,8 +160,8 @@ import Testing
     driver.press(.escape)
     func expectOnly(_ matches: (SequenceDiagramRow) -> Bool) {
       let expectedRows = allRows.filter(matches)
-      for _ in 0..<20 where driver.model.ladder.isLookingUp { _ = driver.model.update(.tick) }
-      #expect(driver.model.ladder.count == expectedRows.count && !expectedRows.isEmpty)
+      for _ in 0..<20 where driver.model.ladder.isScanningHistory { _ = driver.model.update(.tick) }
+      #expect(driver.model.ladder.matchCount == expectedRows.count && !expectedRows.isEmpty)
       #expect(selectEveryRow(&driver).map(\.position) == expectedRows.map(\.position))
       driver.press(.escape)
     }
@@ -219,20 +221,21 @@ import Testing
     var driver = try GoldenState.request.driver()
     driver.press(.character("L"))
     driver.press(.up, times: 3)
-    let position = try #require(driver.model.ladder.selected)
+    let position = try #require(driver.model.ladder.selectedPosition)
     for key: Key in [.right, .right, .left, .right, .character("]")] {
       driver.press(key)
-      #expect(driver.model.ladder.selected == position)
+      #expect(driver.model.ladder.selectedPosition == position)
       let diagram = driver.model.ladderDrawing.visibleSequenceDiagram(9)
       #expect(
-        diagram.selected == position && diagram.diagramRows.contains { $0.position == position })
+        diagram.selectedPosition == position
+          && diagram.diagramRows.contains { $0.position == position })
     }
     driver.press(.down, times: 40)
-    #expect(driver.model.ladder.selected == nil)
+    #expect(driver.model.ladder.selectedPosition == nil)
     driver.press(.step, times: 5)
-    let newest = driver.model.visibleLadderRows(5).last?.diagramRow
-    let last = driver.model.ladderDrawing.wholeLadder.diagramRows.last
-    #expect(newest?.position == last?.position && newest != nil)
+    let newestVisibleRow = driver.model.visibleLadderRows(5).last?.diagramRow
+    let lastDiagramRow = driver.model.ladderDrawing.fullSequenceDiagram.diagramRows.last
+    #expect(newestVisibleRow?.position == lastDiagramRow?.position && newestVisibleRow != nil)
   }
 
   @Test
@@ -240,21 +243,22 @@ import Testing
     var driver = try GoldenState.request.driver()
     _ = driver.model.update(.resize(Size(columns: 100, rows: 28)))
     driver.press(.character("L"))
-    let inFlight = driver.model.world.inFlight.map(\.id)
+    let inFlightIDs = driver.model.world.inFlight.map(\.id)
     let row = driver.model.visibleLadderRows(9).last {
-      $0.diagramRow.copies.contains { inFlight.contains($0.id) }
+      $0.diagramRow.copies.contains { inFlightIDs.contains($0.id) }
     }
     let diagramRow = try #require(row?.diagramRow)
-    driver.model.tabs[LadderTab.self].rows.selected = diagramRow.position
+    driver.model.tabs[LadderTab.self].rows.selectedPosition = diagramRow.position
     driver.press(.character("t"), .character("M"))
     #expect(driver.model.tab == .message)
     #expect(
-      driver.model.messageTab.id == inFlight.first(where: diagramRow.copies.map(\.id).contains))
+      driver.model.messageTab.messageID
+        == inFlightIDs.first(where: diagramRow.copies.map(\.id).contains))
     driver.press(.escape)
     #expect(driver.model.tab == .ladder)
     // Click every "►" and "○" on the screen.
     let screen = driver.render(100, 28)
-    var clicked = 0
+    var selectingClickCount = 0
     for y in 0..<28 {
       for x in 0..<100 where screen[x, y].glyph == "►" || screen[x, y].glyph == "○" {
         var clickedDriver = driver
@@ -262,14 +266,14 @@ import Testing
         guard case .copy(let copy) = clickedDriver.model.selection, let id = copy.id else {
           continue
         }
-        clicked += 1
+        selectingClickCount += 1
         let visibleRow = driver.model.visibleLadderRows(20).first {
           $0.diagramRow.copies.contains { $0.id == id }
         }
         #expect(visibleRow != nil)
       }
     }
-    #expect(clicked > 0)
+    #expect(selectingClickCount > 0)
   }
 
   @Test
@@ -279,12 +283,12 @@ import Testing
       model.preferences.glyphs = glyphs
       let scene = Scene(model)
       for pointsRight in [true, false] {
-        let heads = DeliveryStatus.Category.allCases.map {
+        let arrowheads = DeliveryStatus.Category.allCases.map {
           scene.glyph(of: $0, isRight: pointsRight)
         }
-        #expect(Set(heads).count == heads.count)
+        #expect(Set(arrowheads).count == arrowheads.count)
       }
-      let marks = LadderDrawing(scene: scene, tab: LadderTab()).ladderMarks
+      let marks = LadderDrawing(scene: scene, tab: LadderTab()).deliverySymbols
       #expect(Set(marks.map(\.right)).count == marks.count)
       for case let glyph as Unicode.Scalar in Mirror(reflecting: glyphs.delivery).children.map(
         \.value)
@@ -295,23 +299,27 @@ import Testing
     }
   }
 
-  @Test func `the Ladder tab's vertical lines never overlap, at any screen width or cluster size`() throws {
-    for count in [4, 7, 13] {
-      let fuzzer = try SequenceDiagramFuzzer(seed: 8, replicas: count, steps: 120)
+  @Test func `the Ladder tab's vertical lines never overlap, at any screen width or cluster size`()
+    throws
+  {
+    for replicaCount in [4, 7, 13] {
+      let fuzzer = try SequenceDiagramFuzzer(seed: 8, replicas: replicaCount, steps: 120)
       var driver = try driver(fuzzer.history)
       for columns in [60, 64, 72, 80, 100, 160, 300] {
         let layout = LadderLayout(
           Region(x: 0, y: 0, columns: columns, rows: 20), hasHeading: false)
         let lanes = driver.model.ladderDrawing.ladderLanes(
-          layout.rows, driver.model.ladderDrawing.visibleSequenceDiagram(20).diagramRows)
-        let columnsOfLanes = lanes.owners.indices.map { lanes.x($0) }
+          layout.rowsRegion, driver.model.ladderDrawing.visibleSequenceDiagram(20).diagramRows)
+        let columnsOfLanes = lanes.nodes.indices.map { lanes.x($0) }
         #expect(zip(columnsOfLanes, columnsOfLanes.dropFirst()).allSatisfy { $1 - $0 >= 2 })
-        #expect(columnsOfLanes[0] >= 7 && (columnsOfLanes.last ?? 0) < lanes.labels.x)
-        #expect(lanes.labels.columns >= 8, "\(count) at \(columns)")
+        #expect(columnsOfLanes[0] >= 7 && (columnsOfLanes.last ?? 0) < lanes.labelsRegion.x)
+        #expect(lanes.labelsRegion.columns >= 8, "\(replicaCount) at \(columns)")
         // The heading row names every replica.
         let screen = driver.render(columns, 24)
         let headingRow = screen.lines(of: screen.region)[2]
-        for replica in 0..<count { #expect(headingRow.contains("\(replica)"), "\(headingRow)") }
+        for replica in 0..<replicaCount {
+          #expect(headingRow.contains("\(replica)"), "\(headingRow)")
+        }
         driver.press(.character("i"))
         let asciiText = driver.render(columns, 24).text
         #expect(asciiText.unicodeScalars.allSatisfy { $0.isASCII })

@@ -8,19 +8,19 @@ import Testing
 extension MessageTabTests {
   @Test(arguments: [("", "valid under R1's key"), ("as R3", "invalid under R3's key")])
   func `the Message tab shows the signature, the public key and the verification result`(
-    claim: String, result: String
+    senderClause: String, expectedResultText: String
   ) throws {
     var driver = try ScreenDriver()
     driver.model = Model(history: History(Configuration(scheme: .ed25519)))
-    driver.command("forge R1>R2 \(claim) COMMIT v0 n1 null")
+    driver.command("forge R1>R2 \(senderClause) COMMIT v0 n1 null")
     driver.press(.character("M"))
     let text = driver.render(200, 50).text
     let check = try #require(
       driver.model.world.inFlight[0].message.signatureCheck(in: KeyDirectory(seed: 1)))
-    #expect(text.containsWords("result \(result)"), "\(text)")
+    #expect(text.containsWords("result \(expectedResultText)"), "\(text)")
     for (label, bytes) in [("public key", check.publicKey), ("signature", check.signature)] {
-      let start = bytes.prefix(8).map { String(256 + Int($0), radix: 16).dropFirst() }.joined()
-      #expect(text.containsWords("\(label) \(start)"), "\(text)")
+      let hexPrefix = bytes.prefix(8).map { String(256 + Int($0), radix: 16).dropFirst() }.joined()
+      #expect(text.containsWords("\(label) \(hexPrefix)"), "\(text)")
     }
   }
 
@@ -42,7 +42,7 @@ extension MessageTabTests {
     driver.press(.character("C"), .character("M"))
     for _ in 0..<24 {
       driver.press(random.next() % 3 == 0 ? .down : .up)
-      let id = try #require(driver.model.messageTab.id)
+      let id = try #require(driver.model.messageTab.messageID)
       let text = driver.render(160, 45).text
       let row = try #require(
         text.split(separator: "\n").first { $0.contains("►#\(id) ") }, "seed \(seed)\n\(text)")
@@ -70,8 +70,9 @@ extension MessageTabTests {
   }
 
   @Test(arguments: [4, 7, 13])
-  func `the Message tab names each kind of message at every screen size`(_ count: Int) throws {
-    var driver = try ScreenDriver(replicas: count)
+  func `the Message tab names each kind of message at every screen size`(_ replicaCount: Int) throws
+  {
+    var driver = try ScreenDriver(replicas: replicaCount)
     for line in ["load 200ms", "run 3s", "crash R1", "run 2s", "restart R1", "fire R2 view-change"]
     {
       driver.command(line)

@@ -26,7 +26,7 @@ import Testing
   }
 
   /// Returns a driver that shows the NEW-VIEW for view 1 on the Message tab.
-  static func newView() throws -> ScreenDriver {
+  static func driverShowingNewView() throws -> ScreenDriver {
     var driver = try GoldenState.changing.driver()
     try driver.step { $0.inFlight.contains { $0.message.kind == .newView } }
     try driver.openFirst(.newView)
@@ -47,9 +47,9 @@ import Testing
     #expect(driver.shows("2 versions") && driver.shows("digest A") && driver.shows("digest B"))
     try expectGoldens(driver, "message-two-stories")
     driver.press(.character("i"))
-    let ascii = driver.render(80, 24)
-    #expect(ascii.isASCII)
-    try expectGolden(ascii, "message-two-stories-80x24-ascii")
+    let asciiScreen = driver.render(80, 24)
+    #expect(asciiScreen.isASCII)
+    try expectGolden(asciiScreen, "message-two-stories-80x24-ascii")
     // Select the conflicting PRE-PREPARE. The tab lists each field in which it differs from the
     // other version.
     driver.press(.character("i"), .down, .down)
@@ -59,21 +59,21 @@ import Testing
 
   @Test func `the Message tab expands a NEW-VIEW's sets V and O, and scrolls through them`() throws
   {
-    var driver = try Self.newView()
+    var driver = try Self.driverShowingNewView()
     let text = driver.render(160, 60).text
     #expect(text.contains("NEW-VIEW v1") && text.contains(#/V (R\d) +\1's VIEW-CHANGE/#))
     #expect(text.contains("PRE-PREPARE from R0, PREPAREs from"), "\(text)")
     try expectGoldens(driver, "message-new-view")
     driver.resize(80, 24)
     driver.press(.tab)
-    let top = driver.text
+    let screenAtTop = driver.text
     driver.press(.down, times: 300)
-    #expect(driver.text != top)
-    let end = driver.text
+    #expect(driver.text != screenAtTop)
+    let screenAtBottom = driver.text
     driver.press(.down)
-    #expect(driver.text == end)
+    #expect(driver.text == screenAtBottom)
     driver.press(.up)
-    #expect(driver.text != end, "one up from the end is seen")
+    #expect(driver.text != screenAtBottom, "one up from the end is seen")
   }
 
   @Test func `the Message tab explains why a forged COMMIT is rejected`() throws {
@@ -94,7 +94,7 @@ import Testing
     var driver = try ScreenDriver()
     driver.press(.right)
     try driver.openFirst(.prePrepare)
-    let id = try #require(driver.model.messageTab.id)
+    let id = try #require(driver.model.messageTab.messageID)
     driver.press(.enter, .enter)
     #expect(
       driver.shows("Alter #\(id), in flight to R")
@@ -126,12 +126,14 @@ import Testing
   }
 
   @Test
-  func `the hold, drop and deliver keys act on the shown message only while it is in flight`() throws {
+  func `the hold, drop and deliver keys act on the shown message only while it is in flight`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.press(.right)
     try driver.openFirst(.prePrepare)
     driver.press(.down)
-    let id = try #require(driver.model.messageTab.id)
+    let id = try #require(driver.model.messageTab.messageID)
     driver.press(.character("w"))
     #expect(driver.model.world.inFlight.first { $0.id == id }?.isHeld == true)
     #expect(driver.shows("held back until released"))
@@ -153,11 +155,12 @@ import Testing
     var driver = try GoldenState.request.driver()
     driver.press(.character("M"))
     driver.press(.up, times: 200)
-    #expect(driver.model.messageTab.id == 1 && driver.shows("no message was sent before this one"))
+    #expect(
+      driver.model.messageTab.messageID == 1 && driver.shows("no message was sent before this one"))
     var ids = [1]
     while driver.model.notice == nil || ids.count == 1 {
       driver.press(.down)
-      if let id = driver.model.messageTab.id, id != ids.last { ids.append(id) }
+      if let id = driver.model.messageTab.messageID, id != ids.last { ids.append(id) }
     }
     #expect(ids == Array(1...driver.model.world.copiesSent))
     #expect(driver.shows("no message has been sent after this one"))
@@ -167,7 +170,7 @@ import Testing
   func `after rewinding past a message, Enter jumps to the step that sends it`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("M"))
-    let id = try #require(driver.model.messageTab.id)
+    let id = try #require(driver.model.messageTab.messageID)
     driver.press(.home)
     #expect(driver.shows("#\(id) has not been sent yet."))
     #expect(driver.shows("The message is sent at step"))
@@ -191,18 +194,18 @@ import Testing
       #expect(driver.model.tab == previousTab)
     }
     driver.press(.down, .down)
-    let selected = driver.model.cursor.message
+    let selectedID = driver.model.cursor.message
     driver.press(.character("M"))
-    #expect(driver.model.messageTab.id == selected)
+    #expect(driver.model.messageTab.messageID == selectedID)
     while !driver.model.world.inFlight.isEmpty { driver.press(.right) }
     driver.press(.escape, .character("M"))
-    #expect(driver.shows("arrived") && driver.model.messageTab.id != nil)
-    var empty = try ScreenDriver(request: false)
-    empty.press(.character("M"))
-    #expect(empty.shows("No message has been sent yet"))
-    empty.press(.enter, .down, .tab)
-    empty.press(.character("n"))
-    #expect(empty.shows("REQUEST alice/1"))
+    #expect(driver.shows("arrived") && driver.model.messageTab.messageID != nil)
+    var emptyDriver = try ScreenDriver(request: false)
+    emptyDriver.press(.character("M"))
+    #expect(emptyDriver.shows("No message has been sent yet"))
+    emptyDriver.press(.enter, .down, .tab)
+    emptyDriver.press(.character("n"))
+    #expect(emptyDriver.shows("REQUEST alice/1"))
   }
 
   @Test
@@ -212,20 +215,21 @@ import Testing
       driver.resize(columns, rows)
       driver.press(.right)
       try driver.openFirst(.prePrepare)
-      let first = try #require(driver.model.messageTab.id)
-      for id in [first + 2, first + 1, first] {
+      let firstID = try #require(driver.model.messageTab.messageID)
+      for id in [firstID + 2, firstID + 1, firstID] {
         driver.click(try #require(driver.firstPosition(of: "#\(id) ", below: 2)))
-        #expect(driver.model.messageTab.id == id, "\(columns)x\(rows)")
+        #expect(driver.model.messageTab.messageID == id, "\(columns)x\(rows)")
       }
       guard columns == 160 else { continue }
       driver.click(try #require(driver.firstPosition(of: "Enter corrupts this copy", below: 2)))
-      #expect(driver.shows("Alter #\(first)"))
+      #expect(driver.shows("Alter #\(firstID)"))
       driver.click(try #require(driver.firstPosition(of: "view 1", below: 2)))
-      #expect(driver.render(160, 45).text.contains(": alter #\(first) view 1"))
+      #expect(driver.render(160, 45).text.contains(": alter #\(firstID) view 1"))
       driver.click(try #require(driver.firstPosition(of: "corrupt ", below: 2)))
       driver.click(try #require(driver.firstPosition(of: "corrupt ", below: 2)))
       #expect(
-        driver.model.world.inFlight.first { $0.id == first }?.message.isFromClaimedSender == false)
+        driver.model.world.inFlight.first { $0.id == firstID }?.message.isFromClaimedSender == false
+      )
     }
   }
 }
@@ -235,10 +239,10 @@ fileprivate extension ScreenDriver {
   mutating func open(_ id: Int) throws {
     press(.character("M"))
     for _ in 0..<600 {
-      guard let currentID = model.messageTab.id, currentID != id else { break }
+      guard let currentID = model.messageTab.messageID, currentID != id else { break }
       press(currentID < id ? .down : .up)
     }
-    try #require(model.messageTab.id == id)
+    try #require(model.messageTab.messageID == id)
   }
 
   /// Opens the Message tab on the first in-flight message of the given kind.
@@ -248,9 +252,9 @@ fileprivate extension ScreenDriver {
   }
 
   /// Steps forward until the condition holds.
-  mutating func step(until holds: (World) -> Bool) throws {
-    for _ in 0..<400 where !holds(model.world) { press(.right) }
-    try #require(holds(model.world))
+  mutating func step(until condition: (World) -> Bool) throws {
+    for _ in 0..<400 where !condition(model.world) { press(.right) }
+    try #require(condition(model.world))
   }
 
   @discardableResult

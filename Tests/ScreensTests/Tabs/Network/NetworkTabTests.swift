@@ -17,14 +17,14 @@ import Testing
     driver.mouse(.press, label.region.x, label.region.y)
     #expect(driver.shows("#\(id) ") && driver.shows("g deliver"))
     driver.type("M")
-    #expect(driver.model.messageTab.id == id)
+    #expect(driver.model.messageTab.messageID == id)
     driver.press(.escape, .character("w"))
     #expect(driver.words(of: "page").contains("held"))
     driver.type("x")
     driver.press(.up, .character("g"))
     #expect(
       driver.shows("deliver #")
-        && driver.model.commentary.lastEvent[0].contains("receives"))
+        && driver.model.commentary.lastEventTexts[0].contains("receives"))
     #expect(
       driver.model.history.recordedAction(after: 3) == .command(.drop(.number(id))))
   }
@@ -54,7 +54,7 @@ import Testing
       ("cut R0<>R1", "cut"),
       ("partition R0 | R1", "partition"),
     ]
-    let lines = try faults.map { command, word in
+    let linkDrawings = try faults.map { command, word in
       var driver = try ScreenDriver("", command)
       driver.type(keys)
       driver.resize(140, 36)
@@ -64,7 +64,7 @@ import Testing
       #expect(word.isEmpty || row.contains(word))
       return row.prefix(24)
     }
-    #expect(Set(lines).count == faults.count)
+    #expect(Set(linkDrawings).count == faults.count)
   }
 
   @Test func `with many replicas, the Network tab shows only the selected replica's traffic`()
@@ -72,9 +72,9 @@ import Testing
   {
     var driver = try ScreenDriver("n=16", "step 40")
     driver.type("N5")
-    let shown = driver.network.labels.flatMap(\.messages)
-    #expect(driver.shows("Traffic of R5") && !shown.isEmpty)
-    #expect(shown.allSatisfy { [$0.from, $0.to].contains(.replica(ReplicaID(5))) })
+    let shownMessages = driver.network.labels.flatMap(\.messages)
+    #expect(driver.shows("Traffic of R5") && !shownMessages.isEmpty)
+    #expect(shownMessages.allSatisfy { [$0.from, $0.to].contains(.replica(ReplicaID(5))) })
   }
 
   @Test func `--plain mode describes the network and the diagram in words`() throws {
@@ -101,7 +101,7 @@ import Testing
     var driver = try ScreenDriver(settings, "request bob append x b", "delay R1>R2 100ms")
     driver.resize(size.0, size.1)
     driver.type("N")
-    var count = 0
+    var labelCount = 0
     for _ in 0..<50 {
       driver.press(.step)
       let network = driver.network
@@ -109,7 +109,7 @@ import Testing
         let link = try #require(network.layout.links.first { $0.pair == label.pair })
         #expect(
           (label.region.x..<label.region.endX).contains {
-            link.segment.passes(Position(x: $0, y: label.region.y))
+            link.segment.passesNear(Position(x: $0, y: label.region.y))
           })
         if let first = label.messages.first, network.layout.hub == nil {
           #expect(label.spans.text.contains(" \(first.from)→\(first.to)]"))
@@ -118,9 +118,9 @@ import Testing
         where other.region.y == label.region.y && other.region.x > label.region.x {
           #expect(other.region.x - label.region.endX >= 2, "\(driver.text)")
         }
-        count += 1
+        labelCount += 1
       }
     }
-    #expect(count > 30)
+    #expect(labelCount > 30)
   }
 }

@@ -13,8 +13,8 @@ extension QuorumsTabTests {
     for letter in "bc" { driver.command("request bob append x \(letter)") }
     driver.command("run 2s")
     driver.press(.character("Q"))
-    let last = driver.model.shownSequence
-    #expect(last == SequenceNumber(3) && driver.shows(" seq 3 "))
+    let highestSequence = driver.model.shownSequence
+    #expect(highestSequence == SequenceNumber(3) && driver.shows(" seq 3 "))
     driver.press(.up)
     #expect(driver.model.shownSequence == SequenceNumber(2) && driver.shows("append x b"))
     driver.press(.stepBack, times: 8)
@@ -58,7 +58,7 @@ extension QuorumsTabTests {
     var driver = try Fixture.refused.driver()
     driver.press(.character("1"))
     #expect(driver.render(160, 45).text.contains("✗"))
-    let voteStatuses = driver.table.prepares.rows.flatMap(\.statuses)
+    let voteStatuses = driver.quorumTable.prepares.rows.flatMap(\.statuses)
     let rejectingRules = voteStatuses.compactMap { voteStatus in
       voteStatus.state.deliveryStatus?.rejection?.rule ?? voteStatus.conflictingVote?.result.rule
     }
@@ -77,8 +77,8 @@ extension QuorumsTabTests {
 
   @Test func `the Quorums tab has three key bindings, and stepping and Esc still work`() throws {
     var driver = try Fixture.equivocation.driver()
-    let entries = KeyTable.table.filter { $0.group == .tab(.quorums) }
-    #expect(entries.count == 3)
+    let bindings = KeyTable.table.filter { $0.group == .tab(.quorums) }
+    #expect(bindings.count == 3)
     let step = driver.model.history.step
     driver.press(.left)
     #expect(driver.model.history.step == step - 1)

@@ -54,24 +54,25 @@ import Testing
   }
 
   private func expectVotesMatchTable(_ driver: ScreenDriver, _ columns: Int, _ rows: Int) throws {
-    let table = driver.table
+    let table = driver.quorumTable
     let screen = driver.render(columns, rows)
     let parsedTab = try #require(ParsedQuorumsTab(screen), "\(screen.text)")
-    var checkedCells = 0
+    var checkedCellCount = 0
     for kind in [VoteKind.prePrepare, .prepare, .commit] {
       for row in table.block(kind).rows {
         for voteStatus in row.statuses.enumerated() {
-          let cellText = parsedTab.cell(kind.message, row.sender, voteStatus.offset)
+          let cellText = parsedTab.cell(kind.messageKind, row.sender, voteStatus.offset)
           let context =
-            "\(kind.message.rawValue) of \(row.sender) at R\(voteStatus.offset): \(voteStatus.element.state)"
+            "\(kind.messageKind.rawValue) of \(row.sender) at R\(voteStatus.offset): \(voteStatus.element.state)"
           #expect(
             cellText?.hasPrefix(Self.glyph(voteStatus.element)) == true,
             "\(context): \(cellText ?? "-")")
           if let digest = voteStatus.element.digest, let cellText {
-            let name = EventFormatter(digests: driver.model.world.requestLabels).name(of: digest)
+            let name = EventFormatter(labelledDigests: driver.model.world.requestLabels).name(
+              of: digest)
             #expect(cellText.contains(" \(name)"), "\(context): \(cellText)")
           }
-          checkedCells += 1
+          checkedCellCount += 1
         }
       }
       for (index, column) in table.columns.enumerated() where kind != .prePrepare {
@@ -82,13 +83,13 @@ import Testing
           ? slot?.matchingPrepares(in: driver.model.world.settings) ?? 0
           : slot?.matchingCommits() ?? 0
         #expect(tally.have == votesInLog)
-        let cellText = parsedTab.tally(kind.message, index)
+        let cellText = parsedTab.tally(kind.messageKind, index)
         #expect(
           cellText?.hasPrefix("\(min(votesInLog, tally.need)) of \(tally.need)") == true,
           "\(kind): \(cellText ?? "-")")
       }
     }
-    #expect(checkedCells >= 4 * 8)
+    #expect(checkedCellCount >= 4 * 8)
   }
 
   private static func glyph(_ voteStatus: VoteStatus) -> String {
@@ -113,38 +114,43 @@ import Testing
         driver.render(columns, rows), "quorums-\(fixture.rawValue)-\(columns)x\(rows)")
     }
     driver.press(.character("i"))
-    let ascii = driver.render(80, 24)
-    #expect(ascii.isASCII)
-    try expectGolden(ascii, "quorums-\(fixture.rawValue)-80x24-ascii")
+    let asciiScreen = driver.render(80, 24)
+    #expect(asciiScreen.isASCII)
+    try expectGolden(asciiScreen, "quorums-\(fixture.rawValue)-80x24-ascii")
   }
 
   @Test(arguments: [7, 13])
-  func `the Quorums tab always shows the focused replica, with 7 or 13 replicas`(_ count: Int)
+  func `the Quorums tab always shows the focused replica, with 7 or 13 replicas`(
+    _ replicaCount: Int
+  )
     throws
   {
-    var driver = try ScreenDriver(replicas: count)
+    var driver = try ScreenDriver(replicas: replicaCount)
     driver.command("run 120ms")
     driver.press(.character("Q"))
-    for index in 0..<min(count, 10) {
+    for index in 0..<min(replicaCount, 10) {
       driver.press(.character(Character(String(index))))
       for (columns, rows) in PictureTests.sizes + [(60, 18)] {
         let text = driver.render(columns, rows).text
-        #expect(text.contains("[R\(index)]"), "R\(index) of \(count) at \(columns)x\(rows)")
+        #expect(text.contains("[R\(index)]"), "R\(index) of \(replicaCount) at \(columns)x\(rows)")
         #expect(text.contains(" now   R\(index) needs "))
-        let needed: Int = driver.model.world.settings.needs.prepares
+        let requiredPrepareCount: Int = driver.model.world.settings.voteThresholds.prepares
         #expect(
-          text.contains(try Regex("PREPARE 2f(=\(needed) | +[0-9]+(/| of )\(needed) )")), "\(text)")
+          text.contains(
+            try Regex(
+              "PREPARE 2f(=\(requiredPrepareCount) | +[0-9]+(/| of )\(requiredPrepareCount) )")),
+          "\(text)")
       }
     }
-    try expectGolden(driver.render(80, 24), "quorums-\(count)-80x24")
-    if count > 10 { driver.press(.tab, times: 2) }
-    try expectGolden(driver.render(64, 20), "quorums-\(count)-64x20")
+    try expectGolden(driver.render(80, 24), "quorums-\(replicaCount)-80x24")
+    if replicaCount > 10 { driver.press(.tab, times: 2) }
+    try expectGolden(driver.render(64, 20), "quorums-\(replicaCount)-64x20")
   }
 
   @Test(arguments: [4, 7, 13]) func `the Quorums tab draws at any screen size without trapping`(
-    _ count: Int
+    _ replicaCount: Int
   ) throws {
-    var driver = try ScreenDriver(replicas: count)
+    var driver = try ScreenDriver(replicas: replicaCount)
     driver.press(.character("Q"))
     var drivers = [driver]
     driver.command("run 150ms")
@@ -159,7 +165,7 @@ import Testing
     driver.press(.up, times: 6)
     drivers.append(driver)
     // Larger clusters have more votes to draw, so fewer sizes are tried.
-    let (columnStride, rowStride) = count > 7 ? (19, 9) : (11, 5)
+    let (columnStride, rowStride) = replicaCount > 7 ? (19, 9) : (11, 5)
     for columns in stride(from: 0, through: 130, by: columnStride) {
       for rows in stride(from: 0, through: 50, by: rowStride) {
         for driver in drivers {
@@ -189,13 +195,13 @@ import Testing
     while driver.model.world.replicas[1].phase(of: SequenceNumber(1)) == .empty {
       driver.press(.right)
     }
-    let copy = try #require(
+    let prepareToR1 = try #require(
       driver.model.world.inFlight.first {
         $0.to == .replica(ReplicaID(1)) && $0.message.kind == .prepare
       }, "\(driver.text)")
     #expect(
-      driver.quorumStatusContains("in flight, #\(copy.id) due at")
-        || driver.quorumStatusContains("'s #\(copy.id) due at"))
+      driver.quorumStatusContains("in flight, #\(prepareToR1.id) due at")
+        || driver.quorumStatusContains("'s #\(prepareToR1.id) due at"))
     driver.command("crash R2")
     driver.command("run 300ms")
     #expect(
@@ -228,14 +234,14 @@ import Testing
     var driver = try ScreenDriver()
     driver.command("run 1s")
     driver.press(.character("Q"))
-    let sent = driver.traceEvents.count {
+    let sentCount = driver.traceEvents.count {
       if case .send(_, let message, _, _, _) = $0.kind {
         message.kind != .checkpoint
       } else {
         false
       }
     }
-    #expect(sent == 29)
+    #expect(sentCount == 29)
     #expect(driver.shows("cost  alice/1 used 29 messages (1+3+9+12+4 by phase)"))
     driver.press(.stepBack, times: 40)
     #expect(driver.shows("cost  in the normal case, a request costs 29 messages"))
@@ -252,11 +258,11 @@ import Testing
     var driver = try ScreenDriver()
     driver.command("run 60ms")
     driver.press(.character("Q"))
-    var marked = 0
+    var checkedStepCount = 0
     for _ in 0..<20 {
       driver.press(.right)
-      let last = driver.model.history.recentEvents.last ?? []
-      let isVote = last.contains {
+      let lastStepEvents = driver.model.history.recentEvents.last ?? []
+      let isVote = lastStepEvents.contains {
         if case .receive(_, let message, _, .replica, _) = $0.kind {
           message.kind == .prepare || message.kind == .commit
         } else {
@@ -266,9 +272,9 @@ import Testing
       guard isVote else { continue }
       let screen = driver.render(160, 45)
       #expect(!screen.marks(in: Region(x: 0, y: 2, columns: 160, rows: 20)).isEmpty)
-      marked += 1
+      checkedStepCount += 1
     }
-    #expect(marked > 3)
+    #expect(checkedStepCount > 3)
   }
 }
 
@@ -280,7 +286,7 @@ extension ScreenDriver {
   }
 
   /// The quorum table for the selected sequence number, built from the whole trace.
-  var table: QuorumTable {
+  var quorumTable: QuorumTable {
     QuorumTable(model.shownSequence, in: model.world, strays: traceEvents)
   }
 

@@ -98,12 +98,12 @@ import Testing
   func `the Rules tab shows how many messages a rule has accepted up to the current step`() throws {
     var driver = try GoldenState.request.driver()
     driver.select(.prepareCounts)
-    let accepted = driver.model.world.coverage[.prepareCounts].accepted
-    #expect(accepted > 0)
+    let acceptedCount = driver.model.world.coverage[.prepareCounts].accepted
+    #expect(acceptedCount > 0)
     let line = try #require(driver.selectedLine)
-    #expect(line.contains(" \(accepted) "))
+    #expect(line.contains(" \(acceptedCount) "))
     driver.press(.home)
-    #expect(driver.selectedLine?.contains(" \(accepted) ") == false)
+    #expect(driver.selectedLine?.contains(" \(acceptedCount) ") == false)
   }
 
   @Test
@@ -129,8 +129,9 @@ import Testing
     for columns in 60...160 {
       let header = driver.render(columns, 24).text.split(separator: "\n")[0]
       #expect(header.contains("2 RULES OFF"), "at \(columns): \(header)")
-      let faults: String = columns < 66 ? " 2/1 no guarantee " : "faulty 2/1: no guarantee"
-      #expect(header.contains(faults), "at \(columns): \(header)")
+      let expectedFaultText: String =
+        columns < 66 ? " 2/1 no guarantee " : "faulty 2/1: no guarantee"
+      #expect(header.contains(expectedFaultText), "at \(columns): \(header)")
     }
     #expect(driver.render(120, 24).text.contains("VIOLATED") == false)
   }
@@ -154,7 +155,7 @@ import Testing
   func `the Rules tab names a rule's demo scenario if one exists`() throws {
     var driver = try ScreenDriver()
     driver.model.library.demos = ["one-vote", "prepared", "prepared-proofs"].map {
-      DemoFile(name: $0, path: "demos/rules/\($0).pbft", title: "", stops: 1, kind: .rule)
+      DemoFile(name: $0, path: "demos/rules/\($0).pbft", title: "", stopCount: 1, kind: .rule)
     }
     driver.select(.oneVote)
     #expect(driver.shows("demos/rules/one-vote.pbft"))

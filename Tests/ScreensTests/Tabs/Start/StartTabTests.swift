@@ -26,7 +26,7 @@ import Testing
   {
     for (columns, rows) in Self.sizes + [(60, 18), (300, 100)] {
       var driver = try ScreenDriver.onStartTab()
-      let words =
+      let rowPrefixes =
         ["normal", "crash", "Rule demo    Without one-vote", "Rule demo    Without join"]
         + ["n ", "K ", "L ", "W ", "batch ", "T ", "client-timeout ", "clients "]
         + [
@@ -36,10 +36,10 @@ import Testing
         + ["clock ", "skew ", "timer-spread ", "scheme ", "auth "]
         + ["tentative ", "reads ", "replies ", "digest-replies ", "pace ", "Start the new cluster"]
       driver.press(.pageUp, times: 3)
-      for word in words {
+      for rowPrefix in rowPrefixes {
         let screen = driver.render(columns, rows)
-        let line = screen.text.split(separator: "\n").first { $0.contains("►\(word)") }
-        #expect(line != nil, "\(word) at \(columns)x\(rows):\n\(screen.text)")
+        let line = screen.text.split(separator: "\n").first { $0.contains("►\(rowPrefix)") }
+        #expect(line != nil, "\(rowPrefix) at \(columns)x\(rows):\n\(screen.text)")
         driver.press(.down)
       }
       driver.press(.down, .pageDown, times: 3)
@@ -122,7 +122,7 @@ import Testing
     ("seed", "7x", "is not a valid seed", "try seed=7"),
   ])
   func `an invalid setting is rejected with a reason and a suggested value`(
-    _ setting: String, _ value: String, _ reason: String, _ help: String
+    _ setting: String, _ value: String, _ reason: String, _ suggestion: String
   ) throws {
     var driver = try ScreenDriver.onStartTab()
     driver.goToRow(setting)
@@ -131,11 +131,11 @@ import Testing
     let screenText = driver.flattenedText(160, 45)
     #expect(
       screenText.contains("not possible: ") && screenText.contains(reason)
-        && screenText.contains(help))
-    let before = driver.model
+        && screenText.contains(suggestion))
+    let modelBefore = driver.model
     driver.press(.enter)
     #expect(
-      driver.model.windowState == before.windowState && driver.model.notice?.isError == true)
+      driver.model.windowState == modelBefore.windowState && driver.model.notice?.isError == true)
     driver.press(.escape)
     driver.goToRow("Start the new cluster")
     #expect(driver.press(.enter) == .startCluster(driver.model.world.configuration))
@@ -226,18 +226,18 @@ import Testing
   @Test func `opening another scenario keeps the display preferences and the demo list`() throws {
     var driver = try ScreenDriver.onStartTab()
     driver.keys("C t i + m * S")
-    let before = driver.model
+    let modelBefore = driver.model
     driver.model.open(History(Configuration(scheme: .ideal)), nil)
-    let after = driver.model
+    let modelAfter = driver.model
     #expect(
-      after.preferences.theme.name == before.preferences.theme.name
-        && after.preferences.glyphs.isASCII
-        && after.display.isBig)
+      modelAfter.preferences.theme.name == modelBefore.preferences.theme.name
+        && modelAfter.preferences.glyphs.isASCII
+        && modelAfter.display.usesLargeDisplay)
     #expect(
-      after.preferences.hasMouse == before.preferences.hasMouse
-        && after.preferences.speed == before.preferences.speed
-        && after.library.demos == before.library.demos)
-    #expect(after.tab == .cluster && after.history.step == 0)
+      modelAfter.preferences.capturesMouse == modelBefore.preferences.capturesMouse
+        && modelAfter.preferences.speed == modelBefore.preferences.speed
+        && modelAfter.library.demos == modelBefore.library.demos)
+    #expect(modelAfter.tab == .cluster && modelAfter.history.step == 0)
   }
 
   @Test func `the Start tab says whether the session is autosaved`() throws {
@@ -254,13 +254,14 @@ extension ScreenDriver {
     var driver = try ScreenDriver()
     driver.model.library.demos =
       [("normal", "The normal case", 8), ("crash", "The primary crashes", 9)].map {
-        DemoFile(name: $0.0, path: "demos/\($0.0).pbft", title: $0.1, stops: $0.2, kind: .lesson)
+        DemoFile(
+          name: $0.0, path: "demos/\($0.0).pbft", title: $0.1, stopCount: $0.2, kind: .lesson)
       }
       + [("join", "nobody follows f + 1 others", 2), ("one-vote", "each copy of a vote counts", 1)]
       .map {
         DemoFile(
           name: $0.0, path: "demos/rules/\($0.0).pbft", title: "Without \($0.0): \($0.1)",
-          stops: $0.2, kind: .rule)
+          stopCount: $0.2, kind: .rule)
       }
     driver.model.openFile = "demos/crash.pbft"
     driver.press(.character("S"))

@@ -12,8 +12,8 @@ import Testing
       let bars = driver.bars(columns, rows)
       let names = driver.model.history.branches.map(\.name)
       try #require(bars.map(\.name).sorted() == names.sorted(), "at \(columns)x\(rows)")
-      let main = try #require(bars.first)
-      #expect(main.name == "main" && main.start == 0)
+      let mainBar = try #require(bars.first)
+      #expect(mainBar.name == "main" && mainBar.start == 0)
       for bar in bars.dropFirst() {
         let branch = try #require(driver.model.history.branches.first { $0.name == bar.name })
         let parent = try #require(bars.first { $0.name == names[branch.parent ?? 0] })
@@ -24,9 +24,9 @@ import Testing
       }
       #expect(ends == ends.sorted())
     }
-    var ascii = driver
-    ascii.press(.character("i"))
-    let screen = ascii.render(80, 24)
+    var asciiDriver = driver
+    asciiDriver.press(.character("i"))
+    let screen = asciiDriver.render(80, 24)
     #expect(screen.isASCII)
     try expectGolden(screen, "timeline-80x24-ascii")
   }
@@ -36,13 +36,15 @@ import Testing
     let rows = driver.render(100, 36).text.split(separator: "\n")
     for (index, branch) in driver.model.history.branches.enumerated() {
       let world = driver.model.history.world(at: Simulation.Moment(branch: index, step: branch.end))
-      let view = world.correct.map { world.replicas[$0.index].view.number }.max() ?? 0
-      let executed = world.correct.map { world.replicas[$0.index].lastExecuted.number }.max() ?? 0
+      let view = world.correctReplicas.map { world.replicas[$0.index].view.number }.max() ?? 0
+      let lastExecutedSequence =
+        world.correctReplicas.map { world.replicas[$0.index].lastExecuted.number }.max() ?? 0
       let row = try #require(
         rows.first { $0.contains(" \(branch.name) ") && ($0.contains("├") || $0.contains("└")) })
       let words = row.split(separator: " ").suffix(4).map(String.init)
       let safetyMark = world.violations.isEmpty ? "✓" : "!\(world.violations.count)"
-      #expect(words == ["\(branch.end)", "v\(view)", "\(executed)", safetyMark], "\(row)")
+      #expect(
+        words == ["\(branch.end)", "v\(view)", "\(lastExecutedSequence)", safetyMark], "\(row)")
     }
   }
 
@@ -93,7 +95,7 @@ import Testing
             clickedDriver.model.history.branch == index
               && clickedDriver.model.tabs[TimelineTab.self].selectedBranch == index)
           let step = clickedDriver.model.history.step
-          #expect((branch.fork...branch.end).contains(step))
+          #expect((branch.forkStep...branch.end).contains(step))
           if x == bar.end { #expect(step == branch.end) }
         }
         var clickedDriver = driver
@@ -131,8 +133,7 @@ import Testing
   }
 
   @Test
-  func `the names of deeply nested branches stay readable`() throws
-  {
+  func `the names of deeply nested branches stay readable`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 12)
     #expect(driver.timelineTabText(60, 18).contains("  branch 0"))

@@ -7,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `Forged VIEW-CHANGEs on the View change tab` {
-  private func lesson(at stop: Int) throws -> ScreenDriver {
+  private func driver(atLessonStop stop: Int) throws -> ScreenDriver {
     let scenario = try Scenario(parsing: Checkout.text(of: "demos/17-forged-certificates.pbft"))
     var driver: ScreenDriver = try ScreenDriver(lesson: Lesson(scenario))
     let problem: String? = driver.model.playLesson(to: stop)
@@ -18,11 +18,12 @@ import Testing
   @Test func `a genuine VIEW-CHANGE stays listed beside the forged one after the view starts`()
     throws
   {
-    try lesson(at: 4).expect(
+    try driver(atLessonStop: 4).expect(
       "R0 ◆ (1) forged 0 made-up rejected rejected rejected", "R0 ◆ (2) not in V 0 A (0) own")
   }
 
   @Test func `a VIEW-CHANGE that only omits a certificate is marked as altered`() throws {
-    try lesson(at: 9).expect("R0 ◆ (1) forged 5", "R0 ◆ (2) altered 0", "R0 ◆ (3) not in V 0 A (1)")
+    try driver(atLessonStop: 9).expect(
+      "R0 ◆ (1) forged 5", "R0 ◆ (2) altered 0", "R0 ◆ (3) not in V 0 A (1)")
   }
 }

@@ -19,24 +19,27 @@ import Testing
       "cut REQUEST *>R1", "crash R0", "run 6s", "heal", "restart R0", "request bob append x b",
       "run 2s",
     ] { driver.command(line) }
-    var checkedSteps = 0
+    var checkedStepCount = 0
     for step in 1...driver.model.history.end {
       driver.model.goTo(step: step)
       driver.press(.character("V"))
       let table = driver.model.viewChangeTable
       guard !table.record.newViews.isEmpty else { continue }
-      checkedSteps += 1
+      checkedStepCount += 1
       let row = try #require(table.derivations[0].rows.first)
-      let holders = row.proofs[0].holders.map(\.description).joined(separator: " ")
+      let holderNames = row.proofs[0].holders.map(\.description).joined(separator: " ")
       let reason = ViewChangeDrawing(scene: driver.scene, tab: ViewChangeTab()).captions(of: table)
         .details(of: row.sequence)[0]
-      let sources: [String] = ["reported by \(holders))", "one certificate (from \(holders))"]
+      let acceptedWordings: [String] = [
+        "reported by \(holderNames))", "one certificate (from \(holderNames))",
+      ]
       #expect(
-        sources.contains { reason.contains($0) } && reason.contains("view 0"), "\(step): \(reason)")
+        acceptedWordings.contains { reason.contains($0) } && reason.contains("view 0"),
+        "\(step): \(reason)")
       #expect(reason.contains(#/R1 ha[sd] only the digest of A/#), "\(step): \(reason)")
       #expect(driver.shows("seq 1 gets A"), "\(step): \(driver.text)")
     }
-    #expect(checkedSteps > 40)
+    #expect(checkedStepCount > 40)
   }
 
   @Test func `a NEW-VIEW's set O is judged by the rules in force when it was sent`() throws {
@@ -47,7 +50,7 @@ import Testing
     { driver.command(line) }
     driver.press(.character("V"))
     let rows = driver.model.viewChangeTable.derivations.map(\.rows)
-    #expect(rows.first?.first?.proposed == Batch.null.digest, "\(driver.text)")
+    #expect(rows.first?.first?.proposedDigest == Batch.null.digest, "\(driver.text)")
     driver.command("rule null-request off")
     #expect(driver.model.viewChangeTable.derivations.map(\.rows) == rows)
   }

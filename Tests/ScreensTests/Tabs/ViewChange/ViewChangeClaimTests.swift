@@ -9,8 +9,8 @@ import Testing
 @testable import Screens
 
 @Suite struct `The View change tab with MACs` {
-  private func driver(_ name: String) throws -> ScreenDriver {
-    var driver = try ScreenDriver(waitScenario: name)
+  private func driver(_ scenarioName: String) throws -> ScreenDriver {
+    var driver = try ScreenDriver(waitScenario: scenarioName)
     driver.press(.character("V"))
     return driver
   }
@@ -33,11 +33,13 @@ import Testing
     ("unconfirmed", "R2 cannot verify R3's VIEW-CHANGE in the NEW-VIEW"),
     ("rolled-back", "R0, R1, R2 and R3 rolled back the tentative execution of A at seq 1"),
   ])
-  func `the View change tab says what a replica is waiting for`(_ name: String, _ words: String)
+  func `the View change tab says what a replica is waiting for`(
+    _ scenarioName: String, _ expectedText: String
+  )
     throws
   {
-    let text = try driver(name).render(80, name == "rolled-back" ? 30 : 24).text
-    #expect(text.containsWords(words), "\(text)")
+    let text = try driver(scenarioName).render(80, scenarioName == "rolled-back" ? 30 : 24).text
+    #expect(text.containsWords(expectedText), "\(text)")
   }
 
   @Test func `a NEW-VIEW that is accepted after being held back is shown as verified`() throws {
@@ -56,14 +58,17 @@ import Testing
     ("checkpoint-choice", "Starts from checkpoint 5, as checkpoint-choice is disabled"),
     ("vouched-prepared", "seq 1 gets d6c3: vouched-prepared is disabled"),
   ])
-  func `the View change tab shows the effect of a disabled rule`(_ rule: String, _ words: String)
+  func `the View change tab shows the effect of a disabled rule`(
+    _ rule: String, _ expectedText: String
+  )
     throws
   {
     let text = try ViewChangeTabTests.demo("rules/\(rule)", stop: 20).render(120, 36).text
-    #expect(text.containsWords(words), "\(text)")
+    #expect(text.containsWords(expectedText), "\(text)")
   }
 
-  @Test func `a VIEW-CHANGE that falsely reports a prepared request is listed once, as forged`() throws
+  @Test func `a VIEW-CHANGE that falsely reports a prepared request is listed once, as forged`()
+    throws
   {
     let scenario = try Scenario(parsing: Checkout.text(of: "demos/35-why-macs.pbft"))
     var driver = try ScreenDriver(lesson: Lesson(scenario))
@@ -100,12 +105,14 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `with MACs, the tab lists the same VIEW-CHANGEs that the new primary uses`(_ replicas: Int)
+  func `with MACs, the tab lists the same VIEW-CHANGEs that the new primary uses`(
+    _ replicaCount: Int
+  )
     throws
   {
-    var compared = 0
+    var comparisonCount = 0
     for seed in UInt64(1)...6 {
-      var fuzzer = try ViewChangeFuzzer(seed, replicas: replicas, usesMACs: true)
+      var fuzzer = try ViewChangeFuzzer(seed, replicas: replicaCount, usesMACs: true)
       for _ in 0..<5 {
         for _ in 0..<12 { try fuzzer.performRandomCommand() }
         for replica in fuzzer.world.replicas
@@ -114,16 +121,16 @@ import Testing
           // A VIEW-CHANGE that is resent with new MACs still counts as the same message.
           #expect(record.viewChanges.count { $0.sender == replica.id } <= 1, "seed \(seed)")
           guard replica.isPrimary, !fuzzer.world.isCrashed(replica.id) else { continue }
-          compared += 1
+          comparisonCount += 1
           let derivation = try #require(record.derivations(in: fuzzer.world).first)
-          let used =
+          let usedViewChanges =
             replica.isActive ? replica.newView?.viewChanges : replica.acknowledgedViewChanges
-          #expect(derivation.viewChanges == used && derivation.isCorrect, "seed \(seed)")
+          #expect(derivation.viewChanges == usedViewChanges && derivation.isCorrect, "seed \(seed)")
         }
         let text = Model(history: fuzzer.history).viewChangeLines(for: [])?.joined(separator: "\n")
         #expect(text?.contains(#/proof|certificate|signed|signature/#) == false, "\(text ?? "")")
       }
     }
-    #expect(compared > 0)
+    #expect(comparisonCount > 0)
   }
 }

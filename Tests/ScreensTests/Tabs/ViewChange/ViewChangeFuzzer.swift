@@ -27,17 +27,18 @@ struct ViewChangeFuzzer {
 
   var world: World { history.world }
 
-  private mutating func below(_ bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
+  private mutating func randomInt(below bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
 
   mutating func performRandomCommand() throws {
-    let replica = ReplicaID(below(world.cluster.replicaCount))
-    let other = ReplicaID(below(world.cluster.replicaCount))
+    let replica = ReplicaID(randomInt(below: world.cluster.replicaCount))
+    let peer = ReplicaID(randomInt(below: world.cluster.replicaCount))
     let inFlight = world.inFlight
-    let message = MessageReference.number(inFlight.isEmpty ? 1 : inFlight[below(inFlight.count)].id)
-    let link = LinkPattern(from: .replica(replica), to: .replica(other))
+    let message = MessageReference.number(
+      inFlight.isEmpty ? 1 : inFlight[randomInt(below: inFlight.count)].id)
+    let link = LinkPattern(from: .replica(replica), to: .replica(peer))
     let command: Command =
-      switch below(16) {
-      case 0, 1: .request(ClientID(below(3)), .append(key: "x", value: "a"))
+      switch randomInt(below: 16) {
+      case 0, 1: .request(ClientID(randomInt(below: 3)), .append(key: "x", value: "a"))
       case 2: world.isCrashed(replica) ? .restart(replica) : .crash(replica)
       case 3: .fire(.replica(replica), .viewChange)
       case 4: .fire(.replica(replica), .viewChange)
@@ -51,8 +52,9 @@ struct ViewChangeFuzzer {
       case 12:
         .misbehave(
           ReplicaID(1),
-          FaultSpecification([.hideProofs, .twoFaced, .omitInNewView, .byHand][below(4)]))
-      default: .run(.milliseconds(20 + below(400)))
+          FaultSpecification(
+            [.hideProofs, .twoFaced, .omitInNewView, .byHand][randomInt(below: 4)]))
+      default: .run(.milliseconds(20 + randomInt(below: 400)))
       }
     // Skip a command that is not possible in the current state.
     guard world.validationError(for: command) == nil else { return }
@@ -76,7 +78,7 @@ struct ViewChangeFuzzer {
   var viewChangeEvents: ArraySlice<TraceEvent> {
     var archive = EventArchive(of: .viewChanges)
     archive.follow(history)
-    return archive.past(of: history)
+    return archive.pastEvents(of: history)
   }
 }
 

@@ -64,35 +64,37 @@ extension ViewChangeTabTests {
     driver.mouse(.press, x, row)
     #expect(driver.shows("Change to view 1"), "\(driver.text)")
     // With only one view change, the key shows a notice instead.
-    var other = try Self.crashDemo(stop: 6)
-    other.press(.character("/"))
-    #expect(other.shows("the change to view 1 is the only view change so far"))
+    var singleViewChangeDriver = try Self.crashDemo(stop: 6)
+    singleViewChangeDriver.press(.character("/"))
+    #expect(singleViewChangeDriver.shows("the change to view 1 is the only view change so far"))
   }
 
   @Test(arguments: ["", "auth=macs", "protocol=vr", "protocol=paxos", "n=16"])
-  func `a view change can be completed by delivering its messages manually`(_ settings: String) throws {
+  func `a view change can be completed by delivering its messages manually`(_ settings: String)
+    throws
+  {
     var driver = try ScreenDriver(settings, "run 500ms", "crash R0", "request bob append x b")
     driver.keys("V")
     for id in driver.model.world.machines.dropFirst().prefix(settings == "protocol=paxos" ? 1 : 15)
     {
       driver.command("fire \(id) view-change")
     }
-    for _ in 0..<300 where driver.model.viewChangeTable.completeStages < 4 {
+    for _ in 0..<300 where driver.model.viewChangeTable.completedStageCount < 4 {
       driver.keys("0 down")
       // The table has no cells for VIEW-CHANGE-ACKs, so step forward when no in-flight message is
       // selected.
       driver.keys(driver.model.selectedEnvelopes.isEmpty ? "right" : "g")
     }
     #expect(
-      driver.model.viewChangeTable.completeStages == 4
+      driver.model.viewChangeTable.completedStageCount == 4
         && driver.commands.contains { $0.hasPrefix("deliver #") }, "\(driver.text)")
     #expect(settings == "auth=macs" || driver.model.world.now == Instant(microseconds: 500_000))
   }
 
   @Test
   func `the View change tab draws at every size and responds to a presentation remote`() throws {
-    for replicas in [4, 7, 13] {
-      var driver = try ScreenDriver(replicas: replicas)
+    for replicaCount in [4, 7, 13] {
+      var driver = try ScreenDriver(replicas: replicaCount)
       driver.press(.step, times: 15)
       driver.command("crash R0")
       driver.command("request bob append x b")
@@ -104,8 +106,8 @@ extension ViewChangeTabTests {
           for rows in [18, 24, 33, 100] {
             driver.resize(columns, rows)
             let text = driver.render(columns, rows).text
-            #expect(text.contains("NEW-VIEW (O)"), "n = \(replicas), \(columns)x\(rows)")
-            #expect(text.contains("Time passes."), "n = \(replicas), \(columns)x\(rows)")
+            #expect(text.contains("NEW-VIEW (O)"), "n = \(replicaCount), \(columns)x\(rows)")
+            #expect(text.contains("Time passes."), "n = \(replicaCount), \(columns)x\(rows)")
           }
         }
       }

@@ -126,7 +126,9 @@ import Testing
   }
 
   @Test(arguments: [(44, 16), (80, 24)])
-  func `the large display shows the VIEW-CHANGE table and the view number`(_ columns: Int, _ rows: Int) throws {
+  func `the large display shows the VIEW-CHANGE table and the view number`(
+    _ columns: Int, _ rows: Int
+  ) throws {
     var driver = try Self.driverInState("lost")
     driver.keys("+")
     try expectGolden(driver.render(columns, rows), "viewchange-big-\(columns)x\(rows)")
@@ -142,9 +144,10 @@ import Testing
   }
 
   static func driverInState(_ name: String) throws -> ScreenDriver {
-    let prepared = "cut COMMIT *>* v0; run 400ms; crash R0"
+    let prepareThenCrashCommands = "cut COMMIT *>* v0; run 400ms; crash R0"
     let states = [
-      "waiting": ("", "step 4"), "asking": ("", "\(prepared); run until R2 changing 1"),
+      "waiting": ("", "step 4"),
+      "asking": ("", "\(prepareThenCrashCommands); run until R2 changing 1"),
       "conflict": (
         "latency=60ms",
         "partition R0 R2 R3 alice | R1 bob; cut PREPARE *>R0; cut PREPARE *>R2; run 200ms; heal; partition R0 R1 R2 bob | R3 alice; "
@@ -155,12 +158,14 @@ import Testing
         "",
         "request bob append x b; cut PRE-PREPARE *>* v0 n1; run 400ms; crash R0; run until R1 view 1"
       ),
-      "lost": ("", "\(prepared); cut NEW-VIEW *>*; run until R1 view 1; run 700ms"),
+      "lost": ("", "\(prepareThenCrashCommands); cut NEW-VIEW *>*; run until R1 view 1; run 700ms"),
       "false": (
         "",
         "run 500ms; misbehave R1 omit-in-new-view; fire R2 view-change; fire R3 view-change; run 300ms"
       ),
-      "twice": ("", "\(prepared); cut NEW-VIEW *>* v1; run until R2 changing 2; run 50ms"),
+      "twice": (
+        "", "\(prepareThenCrashCommands); cut NEW-VIEW *>* v1; run until R2 changing 2; run 50ms"
+      ),
       "macs": (
         "auth=macs",
         "run 500ms; misbehave R3 invent-prepared; fire R1 view-change; fire R2 view-change; run until R1 view 1"
@@ -216,31 +221,33 @@ import Testing
     #expect(output.contains("(2): sent at 0.75 s, after its timer expired\n"), "\(output)")
   }
 
-  @Test func `a VIEW-CHANGE from the second running copy of a replica is not listed as forged`() throws {
+  @Test func `a VIEW-CHANGE from the second running copy of a replica is not listed as forged`()
+    throws
+  {
     var driver: ScreenDriver = try ScreenDriver("", "twin R3 R0 alice | R1 R2 bob", "crash R0")
     driver.command("request bob append x b")
     driver.command("run 6s")
     driver.press(.character("V"))
     driver.resize(160, 45)
-    var checkedSteps: Int = 0
+    var checkedStepCount: Int = 0
     for step in 1...driver.model.history.end {
       driver.model.goTo(step: step)
       let record = driver.model.viewChangeTable.record
       guard record.initiations[3] == nil,
         record.viewChanges.contains(where: { $0.sender == ReplicaID(3) })
       else { continue }
-      checkedSteps += 1
+      checkedStepCount += 1
       #expect(!driver.words(of: "page").contains("forged"), "step \(step)")
     }
-    #expect(checkedSteps > 0)
+    #expect(checkedStepCount > 0)
   }
 
   @Test
   func `the tab shows a view change among seven replicas, in progress and completed`() throws {
-    let inProgress = try Self.sevenReplicas(until: "R2 changing 1")
-    try expectGolden(inProgress.render(80, 24), "viewchange-seven-asking-80x24")
-    let completed = try Self.sevenReplicas(until: "R1 view 1")
-    #expect(completed.render(160, 45).text.contains("2f + 1 = 5"))
+    let inProgressDriver = try Self.sevenReplicas(until: "R2 changing 1")
+    try expectGolden(inProgressDriver.render(80, 24), "viewchange-seven-asking-80x24")
+    let completedDriver = try Self.sevenReplicas(until: "R1 view 1")
+    #expect(completedDriver.render(160, 45).text.contains("2f + 1 = 5"))
   }
 
   // MARK: Explanations
@@ -262,8 +269,8 @@ import Testing
     for timer in timers {
       let hundredths = (timer.due.microseconds + 5_000) / 10_000
       let fraction = hundredths % 100
-      let due = "\(hundredths / 100).\(fraction < 10 ? "0" : "")\(fraction) s"
-      #expect(text.contains("\(timer.owner)") && text.contains(due), "\(timer): \(text)")
+      let expiryText = "\(hundredths / 100).\(fraction < 10 ? "0" : "")\(fraction) s"
+      #expect(text.contains("\(timer.owner)") && text.contains(expiryText), "\(timer): \(text)")
     }
     // The f key expires the focused replica's timer, so it requests a view change.
     driver.press(.character("2"), .character("f"))
@@ -277,14 +284,15 @@ import Testing
   @Test
   func `each replica's column has the right number of arrived and in-flight VIEW-CHANGEs`() throws {
     var driver = try Self.crashDemo(stop: 5)
-    var totals = (received: 0, coming: 0)
+    var totals = (received: 0, inFlight: 0)
     for _ in 0..<12 {
       let world = driver.model.world
       let lines = driver.render(160, 45).text.split(separator: "\n").map(String.init)
       for replica in world.replicas where !replica.isActive && !world.isCrashed(replica.id) {
-        let head = try #require(lines.first { $0.contains("from (V)") })
-        let column = head.distance(
-          from: head.startIndex, to: try #require(head.range(of: "to \(replica.id)")).lowerBound)
+        let headingRow = try #require(lines.first { $0.contains("from (V)") })
+        let column = headingRow.distance(
+          from: headingRow.startIndex,
+          to: try #require(headingRow.range(of: "to \(replica.id)")).lowerBound)
         let cells = lines.filter { $0.hasPrefix(" R") && $0.contains("│") }.map {
           $0.dropFirst(column)
         }
@@ -295,11 +303,11 @@ import Testing
         #expect(
           cells.count { $0.hasPrefix("arrived") } == receivedCount
             && cells.count { $0.hasPrefix("in flight") } == inFlightCount, "\(lines)")
-        totals = (totals.received + receivedCount, totals.coming + inFlightCount)
+        totals = (totals.received + receivedCount, totals.inFlight + inFlightCount)
       }
       driver.press(.right)
     }
-    #expect(totals.received > 3 && totals.coming > 3, "\(totals)")
+    #expect(totals.received > 3 && totals.inFlight > 3, "\(totals)")
   }
 
   @Test(arguments: ["", "auth=macs", "protocol=vr"])
@@ -310,15 +318,18 @@ import Testing
     #expect(!driver.words(of: "page").contains("✗"), "\(driver.text)")
     // Without the new primary, or with only two replicas left, view 1 cannot start.
     for keys in ["1 f"] + (settings == "protocol=vr" ? [] : ["3 f"]) {
-      var abandoned = driver
-      abandoned.keys(keys)
-      abandoned.expect("Change to view 1", "✗")
+      var abandonedViewDriver = driver
+      abandonedViewDriver.keys(keys)
+      abandonedViewDriver.expect("Change to view 1", "✗")
       #expect(
-        abandoned.shows("│ not sent") && !abandoned.shows("│ not sent yet"), "\(abandoned.text)")
+        abandonedViewDriver.shows("│ not sent") && !abandonedViewDriver.shows("│ not sent yet"),
+        "\(abandonedViewDriver.text)")
     }
   }
 
-  @Test func `the row of a replica that is still changing to an earlier view names that view`() throws {
+  @Test func `the row of a replica that is still changing to an earlier view names that view`()
+    throws
+  {
     var driver = try ScreenDriver("")
     driver.keys("V 2 f 2 f 3 f")
     driver.expect("Change to view 2", "R3 not yet changing to view 1")

@@ -4,7 +4,7 @@ package import Simulation
 
 /// A condition that the cluster is waiting for, such as a quorum of votes; progress towards it can
 /// be measured after each event.
-package enum Awaited: Hashable, Sendable {
+package enum AwaitedCondition: Hashable, Sendable {
   /// A quorum of matching votes at a replica that is active in the given view.
   case votes(Message.Kind, SequenceNumber, View, at: ReplicaID)
   /// Enough matching DECIDED messages, in which other replicas report the sequence number as
@@ -53,12 +53,13 @@ package enum Awaited: Hashable, Sendable {
   /// Returns the progress towards this condition just after the cluster has processed `event`.
   func status(in world: World, after event: PendingEvent?) -> Status {
     switch self {
-    case .votes(.checkpoint, let n, _, let id): return world.checkpointVotes(n, at: id)
+    case .votes(.checkpoint, let n, _, let id): return world.checkpointWaitStatus(n, at: id)
     case .votes(let kind, let n, let view, let id):
       if world.lastExecuted(of: id) >= n { return .done }
-      return world.isActive(id, in: view) ? world.votes(kind, n, at: id) : .abandoned
+      return world.isActive(id, in: view) ? world.voteWaitStatus(kind, n, at: id) : .abandoned
     case .decisions(let n, let id):
-      let decisions: [Decided] = world.pbft(id)?.decisions.filter { $0.sequence == n } ?? []
+      let decisions: [Decided] =
+        world.pbft(id)?.forwardedDecisions.filter { $0.sequence == n } ?? []
       let matchingCount: Int =
         decisions.map { decision in decisions.count { $0.digest == decision.digest } }.max() ?? 0
       return world.lastExecuted(of: id) >= n ? .done : .pending(matchingCount)
@@ -75,9 +76,9 @@ package enum Awaited: Hashable, Sendable {
       return world.hasReceived(name, at: id, by: event) ? .done : .pending(0)
     case .replies(let name), .result(let name):
       let client: Client = world.clients[name.client.index]
-      guard client.outstanding?.timestamp == name.timestamp else { return .done }
+      guard client.outstandingRequest?.timestamp == name.timestamp else { return .done }
       let groupSizes: [Int] = client.replies.map {
-        client.group(of: $0, among: client.replies).replies.count
+        client.replyGroup(of: $0, among: client.replies).replies.count
       }
       return .pending(self == .result(name) ? 0 : groupSizes.max() ?? 0)
     case .timeout: return world.hasTimedOut(by: event) ? .done : .pending(0)
@@ -85,20 +86,23 @@ package enum Awaited: Hashable, Sendable {
       return world.hasTimedOut(by: event)
         ? .done : .pending(world.backupProgress(under: primary, in: view))
     case .viewChanges(let view, let id, let need):
-      let have: Int = world.viewChanges(for: view, at: id)
-      return have >= need ? .done : world.status(entering: view, at: id, have: have)
-    case .acknowledgements(let view, let subject, let id):
+      let viewChangeCount: Int = world.viewChangeCount(for: view, at: id)
+      return viewChangeCount >= need
+        ? .done : world.status(entering: view, at: id, have: viewChangeCount)
+    case .acknowledgements(let view, let viewChangeSender, let id):
       let acks: [ViewChangeAck] = world.pbft(id)?.acknowledgements ?? []
-      let have: Int = acks.count { $0.view == view && $0.subject == subject ?? $0.subject }
-      return world.status(entering: view, at: id, have: have)
+      let ackCount: Int = acks.count {
+        $0.view == view && $0.subject == viewChangeSender ?? $0.subject
+      }
+      return world.status(entering: view, at: id, have: ackCount)
     case .newView(let view, let id):
       let bufferedCount: Int = world.pbft(id)?.unconfirmedNewViews.count { $0.view == view } ?? 0
       return world.status(entering: view, at: id, have: bufferedCount)
     case .replicasInView(let view, let need):
-      let have: Int = world.members.replicas.count {
+      let activeCount: Int = world.members.replicas.count {
         !world.isCrashed($0) && world.isActive($0, in: view)
       }
-      return have >= need ? .done : .pending(have)
+      return activeCount >= need ? .done : .pending(activeCount)
     }
   }
 }
@@ -108,17 +112,19 @@ extension World {
     viewStatus(of: id) == ViewStatus(view, isActive: true)
   }
 
-  fileprivate func status(entering view: View, at id: ReplicaID, have: Int) -> Awaited.Status {
+  fileprivate func status(entering view: View, at id: ReplicaID, have: Int)
+    -> AwaitedCondition.Status
+  {
     if isActive(id, in: view) { return .done }
     return viewStatus(of: id)?.view ?? view > view ? .abandoned : .pending(have)
   }
 
-  fileprivate func votes(_ kind: Message.Kind, _ n: SequenceNumber, at id: ReplicaID)
-    -> Awaited.Status
+  fileprivate func voteWaitStatus(_ kind: Message.Kind, _ n: SequenceNumber, at id: ReplicaID)
+    -> AwaitedCondition.Status
   {
     guard let replica = pbft(id) else {
       // A Multi-Paxos leader that steps down keeps its ballot, but stops counting votes.
-      guard leads(id) else { return .abandoned }
+      guard isLeading(id) else { return .abandoned }
       let nextPhase: NodeSummary.Cell? = logRow(at: n, of: id)?.cells.first { $0 != .reached }
       return if case .tally(let have, _)? = nextPhase { .pending(have) } else { .done }
     }
@@ -129,13 +135,15 @@ extension World {
         ?? 0)
   }
 
-  fileprivate func checkpointVotes(_ n: SequenceNumber, at id: ReplicaID) -> Awaited.Status {
-    guard let replica = pbft(id), replica.low < n else { return .done }
+  fileprivate func checkpointWaitStatus(_ n: SequenceNumber, at id: ReplicaID)
+    -> AwaitedCondition.Status
+  {
+    guard let replica = pbft(id), replica.lowWatermark < n else { return .done }
     let digest: Digest? = replica.ownCheckpoints.first { $0.sequence == n }?.digest
     return .pending(replica.checkpoints.count { $0.sequence == n && $0.digest == digest })
   }
 
-  fileprivate func viewChanges(for view: View, at id: ReplicaID) -> Int {
+  fileprivate func viewChangeCount(for view: View, at id: ReplicaID) -> Int {
     guard let replica = pbft(id) else {
       guard viewStatus(of: id)?.view == view else { return 0 }
       return viewstamped(id)?.doViewChanges.count ?? paxos(id)?.promises.count ?? 0
@@ -150,10 +158,11 @@ extension World {
     -> Bool
   {
     if let replica = pbft(id) {
-      return replica.waiting.contains { RequestName($0.request) == name }
+      return replica.waitingRequests.contains { RequestName($0.request) == name }
         || replica.state.replies[name.client]?.hasExecuted(name.timestamp) == true
     }
-    guard case .delivery(let copy)? = event, case .request(let request) = copy.message else {
+    guard case .delivery(let envelope)? = event, case .request(let request) = envelope.message
+    else {
       return false
     }
     return RequestName(request) == name && !isCrashed(id)
@@ -171,7 +180,7 @@ extension World {
   fileprivate func backupProgress(under primary: ReplicaID, in view: View) -> Int {
     members.replicas.filter { $0 != primary && isActive($0, in: view) }.compactMap(pbft).reduce(0) {
       sum, replica in
-      sum + 1 + replica.low.number + replica.log.slots.count { $0.prePrepare != nil }
+      sum + 1 + replica.lowWatermark.number + replica.log.slots.count { $0.prePrepare != nil }
     }
   }
 }

@@ -6,7 +6,7 @@ internal import Simulation
 /// The simulation's current state is always one of them. The others first let pending requests
 /// finish or new ones execute, because some attacks need an unused sequence number, an earlier
 /// reply or a checkpoint.
-struct Opening: Sendable {
+struct StartingState: Sendable {
   let preparations: Plan
   /// The simulation run after the preparatory commands; each attack plan continues in a copy of it.
   let run: PlanRun
@@ -26,15 +26,15 @@ struct Opening: Sendable {
     let isSent: Bool
   }
 
-  private init(_ preparations: Plan, after start: PlanRun) {
-    var run: PlanRun = start
+  private init(_ preparations: Plan, after initialRun: PlanRun) {
+    var run: PlanRun = initialRun
     run.play(preparations)
     let world: World = run.world
     (self.preparations, self.run, members) = (preparations, run, world.members.replicas)
     moveCount = run.performedActions.moves.count(where: \.isCounted)
     view = world.highestViews.entered ?? world.highestViews.requested
     competingRequests = Self.competingRequests(in: world)
-    let summaries: [ReplicaSummary] = world.correct.map(world.summary)
+    let summaries: [ReplicaSummary] = world.correctReplicas.map(world.summary)
     openSequences = [
       summaries.map(\.lastExecuted).min(),
       summaries.map { max($0.lastLoggedSequence, $0.lastExecuted) }.max(),
@@ -59,51 +59,57 @@ struct Opening: Sendable {
   /// If there is only one client, two of its consecutive requests compete.
   private static func competingRequests(in world: World) -> [CompetingRequest] {
     let clients: [Client] = world.clients.filter { !$0.id.isAdministrator }
-    func next(of client: Client, skipping count: Int = 0) -> CompetingRequest {
+    func nextRequest(of client: Client, skipping count: Int = 0) -> CompetingRequest {
       let timestamp: Int = client.lastTimestamp.number + client.queue.count + count + 1
       return CompetingRequest(name: RequestName(client.id, Timestamp(timestamp)), isSent: false)
     }
-    var requests: [CompetingRequest] = clients.compactMap(\.outstanding).map {
+    var requests: [CompetingRequest] = clients.compactMap(\.outstandingRequest).map {
       CompetingRequest(name: RequestName($0), isSent: true)
     }
-    requests += clients.filter { $0.outstanding == nil }.map { next(of: $0) }
+    requests += clients.filter { $0.outstandingRequest == nil }.map { nextRequest(of: $0) }
     if clients.count == 1 {
-      requests.append(next(of: clients[0], skipping: requests[0].isSent ? 0 : 1))
+      requests.append(nextRequest(of: clients[0], skipping: requests[0].isSent ? 0 : 1))
     }
     return Array(requests.prefix(3))
   }
 }
 
-extension Opening {
+extension StartingState {
   /// Returns the starting states for a search, each with its weight for random selection.
-  static func all(after start: PlanRun, maxMoves: Int) -> [RandomSource.WeightedChoice<Opening>] {
-    let world: World = start.world
-    let repairs: Plan.Stage = repairs(in: world)
+  static func all(after initialRun: PlanRun, maxMoves: Int) -> [RandomSource.WeightedChoice<
+    StartingState
+  >] {
+    let world: World = initialRun.world
+    let repairStage: Plan.Stage = makeRepairStage(in: world)
     var choices: [(weight: Int, stages: [Plan.Stage])] = [(40, [])]
-    if !repairs.actions.isEmpty {
-      choices += [(10, [Plan.Stage(actions: repairs.actions, end: .atTick(0))]), (30, [repairs])]
+    if !repairStage.actions.isEmpty {
+      choices += [
+        (10, [Plan.Stage(actions: repairStage.actions, end: .atTick(0))]), (30, [repairStage]),
+      ]
     }
-    if world.clients.contains(where: { $0.outstanding != nil }) {
+    if world.clients.contains(where: { $0.outstandingRequest != nil }) {
       choices.append((15, [Plan.Stage(end: .whenAnswered)]))
     }
-    choices.append((2, [repairs] + requests(1, in: world)))
+    choices.append((2, [repairStage] + requestStages(1, in: world)))
     if world.supports(.checkpoints) {
       // Execute enough requests beforehand that the attack's first request triggers a checkpoint.
       let interval: Int = world.settings.checkpointInterval
       let lastUsedSequence: Int =
-        Opening(Plan(stages: [repairs]), after: start).openSequences[1].number - 1
-      let count: Int = interval - 1 - lastUsedSequence % interval
-      if count > 1, count <= 20 { choices.append((2, [repairs] + requests(count, in: world))) }
+        StartingState(Plan(stages: [repairStage]), after: initialRun).openSequences[1].number - 1
+      let requestCount: Int = interval - 1 - lastUsedSequence % interval
+      if requestCount > 1, requestCount <= 20 {
+        choices.append((2, [repairStage] + requestStages(requestCount, in: world)))
+      }
     }
     return choices.compactMap { weight, stages in
-      let opening: Opening = Opening(Plan(stages: stages), after: start)
-      return opening.moveCount <= maxMoves && !opening.run.isAbandoned
-        ? .init(weight, opening) : nil
+      let startingState: StartingState = StartingState(Plan(stages: stages), after: initialRun)
+      return startingState.moveCount <= maxMoves && !startingState.run.isAbandoned
+        ? .init(weight, startingState) : nil
     }
   }
 
   /// Returns `count` stages; in each, the first client sends a request and waits for the result.
-  static func requests(_ count: Int, in world: World) -> [Plan.Stage] {
+  static func requestStages(_ count: Int, in world: World) -> [Plan.Stage] {
     let request: Plan.Action = Plan.Action(
       move: Plan.Move(id: -1, isCounted: false), tick: 0,
       command: .request(world.clients[0].id, .add(key: "count", amount: 1)))
@@ -112,7 +118,7 @@ extension Opening {
 
   /// Returns a stage that stops the load, heals the network, restarts crashed replicas and lets
   /// pending requests finish.
-  private static func repairs(in world: World) -> Plan.Stage {
+  private static func makeRepairStage(in world: World) -> Plan.Stage {
     var commands: [Command] = world.loadInterval == nil ? [] : [.load(every: nil)]
     if !world.networkFaults.isEmpty { commands.append(.heal(nil)) }
     commands += world.members.replicas.filter(world.isCrashed).map { .restart($0) }

@@ -23,12 +23,12 @@ import Testing
     var history = History(Configuration(settings: settings, seed: seed, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(200)))
     try history.perform(.run(.seconds(1)))
-    let early = history.step
+    let stepBeforeCrash = history.step
     try history.perform(.crash(r0))
     try history.perform(.run(.seconds(5)))
     try history.perform(.restart(r0))
     try history.perform(.run(.seconds(2)))
-    history.seek(early)
+    history.seek(stepBeforeCrash)
     try history.perform(.crash(r2))
     try history.perform(.run(.seconds(2)))
     return history
@@ -38,7 +38,8 @@ import Testing
   /// step.
   private func referenceChanges(_ history: History) -> [[String]] {
     var changes = [[String]](repeating: [], count: Self.watchExpressions.count)
-    var last = [WatchExpression.Value?](repeating: nil, count: Self.watchExpressions.count)
+    var previousValues = [WatchExpression.Value?](
+      repeating: nil, count: Self.watchExpressions.count)
     // Visit the steps in order, because seeking to an arbitrary step replays the steps that lead to
     // it.
     var cursor = history
@@ -47,10 +48,10 @@ import Testing
       let world = cursor.world
       for (index, watchExpression) in Self.watchExpressions.enumerated() {
         let value = world.value(of: watchExpression)
-        if value != last[index] {
+        if value != previousValues[index] {
           changes[index].append("\(step) \(world.now.microseconds) \(value)")
         }
-        last[index] = value
+        previousValues[index] = value
       }
     }
     return changes.map { $0.reversed() }
@@ -62,48 +63,48 @@ import Testing
   {
     var history = try makeHistory(seed)
     var watchHistory = WatchHistory(Self.watchExpressions)
-    var changes = 0
+    var changeCount = 0
     for (branch, divisor) in [(1, 1), (1, 2), (0, 1), (0, 3), (1, 1)] {
       history.go(to: branch, step: history.branches[branch].end / divisor)
       watchHistory.follow(history)
       #expect(watchHistory.lastVisitedStep(in: history) >= history.step)
       let expected = referenceChanges(history)
       for (index, watchExpression) in Self.watchExpressions.enumerated() {
-        let recorded = watchHistory.pastValues(of: index, in: history).map {
+        let recordedChanges = watchHistory.pastValues(of: index, in: history).map {
           "\($0.step) \($0.time.microseconds) \($0.value)"
         }
-        #expect(recorded == expected[index], "\(watchExpression) on branch \(branch)")
-        changes += recorded.count - 1
+        #expect(recordedChanges == expected[index], "\(watchExpression) on branch \(branch)")
+        changeCount += recordedChanges.count - 1
       }
     }
-    #expect(changes > 100)
+    #expect(changeCount > 100)
   }
 
   @Test func `navigation finds the previous and next change of a watched value`() throws {
     var history = try makeHistory(4)
     history.go(to: 0)
     history.seek(history.end)
-    var compared = 0
+    var comparisonCount = 0
     for (watchExpression, expected) in zip(Self.watchExpressions, referenceChanges(history)) {
       history.seek(history.end)
-      let changes = expected.dropLast().compactMap {
+      let changeSteps = expected.dropLast().compactMap {
         $0.split(separator: " ").first.flatMap { Int($0) }
       }
-      for step in changes where step < history.end {
+      for step in changeSteps where step < history.end {
         try history.perform(.previous(.change(watchExpression)))
         #expect(history.step == step, "back to the change of \(watchExpression)")
-        compared += 1
+        comparisonCount += 1
       }
-      let first = history.step
+      let earliestChangeStep = history.step
       #expect(throws: CommandError.self) {
         try history.perform(.previous(.change(watchExpression)))
       }
-      #expect(history.step == first)
-      for step in changes.reversed().dropFirst() {
+      #expect(history.step == earliestChangeStep)
+      for step in changeSteps.reversed().dropFirst() {
         try history.perform(.next(.change(watchExpression)))
         #expect(history.step == step, "on to the change of \(watchExpression)")
       }
     }
-    #expect(compared > 20)
+    #expect(comparisonCount > 20)
   }
 }

@@ -1,14 +1,14 @@
 internal import Language
 
 /// Chooses a unique file name for each student's grading result within one folder.
-struct ResultNames {
+struct ResultFileNamer {
   private let folder: String
   /// The name that each result should have, without `.json`.
   private let preferredNames: [String]
-  private let reserved: Set<String>
+  private let reservedNames: Set<String>
   /// The files written so far, compared by device and inode because some file systems ignore case
   /// in names.
-  private var written: Set<FileIdentity> = []
+  private var writtenFiles: Set<FileIdentity> = []
 
   /// The maximum length of a name, which leaves room for a number and `.json` within the 255 bytes
   /// of a file name.
@@ -17,11 +17,11 @@ struct ResultNames {
   /// Names each result after the submitted file (`labels`), or after the student if several files
   /// have that label.
   init(in folder: String, labels: [String], students: [String]) {
-    var counts: [String: Int] = [:]
-    for label in labels { counts[label, default: 0] += 1 }
+    var labelCounts: [String: Int] = [:]
+    for label in labels { labelCounts[label, default: 0] += 1 }
     self.folder = folder
-    preferredNames = zip(labels, students).map { Self.fileName(counts[$0] == 1 ? $0 : $1) }
-    reserved = Set(preferredNames.map { $0.lowercased() })
+    preferredNames = zip(labels, students).map { Self.fileName(labelCounts[$0] == 1 ? $0 : $1) }
+    reservedNames = Set(preferredNames.map { $0.lowercased() })
   }
 
   /// Calls `write` with a unique path for the result at `index`, adding a number if the name is
@@ -30,14 +30,14 @@ struct ResultNames {
     throws(FileError)
   {
     var (name, number): (String, Int) = (preferredNames[index], 1)
-    while FileIdentity(of: path(name)).map(written.contains) == true
-      || (number > 1 && reserved.contains(name.lowercased()))
+    while FileIdentity(of: path(name)).map(writtenFiles.contains) == true
+      || (number > 1 && reservedNames.contains(name.lowercased()))
     {
       number += 1
       name = "\(preferredNames[index])-\(number)"
     }
     try write(path(name))
-    if let identity = FileIdentity(of: path(name)) { written.insert(identity) }
+    if let identity = FileIdentity(of: path(name)) { writtenFiles.insert(identity) }
   }
 
   private func path(_ name: String) -> String { joinPath(folder, "\(name).json") }
@@ -45,9 +45,9 @@ struct ResultNames {
   private static func fileName(_ name: String) -> String {
     var result: String = ""
     for scalar in name.unicodeScalars.drop(while: { $0 == "/" || $0 == "." }) {
-      let safe: Unicode.Scalar = scalar == "/" ? "-" : scalar.isLayoutControl ? "_" : scalar
-      guard result.utf8.count + UTF8.width(safe) <= maxNameBytes else { break }
-      result.unicodeScalars.append(safe)
+      let safeScalar: Unicode.Scalar = scalar == "/" ? "-" : scalar.isLayoutControl ? "_" : scalar
+      guard result.utf8.count + UTF8.width(safeScalar) <= maxNameBytes else { break }
+      result.unicodeScalars.append(safeScalar)
     }
     return result.isEmpty ? "_" : result
   }

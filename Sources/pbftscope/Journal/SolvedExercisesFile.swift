@@ -3,60 +3,61 @@ internal import Platform
 internal import Screens
 
 /// The file `solved` in the journal folder, which lists the solved exercises one per line.
-struct SolvedFile {
+struct SolvedExercisesFile {
   private let path: String
   /// The solved exercises that were last read from the file or passed to `save`.
-  private var stored: SolvedExercises
+  private var storedExercises: SolvedExercises
   /// The reason why the file must not be overwritten, such as a newer format version; nil if
   /// overwriting is safe.
-  private(set) var problem: String?
+  private(set) var readError: String?
 
-  private static let version = 1
+  private static let formatVersion = 1
   /// The maximum number of bytes that are read; a valid file is far shorter.
   private static let maxBytes = 100_000
 
   /// Reads the file; a missing file is not an error.
   init(in folder: StateFolder) {
     path = "\(folder.path)/solved"
-    stored = SolvedExercises()
-    guard let bytes = readPiece(of: path, from: 0, count: Self.maxBytes) else { return }
+    storedExercises = SolvedExercises()
+    guard let bytes = readBytes(of: path, from: 0, count: Self.maxBytes) else { return }
     let lines: [String] = TextLines((try? DecodedText(bytes).text) ?? "").filter { !$0.isEmpty }
-    let head = lines.first?.split(separator: " ") ?? []
-    guard head.count == 2, head[0] == "solved", let version = Int(head[1]) else {
-      problem =
+    let headerWords = lines.first?.split(separator: " ") ?? []
+    guard headerWords.count == 2, headerWords[0] == "solved", let version = Int(headerWords[1])
+    else {
+      readError =
         "\(path): this is not a list of solved exercises; move it away to start a new list"
       return
     }
-    guard version == Self.version else {
-      problem =
-        "\(path): the file has version \(version), but this program reads version \(Self.version), so it is left unchanged"
+    guard version == Self.formatVersion else {
+      readError =
+        "\(path): the file has version \(version), but this program reads version \(Self.formatVersion), so it is left unchanged"
       return
     }
     for line in lines.dropFirst() {
       let words = line.split(separator: " ")
       // Skip a damaged line, and keep the other entries.
-      if words.count == 2, let count = Int(words[1]), count >= 0 {
-        stored.recordSolution(String(words[0]), commands: count)
+      if words.count == 2, let commandCount = Int(words[1]), commandCount >= 0 {
+        storedExercises.recordSolution(String(words[0]), commands: commandCount)
       }
     }
   }
 
-  var solved: SolvedExercises { stored }
+  var solvedExercises: SolvedExercises { storedExercises }
 
   /// Saves the solved exercises if they have changed, and returns an error message on failure.
   mutating func save(_ solved: SolvedExercises, in folder: StateFolder) -> String? {
-    guard solved != stored else { return nil }
-    stored = solved
-    if let problem { return "your solved exercises are not saved: \(problem)" }
+    guard solved != storedExercises else { return nil }
+    storedExercises = solved
+    if let readError { return "your solved exercises are not saved: \(readError)" }
     let lines = solved.fewestCommands.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
     do throws(FileError) {
       try folder.create()
       let file = try OutputFile(path)
-      file.write((["solved \(Self.version)"] + lines).map { $0 + "\n" }.joined())
+      file.write((["solved \(Self.formatVersion)"] + lines).map { $0 + "\n" }.joined())
       try file.finish()
       return nil
     } catch {
-      return "your solved exercises are not saved: \(error.line)"
+      return "your solved exercises are not saved: \(error.message)"
     }
   }
 }

@@ -4,17 +4,17 @@ internal import PBFT
 internal import Simulation
 
 /// Highlights the replicas, messages and other items on screen to which a lesson draws attention.
-struct PointerDrawing: Drawing {
+struct LessonHighlightDrawing: Drawing {
   let scene: Scene
   let tab: any TabDefinition
 
-  func drawPointers(_ buffer: inout CellBuffer, _ parts: [ScreenPart]) {
+  func drawHighlights(_ buffer: inout CellBuffer, _ parts: [ScreenPart]) {
     let tabRegion: Region? = parts.first { $0.name == "page" }?.region
-    for pointer in scene.highlightTargets {
-      switch pointer {
+    for highlight in scene.highlightTargets {
+      switch highlight {
       case .milestone(let replica, let milestone, let n):
         for part in parts where part.name == replica.description {
-          markSequence(&buffer, part, n)
+          highlightSequence(&buffer, part, n)
         }
         if let tabRegion,
           let cell = tab.region(of: WhyCell(n, milestone), at: replica, in: tabRegion, scene)
@@ -24,24 +24,28 @@ struct PointerDrawing: Drawing {
       case .message(let reference):
         guard let id = try? world.envelope(reference).id else { continue }
         for part in parts where part.name == "in flight" {
-          mark(&buffer, part, rows: part.region.y..<part.region.endY) { $0 == .message(id) }
+          highlightCells(&buffer, part, rows: part.region.y..<part.region.endY) {
+            $0 == .message(id)
+          }
         }
         if let tabRegion, let messageRegion = tab.region(ofCopy: id, in: tabRegion, scene) {
           buffer.restyle(messageRegion) { $0.reverse.underline }
         }
       case .replica(let replica), .timer(.replica(let replica), _):
-        markName(replica.description, &buffer, parts)
-      case .timer(.client(let client), _): markName(client.description, &buffer, parts)
-      case .rule(let rule): markName(rule.name, &buffer, parts)
+        highlightName(replica.description, &buffer, parts)
+      case .timer(.client(let client), _): highlightName(client.description, &buffer, parts)
+      case .rule(let rule): highlightName(rule.name, &buffer, parts)
       }
     }
   }
 
   /// Highlights the row for sequence number `n` in a replica's pane.
-  private func markSequence(_ buffer: inout CellBuffer, _ part: ScreenPart, _ n: SequenceNumber) {
+  private func highlightSequence(
+    _ buffer: inout CellBuffer, _ part: ScreenPart, _ n: SequenceNumber
+  ) {
     let row = (part.region.y..<part.region.endY).first { y in
       let target = part.target(at: Position(x: part.region.endX - 3, y: y))
-      return if case .why(_, let cell) = target { cell.sequence == n } else { false }
+      return if case .phaseExplanation(_, let cell) = target { cell.sequence == n } else { false }
     }
     // If the replica is drawn as a single row instead of a box, that row already shows `n`, so
     // highlight it.
@@ -52,7 +56,7 @@ struct PointerDrawing: Drawing {
   }
 
   /// Highlights every cell whose click target satisfies the predicate.
-  private func mark(
+  private func highlightCells(
     _ buffer: inout CellBuffer, _ part: ScreenPart, rows: Range<Int>,
     _ shouldHighlight: (ClickTarget) -> Bool
   ) {
@@ -66,7 +70,7 @@ struct PointerDrawing: Drawing {
 
   /// Highlights the first occurrence of a name on the tab; a replica's name is looked for in the
   /// replica's own pane, if it has one.
-  private func markName(_ name: String, _ buffer: inout CellBuffer, _ parts: [ScreenPart]) {
+  private func highlightName(_ name: String, _ buffer: inout CellBuffer, _ parts: [ScreenPart]) {
     let tabParts = parts.filter { !Self.surroundingPartNames.contains($0.name) }
     let matchingPanes = tabParts.filter { $0.name == name }
     for part in matchingPanes.isEmpty ? tabParts : matchingPanes {

@@ -4,7 +4,7 @@ internal import PBFT
 ///
 /// The slots are stored in small groups, so that adding or removing a message in a copied
 /// simulation copies only one group.
-struct InFlight: Sendable {
+struct InFlightMessages: Sendable {
   /// The contents of one slot: a message and its ticket (its serial number in the event queue).
   private struct Entry: Sendable {
     /// The message's serial number, if positive.
@@ -22,28 +22,28 @@ struct InFlight: Sendable {
   private static func group(of slot: Int) -> Int { slot >> 2 }
   private static func index(of slot: Int) -> Int { slot & 3 }
   /// The most recently freed slot, which heads the free list; −1 if no slot is free.
-  private var firstFree = -1
+  private var firstFreeSlot = -1
   /// The number of slots, including free ones.
-  private(set) var count = 0
+  private(set) var slotCount = 0
 
   /// The slot that the next added message will occupy.
   @inline(__always)
-  var nextSlot: Int { firstFree < 0 ? count : firstFree }
+  var nextSlot: Int { firstFreeSlot < 0 ? slotCount : firstFreeSlot }
 
   /// Stores a message in `nextSlot`.
   @inline(__always)
   mutating func add(_ envelope: consuming Envelope, ticket: Int) {
     let slot = nextSlot
     let (group, index) = (Self.group(of: slot), Self.index(of: slot))
-    if slot == count {
+    if slot == slotCount {
       if index == 0 {
         groups.append([])
         groups[group].reserveCapacity(Self.groupSize)
       }
       groups[group].append(Entry(ticket: ticket, envelope: consume envelope))
-      count += 1
+      slotCount += 1
     } else {
-      firstFree = Self.put(consume envelope, ticket: ticket, in: &groups[group][index])
+      firstFreeSlot = Self.put(consume envelope, ticket: ticket, in: &groups[group][index])
     }
   }
 
@@ -51,18 +51,18 @@ struct InFlight: Sendable {
   @inline(__always)
   private static func put(_ envelope: consuming Envelope, ticket: Int, in entry: inout Entry) -> Int
   {
-    let nextFree: Int = ~entry.ticket
+    let nextFreeSlot: Int = ~entry.ticket
     entry.ticket = ticket
     entry.envelope = consume envelope
     entry.searchKeyBits = 0
-    return nextFree
+    return nextFreeSlot
   }
 
   /// Removes and returns the message in a slot.
   mutating func remove(at slot: Int) -> Envelope {
     let envelope = Self.vacate(
-      &groups[Self.group(of: slot)][Self.index(of: slot)], nextFree: firstFree)
-    firstFree = slot
+      &groups[Self.group(of: slot)][Self.index(of: slot)], nextFree: firstFreeSlot)
+    firstFreeSlot = slot
     return envelope
   }
 
@@ -95,7 +95,7 @@ struct InFlight: Sendable {
   }
 
   /// The slots that hold a message.
-  var occupiedSlots: some Sequence<Int> { (0..<count).lazy.filter { ticket(at: $0) > 0 } }
+  var occupiedSlots: some Sequence<Int> { (0..<slotCount).lazy.filter { ticket(at: $0) > 0 } }
 
   /// Whether any in-flight message is due to arrive at or before the instant.
   func hasMessage(dueBy instant: Instant) -> Bool {
