@@ -86,7 +86,7 @@ bool signals_begin(void (*restore)(void));
 void signals_end(void);
 // A descriptor that is readable when a signal has arrived.
 int signals_fd(void);
-// Moves signals from the pipe to `pending_signals`. Signal handlers call this.
+// Moves signals from the pipe to `pending_signals`. Signal handlers call this, through write_bytes.
 void signals_drain(void);
 bool signals_are_pending(void);
 void signals_acknowledge_quit(void);
