@@ -1,8 +1,10 @@
 internal import PBFT
 internal import Simulation
 
-/// The `soak --mixed` check in which Byzantine replicas keep attacking after the network has
-/// healed.
+/// A check that the cluster makes progress while Byzantine replicas keep attacking after the
+/// network has healed.
+///
+/// The `soak --mixed` command runs this check.
 extension Trial {
   /// A view-change timeout long enough for a correct primary to start its view and execute a
   /// request over the slowest links.
@@ -58,9 +60,10 @@ extension Trial {
 
   /// Returns the view by which a request must execute: normally f + 1 views after `first`.
   ///
-  /// The limit is later if a random primary order puts more than f faulty primaries in a row. A
-  /// view may also fail if its proposal arrived too late to pass the backups' clock check, because
-  /// resending does not update the proposal's clock value.
+  /// More views are allowed in two cases:
+  /// - A random order of primaries puts more than f faulty primaries in a row.
+  /// - A view's proposal arrived so late that the backups reject its clock value, which resending
+  ///   does not update.
   private func lastViewAllowed(after first: View) -> View {
     var (view, viewCount, includesViewThatMustSucceed): (View, Int, Bool) = (first, 0, false)
     let members: Membership = world.members

@@ -48,8 +48,9 @@ extension Trial {
 
   /// Whether a replica that missed the NEW-VIEW for `view` has no way to obtain it.
   ///
-  /// With MACs only the view's primary can resend a NEW-VIEW, and a faulty primary may not. Until
-  /// the next view change, the replica relies on other replicas to forward committed batches.
+  /// With MACs, only the view's primary can resend a NEW-VIEW, and a faulty primary might never do
+  /// so. Until the next view change, the replica relies on other replicas to forward committed
+  /// batches.
   private func cannotEnter(_ view: View) -> Bool {
     world.settings.usesMACs && view.numberInEpoch > 0
       && world.isFaulty(world.settings.primary(of: view))

@@ -12,8 +12,8 @@ extension Trial {
 
   /// Stops the faults, and checks that lagging replicas catch up and pending requests complete.
   ///
-  /// A PBFT run without `--mixed` then isolates one replica for a while and checks convergence
-  /// again.
+  /// A PBFT run then isolates one replica for a while and checks again that it catches up. Runs of
+  /// `soak --mixed` skip this last step.
   mutating func recover(until isOver: () -> Bool = { false }) {
     stopFaults()
     if !world.supports(.certificates) { return checkCrashTolerantLiveness(until: isOver) }

@@ -18,8 +18,8 @@ package struct WalkStatistics: Hashable, Sendable {
   package internal(set) var livenessFailureCount = 0
   /// The number of runs that were stopped before the liveness check reached a verdict.
   package internal(set) var abandonedRunCount = 0
-  /// The number of runs in which a correct replica still lagged after the network had healed,
-  /// because a message was dropped.
+  /// The number of runs in which a dropped message left a correct replica lagging even after the
+  /// network had healed.
   package internal(set) var lossDivergenceCount = 0
   /// The number of runs in which a replica started a view change that no other replica had a reason
   /// to join.

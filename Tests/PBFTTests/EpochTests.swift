@@ -9,7 +9,8 @@ import Testing
   /// The first view of epoch 1, the period after the first membership change.
   private static let view = View(0, in: 1).number
 
-  /// A state with five members from sequence number 5 on, whose first primary is R3.
+  /// A replicated state whose membership has five replicas from sequence number 5 on, with R3 as
+  /// the first primary.
   private static var state: Snapshot {
     var state = Snapshot()
     state.memberships = [
@@ -57,7 +58,7 @@ import Testing
     #expect(digest([1, 2, 3, 4]) != digest([1, 2, 3, 4, 0]))
   }
 
-  @Test func `the state digest covers membership changes, and a fresh replica has none`() {
+  @Test func `a membership change alters the state digest`() {
     #expect(Self.state.digest != Snapshot().digest)
     let initialEpochReplica = Self.fixture.replica(1)
     #expect(

@@ -81,7 +81,7 @@ extension RealProgram {
     }
 
     @Test(arguments: ["TSTP", "STOP"])
-    func `a SIGINT sent to the suspended program stops its run after the user types fg`(
+    func `a SIGINT sent while the program is suspended stops the run once the program resumes`(
       signal: String
     ) async throws {
       let mirror = try await startLongRun()

@@ -37,7 +37,7 @@ extension RealProgram {
       #expect(try resumedMirror.loadedJournal().report.lines == [])
     }
 
-    @Test func `no journal is written before the first action, or ever with --no-journal`()
+    @Test func `the journal starts at the first action, unless --no-journal turns it off`()
       async throws
     {
       var mirror = try await MirroredTerminal.started()
@@ -224,9 +224,10 @@ extension MirroredTerminal {
     return try await resumed(expecting: "resumed the last session")
   }
 
-  /// Restarts the killed program and waits for `message`.
+  /// Restarts the killed program and waits until `message` appears on screen.
   ///
-  /// Returns the terminal, paired with a new in-process model of the current session.
+  /// Returns the terminal together with a new in-process model of the session, which predicts the
+  /// screen.
   func resumed(
     _ arguments: String = "resume", expecting message: String
   ) async throws -> MirroredTerminal {

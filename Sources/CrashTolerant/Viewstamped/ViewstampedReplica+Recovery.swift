@@ -90,15 +90,17 @@ extension ViewstampedReplica {
       .broadcast(executor.message(.recovery(nonce: recovery.nonce), in: recovery.minimumView)))
   }
 
-  /// Answers a RECOVERY; only a replica in normal status does, and only the primary sends its log.
+  /// Answers a RECOVERY if this replica's status is normal.
+  ///
+  /// Only the primary includes its log in the response.
   mutating func answerRecovery(
     _ nonce: Int, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
     guard status == .normal else { return .refused(.stateFromNormal, viewValues(message)) }
     guard message.view <= view else {
-      // The recovering replica had reached a later view, so start a change to that view to let it
-      // rejoin. If it would be the primary of that view, change to the following view instead (not
-      // in the paper).
+      // The recovering replica had reached a later view, so start a change to that view to let the
+      // replica rejoin. If the recovering replica would be that view's primary, change to the
+      // following view instead (not in the paper).
       let senderIsPrimary = settings.primary(of: message.view) == message.replica
       startViewChange(to: senderIsPrimary ? message.view.next : message.view, &effects)
       return .kept(.viewSurvives, viewValues(message))

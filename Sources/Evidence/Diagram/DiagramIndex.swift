@@ -23,8 +23,8 @@ package struct DiagramIndex: Sendable {
 
   package init(_ log: MessageLog, in world: World) {
     (records, step) = (log.pastRecords, log.step)
-    // Maps a request (with its replies) or a checkpoint to the sequence number whose diagram
-    // includes it.
+    // Maps a request or a checkpoint to the sequence number in whose diagram its messages appear.
+    // Replies go with their request.
     var parentSubjects: [Subject: Subject] = [:]
     var batches: [Digest: Batch] = [:]
     var (activeSubjects, subjectsWithActiveReplies): (Set<Subject>, Set<Subject>) = ([], [])
@@ -128,8 +128,10 @@ package struct DiagramIndex: Sendable {
     recordIndices[subject, default: []].append(index)
   }
 
-  /// Chooses the diagram to show: the latest view change, or else the oldest subject other than a
-  /// request that is not yet proposed.
+  /// Chooses the diagram to show: the latest view change if there is one, otherwise the oldest
+  /// active diagram.
+  ///
+  /// The diagrams of requests that have not been proposed yet are skipped.
   package static func choose(among activeSubjects: [Subject]) -> Subject? {
     if let viewChange = activeSubjects.last(where: {
       if case .viewChange = $0 { true } else { false }
@@ -160,8 +162,8 @@ package struct DiagramIndex: Sendable {
       if subject.isBackgroundTraffic { continue }
       if let digest = message.requestDigest, !digests.contains(digest) { digests.append(digest) }
     }
-    // Every digest but the first is drawn as conflicting, so put the digests that all recipients
-    // rejected last.
+    // The diagram draws every digest except the first as conflicting. Move the digests that all
+    // recipients rejected to the end of the list.
     let rejectedDigests: [Digest] =
       digests.count < 2
       ? []

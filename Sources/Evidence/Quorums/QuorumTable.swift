@@ -22,7 +22,7 @@ public struct QuorumTable: Hashable, Sendable {
   /// Every digest seen for the sequence number, sorted by request label (A, B, …), with unlabelled
   /// digests last.
   public let digests: [Digest]
-  /// The batches for `digests`, as far as a replica's log or a message contains them.
+  /// The batches that `digests` identify, omitting any batch that is in no log or message.
   public let batches: [Batch]
 
   /// The highest view that any member has entered.
@@ -44,8 +44,9 @@ public struct QuorumTable: Hashable, Sendable {
     }
   }
 
-  /// Builds the table from the simulation's current state; `strays` holds the past events of
-  /// uncounted votes and of replies.
+  /// Builds the table from the simulation's current state.
+  ///
+  /// `strays` holds the past trace events about replies and about votes that were not counted.
   public init(
     _ sequence: SequenceNumber, in world: World, strays: some Sequence<TraceEvent>
   ) {

@@ -7,7 +7,7 @@ package struct DeliveryRecord: Hashable, Sendable {
   /// The time of the last status change; `step` is the corresponding step.
   package internal(set) var time = Instant.start
   package internal(set) var step = 0
-  /// The ID of the message copy that the status refers to.
+  /// The ID of the transmission that the status refers to; a message may be sent several times.
   package internal(set) var id: Int?
 
   /// Whether resending the message cannot change its status.
@@ -25,8 +25,8 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   package let content: Content
   /// The sender that the message claims to have.
   package let sender: ReplicaID
-  /// A zero-based index that distinguishes the messages of a sender that sent several different
-  /// ones for the same view.
+  /// The index of this message among the different messages that its sender sent for the same view,
+  /// counted from 0.
   package internal(set) var variantIndex: Int
   package let time: Instant
   package let step: Int
@@ -56,8 +56,8 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
 
   /// Returns the message's delivery status at a replica.
   ///
-  /// A final acceptance or rejection takes priority, then the transmission that will arrive next,
-  /// then the latest outcome.
+  /// The status is the final acceptance or rejection, if there is one. Otherwise it describes the
+  /// next transmission to arrive or, if none is in flight, the latest outcome.
   package func deliveryRecord(at replica: ReplicaID) -> DeliveryRecord {
     var arrival = arrivals[replica.index]
     if isSettled(arrival) { return arrival }

@@ -14,7 +14,7 @@ extension WaitAnalyser {
     if milestone == .prePrepared && phase >= .prePrepared { return nil }
     if milestone == .prepared && phase >= .prepared { return nil }
     if milestone == .committed && phase >= .committed { return nil }
-    // Do not repeat an explanation that appears earlier in the chain.
+    // Do not repeat an explanation that appears earlier in the chain of causes.
     guard answeredQuestions.insert(.milestone(milestone, n, id)).inserted else {
       return Reason(.notYet(id, milestone, n))
     }
@@ -179,8 +179,9 @@ extension WaitAnalyser {
     }
   }
 
-  /// Returns a `Reason` that names the replica's resend timer, or a Byzantine fault that may stop
-  /// it from asking for missing messages.
+  /// Explains when the replica will next ask for missing messages.
+  ///
+  /// The reason names its resend timer, or a Byzantine fault that may stop it from asking.
   func nextResendReason(for replica: Replica) -> Reason {
     // A Byzantine replica may never send its STATUS or FETCH.
     if let faultBehaviour = behaviour(of: replica.id, affecting: .status, .fetch) {
@@ -355,8 +356,8 @@ extension WaitAnalyser {
   }
 }
 
-/// Explains waits for sequence numbers that other replicas have discarded, which require a state
-/// transfer (§4.3).
+/// Explains why a replica is waiting when the others have discarded a sequence number's messages,
+/// so that it needs a state transfer (§4.3).
 extension WaitAnalyser {
   /// Explains why a replica has not fetched the state of a checkpoint at or above `n`; nil if it
   /// can still commit `n` by votes.

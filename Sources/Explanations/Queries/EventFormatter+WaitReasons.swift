@@ -16,8 +16,9 @@ extension EventFormatter {
     Self.joinedAsSentences(clauses(of: reason, under: nil).map(\.text))
   }
 
-  /// Describes a reason without its causes, and suggests the first helpful command from the reason
-  /// or its causes.
+  /// Describes a reason for waiting, without its underlying causes.
+  ///
+  /// If the reason or its causes suggest commands that would help, the first command is appended.
   package func headline(_ reason: Reason) -> String {
     let factText = clauses(of: Reason(reason.fact), under: nil).map(\.text).joined()
     let remedy = reason.remedies.first(where: Self.isWorthSuggesting)

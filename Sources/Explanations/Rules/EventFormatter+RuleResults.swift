@@ -18,8 +18,9 @@ extension EventFormatter {
     var briefRejections: [String] = []
   }
 
-  /// Describes how a protocol rule decided, in one sentence; it cites the paper's section unless
-  /// the message was accepted or ignored.
+  /// Describes a protocol rule's verdict in one sentence.
+  ///
+  /// The sentence cites the paper's section unless the message was accepted or ignored.
   package func sentence(_ result: RuleResult) -> String {
     let reason: String = reason(result)
     guard result.verdict != .accepted, result.verdict != .nothingNew else { return reason }

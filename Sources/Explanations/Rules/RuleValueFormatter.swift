@@ -109,9 +109,9 @@ struct RuleValueFormatter {
       ? "and at most f = \(f) of them can be faulty" : "but all of them could be faulty"
   }
 
-  /// Returns the clause that draws `conclusion` from a vote count.
+  /// Returns a clause that states `conclusion` as the consequence of a vote count.
   ///
-  /// If the count is too small, the clause attributes the conclusion to the disabled rule.
+  /// If there are too few votes, the clause says instead that `rule` being disabled is the cause.
   func conclusionClause(_ conclusion: String, of rule: Rule) -> String {
     guard let actualCount = values[.have], let requiredCount = values[.need],
       actualCount < requiredCount

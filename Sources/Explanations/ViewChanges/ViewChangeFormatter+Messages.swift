@@ -5,8 +5,9 @@ internal import Simulation
 /// Descriptions of VIEW-CHANGE and NEW-VIEW messages: who sent them, why they were rejected, and
 /// why a NEW-VIEW proposes each request.
 extension ViewChangeFormatter {
-  /// Names the sender of a VIEW-CHANGE, adding a version number if a Byzantine replica sent several
-  /// different ones.
+  /// Returns the name of a VIEW-CHANGE's sender.
+  ///
+  /// If that replica sent several different VIEW-CHANGEs, a number is added to distinguish them.
   package func senderLabel(_ message: TrackedMessage<ViewChange>) -> String {
     let hasSeveralVersions = viewChangeRecord.viewChanges.contains {
       $0.sender == message.sender && $0.variantIndex > 0
@@ -61,15 +62,16 @@ extension ViewChangeFormatter {
 
   /// Explains why the NEW-VIEW proposes a row's request, in alternative texts of different lengths.
   ///
-  /// The longer texts also say if the new primary has to fetch the request, or has fetched it.
+  /// The longer texts also say whether the new primary must fetch the request or has already
+  /// fetched it.
   package func reasons(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
     let reasons: [String] =
       derivation.decision.flatMap { row.isWrong ? nil : claimReasons(row, $0, derivation) }
       ?? formatter.reasons(row, derivation.rulesOff)
     guard !row.isWrong, let digest = row.expectedProposal?.digest else { return reasons }
     let name = formatter.name(of: digest)
-    // With MACs, the new primary fetches missing requests before it sends the NEW-VIEW, so earlier
-    // steps count too.
+    // With MACs, the new primary fetches missing requests before it sends the NEW-VIEW, so look for
+    // fetches from the start of the view change.
     let lastStep: Int = derivation.newView?.step ?? -1
     let firstStep: Int =
       settings.usesMACs ? viewChangeRecord.initiations[primary.index]?.step ?? lastStep : lastStep

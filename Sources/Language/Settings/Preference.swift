@@ -10,9 +10,9 @@ package enum Preference: Hashable, Sendable {
   case mouse(Bool)
   /// `pace x2`: sets the playback speed.
   case pace(String)
-  /// `key x drop`: binds a key to an action.
+  /// `key x drop`: binds a keyboard key to an action.
   ///
-  /// `column` locates the key in the line.
+  /// `column` is the position of the key's name in the line.
   case key(String, column: Int, action: String)
 
   /// The keyword of a preference that may be set only once; nil for key bindings, which may repeat.

@@ -7,7 +7,8 @@ public struct Settings: Hashable, Sendable {
   public var checkpointInterval: Int
   /// *L*: how many sequence numbers the log holds; the high watermark is H = h + L (§4.3).
   public var logSize: Int
-  /// *W*: how far beyond its last executed sequence number the primary may assign sequence numbers.
+  /// *W*: the primary may assign at most this many sequence numbers beyond the last one that it
+  /// executed.
   public var assignAhead: Int
   /// The maximum number of requests in one PRE-PREPARE.
   public var batchSize: Int
@@ -81,8 +82,10 @@ public struct Settings: Hashable, Sendable {
     self.protocol = `protocol`
   }
 
-  /// The rules that the user has disabled, which excludes `authentic` in VR and Multi-Paxos, where
-  /// it is off by default.
+  /// The rules that the user has disabled.
+  ///
+  /// In VR and Multi-Paxos, the signature check (the rule `authentic`) is off by default and is not
+  /// listed.
   public var rulesDisabledByUser: [Rule] {
     rulesOff.rules.filter { $0 != .authentic || !`protocol`.toleratesOnlyCrashes }
   }

@@ -51,8 +51,8 @@ enum Phrase {
       "timeline|branches|history|tree": "timeline",
       "compare|comparison|beside": "compare",
     ],
-    // The kinds of argument that may be written informally in an otherwise canonical command. They
-    // are rewritten when the strict parser rejects them.
+    // The kinds of argument that may be written informally in a command that otherwise uses the
+    // standard syntax. Such an argument is rewritten if the strict parser rejects it.
     "RESPELT": ["TIME|REPLICA|CLIENT|KIND|BEHAVIOUR|RULE|TIMER|PHASE": "$1"],
     "PHASE": ["pre-prepared": "pre-prepared"],
   ]

@@ -31,8 +31,9 @@ struct RecordedDiagram {
     return diagram.arrows.contains { $0.message.concerns(n) }
   }
 
-  /// Whether the diagram belongs to a view; in Multi-Paxos, a round such as 1 also matches ballots
-  /// such as 1.2.
+  /// Returns whether the diagram belongs to `requestedView`.
+  ///
+  /// In Multi-Paxos, a bare round number such as 1 matches every ballot of that round, such as 1.2.
   func isIn(_ requestedView: View, of replicationProtocol: ReplicationProtocol) -> Bool {
     view == requestedView
       || replicationProtocol == .paxos && requestedView.epoch == 0

@@ -56,7 +56,7 @@ struct SequenceListing {
         + (index > 0 ? [] : notes).filter { range.contains($0.step) }.map {
           ($0.step, .note($0.text, at: nil))
         }
-      // The sort is stable, so a note follows the rows of its step.
+      // The sort is stable, so a note stays after the other items of the same step.
       items += clusterItems.sorted { $0.step < $1.step }
     }
     items.removeAll {

@@ -55,8 +55,8 @@ package struct SessionWriter: Sendable {
   /// The lines produced by the current call of `lines(_:reached:)`.
   var lines: [String] = []
   private var checksum: TextChecksum = TextChecksum()
-  /// The heading to write before the first new line, if the file was last written by another engine
-  /// revision.
+  /// The heading to write before the first new line, if another version of the simulator last wrote
+  /// the file.
   private var pendingHeading: Session.Heading?
 
   /// Creates a writer for a new session, with nothing written yet.

@@ -11,8 +11,9 @@ extension Model {
     do throws(LanguageError) {
       return execute(try PromptCommand(parsing: line, in: Vocabulary(world.configuration)))
     } catch {
-      // A typed name can trigger a key binding. Space's binding, `run`, is excluded: that key also
-      // advances the tour and lessons, whereas typing `run` should only run the simulation.
+      // Typing the name of a key binding performs its action. The exception is `run`, the name of
+      // the Space key's binding: Space also advances the tour and lessons, but typing `run` should
+      // only run the simulation.
       if let binding = bindingWithoutCommand(line), binding.action != .advance {
         return perform(binding, typed: line)
       }

@@ -231,8 +231,8 @@ extension Model {
     return execute(line: typedText)
   }
 
-  /// Returns the key binding whose on-screen hint equals the typed text, unless a prompt command
-  /// does the same as that key.
+  /// Returns a key binding that has the typed text as its on-screen hint and has no equivalent
+  /// prompt command.
   func bindingWithoutCommand(_ typedText: String) -> KeyBinding? {
     let word = typedText.trimmed.lowercased()
     return matchingKeyBindings.first { $0.hint.lowercased() == word && command(of: $0) == nil }

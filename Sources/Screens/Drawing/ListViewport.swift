@@ -20,8 +20,9 @@ struct ListViewport {
       region, count: count, offset: Self.startIndex(centring: index, of: count, in: region.rows))
   }
 
-  /// Returns the first of `length` visible items when the item at `index` is centred, as far as the
-  /// ends of the list allow.
+  /// Returns the index of the first visible item when `length` items are visible.
+  ///
+  /// The item at `index` is centred, as far as the ends of the list allow.
   static func startIndex(centring index: Int, of count: Int, in length: Int) -> Int {
     max(min(index - length / 2, count - length), 0)
   }

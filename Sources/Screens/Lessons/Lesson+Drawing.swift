@@ -115,8 +115,8 @@ struct LessonDrawing: Drawing {
         narrationRows), totalLimit)
   }
 
-  /// A phrase such as ` (look at R1)` that names the items that the lesson highlights, for displays
-  /// that cannot show highlights.
+  /// A phrase such as ` (look at R1)`, which replaces the lesson's highlights on displays that
+  /// cannot show them.
   var highlightDescription: String {
     let highlights = scene.highlightTargets
     return highlights.isEmpty

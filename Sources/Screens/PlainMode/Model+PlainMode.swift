@@ -5,11 +5,11 @@ internal import PBFT
 internal import Scenarios
 internal import Simulation
 
-/// Plain mode, the line-based interface: reads one line and prints lines in reply.
+/// Plain mode, the line-based interface, which reads one line and prints lines in reply.
 ///
 /// It shares the model and the command handling of the full-screen interface, so both offer the
-/// same features. A move forwards prints one sentence per step or, after the `full` command, one
-/// line per event. A move backwards prints the new position.
+/// same features. Advancing the simulation prints one sentence per step or, after the `full`
+/// command, one line per event. Rewinding prints the new position.
 extension Model {
   /// Handles one line of plain-mode input and prints the result, without escape codes or control
   /// characters.
@@ -140,8 +140,8 @@ extension Model {
 
   // MARK: Reporting steps
 
-  /// Runs `body`, then prints the steps that it moved through, or the new position after a move
-  /// backwards.
+  /// Runs `body`, then prints the simulation steps that it advanced through or, if it rewound, the
+  /// new position.
   mutating func printingSteps(
     _ printLine: (String) -> Void, _ body: (inout Model) -> UpdateEffect
   ) -> UpdateEffect {

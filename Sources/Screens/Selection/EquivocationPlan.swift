@@ -33,8 +33,8 @@ struct EquivocationPlan {
       return
     }
     let accomplices: [ReplicaID] = equivocators.filter { $0 != primary && $0 != id } + [id]
-    // The primary's equivocation lists its recipients. Split them again, so that each request still
-    // reaches a correct backup.
+    // Divide the backups between the primary's two conflicting requests again, so that each request
+    // still reaches a correct backup.
     if world.conflictingProposals(of: primary) == nil,
       let oldEquivocation = world.equivocation(of: primary),
       oldEquivocation.shares.count == 2
@@ -68,8 +68,8 @@ struct EquivocationPlan {
     let requestNames: [RequestName] = zip(clients, unproposedRequests).map {
       RequestName($0.id, $1?.timestamp ?? $0.lastTimestamp.next)
     }
-    // Without arguments, `equivocate` uses the first two waiting requests; if one has been proposed
-    // already, the plan names the requests explicitly.
+    // Without arguments, `equivocate` uses the first two waiting requests. If a waiting request has
+    // already been proposed, the plan names its two requests explicitly.
     let hasUnexecutedProposal: Bool =
       world.summary(of: id).lastLoggedSequence > world.lastExecuted(of: id)
     commands = [

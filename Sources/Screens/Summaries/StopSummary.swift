@@ -10,8 +10,7 @@ package struct StopSummary: Sendable {
   package let question: Scenario.QuestionBlock?
   /// Whether the lesson reveals the answer here, rather than asking the question.
   package let revealsAnswer: Bool
-  /// The question's solution; nil without a question, or if the lesson was not played as far as the
-  /// answer.
+  /// The question's solution; nil if there is no question or the lesson has not reached the answer.
   package let solution: Solution?
   package let assignment: Assignment?
 

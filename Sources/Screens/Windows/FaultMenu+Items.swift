@@ -86,7 +86,8 @@ extension FaultMenu {
       commands: { [.equivocate($0, equivocationAgainstLastBackup(by: $0, in: $1))] },
       isOn: { $1.equivocation(of: $0)?.shares.isEmpty == false },
       delayReason: { replica, world in
-        // The primary cannot invent requests, so it must wait until clients have sent both.
+        // The primary cannot invent requests, so it must wait until clients have sent the two
+        // conflicting requests.
         let outstandingRequests = world.clients.compactMap {
           $0.outstandingRequest.map { RequestName($0) }
         }

@@ -42,9 +42,9 @@ extension FaultMenu {
       }, appliesTo: { $0.hasCheckpoints }),
   ]
 
-  /// Returns one menu template per message type that replicas receive.
+  /// Returns one menu template for each message type that replicas receive.
   ///
-  /// Each lets only chosen replicas receive that type.
+  /// The template's fault delivers messages of that type only to chosen replicas.
   static func selectiveDeliveryTemplates(in world: World) -> [FaultMenuTemplate] {
     let replicationProtocol: ReplicationProtocol = world.settings.protocol
     let kinds: [Message.Kind] =

@@ -7,8 +7,9 @@ internal import Simulation
 /// parallelised.
 struct PlanBatch: Sendable {
   static let size: Int = 250
-  /// The number of successful attack plans at which a batch ends; the shortest of them becomes the
-  /// search's result.
+  /// The number of successful attack plans after which a batch ends.
+  ///
+  /// The shortest successful plan becomes the search's result.
   private static let maxSuccesses: Int = 8
 
   private(set) var planCount: Int = 0
@@ -22,7 +23,7 @@ struct PlanBatch: Sendable {
   /// a tie.
   private var nearMiss: (seeds: PlanSeeds, score: Int)?
 
-  /// Creates batch number `index` of a search that tries `total` plans.
+  /// Creates batch number `index` of a search that tries `totalPlanCount` plans.
   init(_ index: Int, of totalPlanCount: Int, seed: UInt64) {
     planNumbers =
       index * Self.size..<index * Self.size + min(Self.size, totalPlanCount - index * Self.size)

@@ -74,8 +74,8 @@ extension PlanGenerator {
         addFault([twinCommand(replica, assignments)], in: 0, at: Plan.Action.beforeTimeoutsTick)
       } else if !settings.protocol.hasCertificates {
         guard sendsProposals else { continue }
-        // The `equivocate` command can list specific requests only for the current primary, so they
-        // are listed only in stage 0.
+        // The `equivocate` command can list specific requests only for the current primary, so list
+        // them only in stage 0, before the plan's first view change.
         let shares: [Equivocation.GroupProposal] = (0..<(stage == 0 ? 2 : 0)).map { requestIndex in
           .init(
             startingState.competingRequests[requestIndex].name,
@@ -97,8 +97,8 @@ extension PlanGenerator {
     }
   }
 
-  /// For each correct replica, which of two conflicting requests (index 0 or 1) the Byzantine
-  /// replicas put in their messages to it.
+  /// The request (index 0 or 1 of two conflicting requests) that the Byzantine replicas present to
+  /// each correct replica.
   private typealias RequestAssignments = [(replica: ReplicaID, requestIndex: Int)]
 
   private func drawAssignments(isSplit: Bool, _ random: inout RandomSource) -> RequestAssignments {

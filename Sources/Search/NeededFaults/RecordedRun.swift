@@ -3,8 +3,8 @@ internal import Simulation
 
 /// The commands of a history branch, with the simulated times at which they were given.
 ///
-/// Removing faults changes the events of a run, so times position the commands better than step
-/// numbers do. The record is built by incrementally replaying the branch.
+/// Removing faults changes the events of a run, so a command's time is more stable than its step
+/// number. The record is built by incrementally replaying the branch.
 struct RecordedRun: Sendable {
   private(set) var entries: [Entry] = []
   private var world: World
@@ -24,8 +24,8 @@ struct RecordedRun: Sendable {
     /// The step at which the command was performed on the original branch.
     let step: Int
     let command: Command?
-    /// The command with messages identified by content, because message IDs change when a fault is
-    /// left out.
+    /// A form of `command` that refers to messages by content instead of ID, because the IDs change
+    /// when a fault is left out.
     let describedCommand: Command?
     /// The in-flight message that the command referred to, if any.
     let envelope: Envelope?

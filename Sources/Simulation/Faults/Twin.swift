@@ -9,10 +9,10 @@ struct Twin: Equatable, Sendable {
   /// The twin's state under PBFT; other protocols use `anyNode` instead.
   var replica: Replica?
   var anyNode: AnyNode?
-  /// The participants connected only to the original replica (first group) and only to the twin
-  /// (second group), or an empty array.
+  /// Two groups of participants: the first is connected only to the original replica, and the
+  /// second only to the twin.
   ///
-  /// Unlisted participants are connected to both copies.
+  /// Unlisted participants are connected to both copies. The array may be empty.
   var groups: [[Principal]]
 
   var firstGroup: [Principal] { groups.first ?? [] }

@@ -77,7 +77,7 @@ public struct Branch: Sendable {
   }
 }
 
-/// The key figures at the end of a branch, for a one-line summary.
+/// The main statistics of the state at the end of a branch, for a one-line summary.
 public struct BranchSummary: Hashable, Sendable {
   /// The highest view of a correct replica, or of any replica if none is correct; nil if the
   /// protocol reports no views.

@@ -44,7 +44,7 @@ public struct History: Sendable {
   enum Action: Hashable, Sendable {
     /// The next pending event was processed.
     case step
-    /// Time passed from an instant up to another without an event.
+    /// Simulated time advanced without any event.
     case wait(from: Instant, to: Instant)
     case command(Command)
     /// A command from a saved session was no longer valid when replayed, so the step does nothing.
@@ -106,8 +106,9 @@ public struct History: Sendable {
 
   /// Performs a command at the current step and returns the resulting trace events.
   ///
-  /// At an earlier step this opens a new branch, unless the same command is already recorded there.
-  /// A run follows the recorded steps first, and stops at a breakpoint.
+  /// If the current step is in the past, this opens a new branch, unless the same command is
+  /// already recorded there. A `run` command replays the recorded steps first, and stops at a
+  /// breakpoint.
   /// - Throws: `CommandError` if ``World/perform(_:)`` rejects the command or the history is full.
   ///   The current step is then unchanged, except after a run that timed out or filled the history.
   @discardableResult

@@ -22,7 +22,8 @@ public struct Violation: Hashable, Sendable {
   public let contradictingMessageKind: Message.Kind?
   /// The operation whose accepted result is not linearizable.
   public private(set) var operation: Operation?
-  /// The last operation on the same key that a client had accepted before ``operation`` was sent.
+  /// The last operation on the same key whose result a client had accepted before ``operation`` was
+  /// sent.
   public private(set) var predecessor: Call?
 
   /// Whether the violation has no view of its own, and is labelled with the view in which it was

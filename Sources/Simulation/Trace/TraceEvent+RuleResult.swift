@@ -10,8 +10,8 @@ extension TraceEvent.Kind {
     case .receive(_, let message, _, _, let result): (result, message.kind)
     case .write(_, let record): record.ruleResult.map { ($0, nil) }
     case .timerStopped(let owner, _):
-      // A stopped timer has no further effect, which counts as `nothing new` under the rule
-      // `timerCurrent` (§4.4).
+      // Report a stopped timer as the verdict `nothingNew` (no effect) of the rule `timerCurrent`,
+      // because the timer can no longer fire (§4.4).
       (.nothingNew(.timerCurrent, Self.values(of: owner)), nil)
     case .observed(let owner, let observation): observation.decision(at: owner)
     case .ofTwin(let kind): kind.decision

@@ -74,7 +74,7 @@ struct SubmissionRun {
   /// out of memory.
   ///
   /// A view change fills every gap below that number. Watermarks normally limit the gap, so the
-  /// check applies only if the protocol has no watermarks or they can be disabled.
+  /// check applies only if the protocol has no watermarks or the watermarks can be disabled.
   private func sequenceGapError(for command: Command) -> String? {
     guard let forgedSequence = command.highestForgedSequence else { return nil }
     let world: World = history.world

@@ -58,7 +58,9 @@ struct QuestionGenerator {
       + "\(votes(slot.prepareVotes, "PREPARE")), and \(votes(slot.commitVotes, "COMMIT"))."
   }
 
-  /// Finds another correct replica for which `value` differs, to use its value as a wrong answer.
+  /// Finds a correct replica whose `value` differs from that of `questionReplica`.
+  ///
+  /// The quiz uses the differing value as a wrong answer.
   func differingReplica<Value: Equatable>(
     than questionReplica: Replica, _ value: (Replica) -> Value?
   ) -> (id: ReplicaID, value: Value)? {

@@ -6,8 +6,9 @@ internal import Screens
 internal import Simulation
 internal import Terminal
 
-/// How long a command may run before the screen shows progress and polls for keys; too short for a
-/// user to notice.
+/// How long a command may run before the screen shows progress and polls for key presses.
+///
+/// The delay is too short for a user to notice.
 let progressDelayMilliseconds = 100
 /// The milliseconds of work between two screen updates while progress is shown.
 let workSliceMilliseconds = 25

@@ -6,10 +6,11 @@ internal import Screens
 struct CourseFolder {
   let path: String
 
-  /// Writes a page for each lesson, the index and the redirects; returns the number of lessons.
+  /// Writes a web page for each lesson, the index and the redirects, and returns the number of
+  /// lessons.
   ///
-  /// Nothing is written until every page has been generated and it is known that only earlier
-  /// exports or empty files would be overwritten.
+  /// All pages are generated before any is written. Nothing is written if that would overwrite a
+  /// file other than an earlier export or an empty file.
   func write(_ options: ExportOptions) throws -> Int {
     let site: CourseSite = CourseSite(
       try BuiltInScenario.lessons.map {

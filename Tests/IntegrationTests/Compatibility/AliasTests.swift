@@ -48,7 +48,7 @@ import Testing
   }
 
   @Test(arguments: ["07f9d94", "93a83adb"])
-  func `the settings file accepts every key action name of earlier releases`(release: String) throws
+  func `the settings file accepts the action names that earlier releases used in key bindings`(release: String) throws
   {
     let releasedActionNames = try RepositoryFiles.text(
       of: "Tests/Released/\(release)/key-actions.txt"

@@ -21,7 +21,7 @@ import Testing
       String.init)
   }
 
-  @Test func `every demo name from an earlier release maps to a demo with the same number`() throws
+  @Test func `a renamed demo keeps the number at the start of its name`() throws
   {
     let names = try releasedLines(of: "demos.txt")
     #expect(names.count > 150)
@@ -52,7 +52,7 @@ import Testing
     #expect(output.contains("opened: ") && output.contains("loaded: "), "\(output)")
   }
 
-  @Test func `a user's file with a former demo name is preferred and is not duplicated`() throws {
+  @Test func `a user's file with a demo's former name takes precedence over the built-in demo`() throws {
     _ = try scratch.file("title \"My edit\"\nrequest alice get x\n", "19-amnesia.pbft")
     #expect(try run("demos --copy .").contains(", 1 already existed"))
     #expect(!FileManager.default.fileExists(atPath: scratch.path + "/19-lost-disk.pbft"))

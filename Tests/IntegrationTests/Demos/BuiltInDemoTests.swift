@@ -90,8 +90,8 @@ import Testing
     #expect(!script.contains("…"))
   }
 
-  /// `.packaging/package` patches the completion scripts at these strings, because ArgumentParser's
-  /// scripts do not treat `open` as the default command.
+  /// The `.packaging/package` script finds these strings in the shell completion scripts and
+  /// patches them, because ArgumentParser's scripts do not treat `open` as the default command.
   @Test(arguments: [
     ("bash", ["compgen -W 'open resume "]),
     ("zsh", ["_describe -V subcommand subcommands", #""_pbftscope_${words[1]}""#]),

@@ -63,10 +63,8 @@ import Testing
     }
   }
 
-  /// Reproduces a case that the fuzzer found.
-  ///
-  /// An epoch is the period of one cluster membership. A replica accepts the proof that starts a
-  /// new epoch while it lacks the proof for its current epoch.
+  /// Reproduces a case that the fuzzer found: a replica accepts the proof of a membership change
+  /// without having the proof of the previous change.
   @Test func `a replica handles a reconfiguration although it has no proof of the previous one`()
     throws
   {
@@ -103,8 +101,8 @@ import Testing
     }
   }
 
-  /// Grading must survive any submission, because one crash would leave all students without
-  /// grades.
+  /// The grader must not crash on any submission, because one crash would leave all students
+  /// without grades.
   @Test func fuzzSubmissions() throws {
     let scenarios = try RepositoryFiles.exercises().map {
       try Scenario(parsing: RepositoryFiles.text(of: $0))

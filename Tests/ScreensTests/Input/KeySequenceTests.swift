@@ -118,7 +118,7 @@ import Testing
     #expect(driver.press(.control("c")) == .quit)
   }
 
-  @Test func `the model requests ticks only while playback is running`() throws {
+  @Test func `timer ticks are requested only while playback is running`() throws {
     var driver = try ScreenDriver()
     #expect(driver.model.tickInterval == nil)
     driver.press(.character("."))

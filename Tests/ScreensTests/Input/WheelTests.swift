@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test
-  func `the wheel over a pane scrolls only that replica's log, to its end and back`() throws {
+  func `the mouse wheel scrolls only the replica log under the pointer`() throws {
     var driver = try driver(100, 28)
     driver.press(.character("1"))
     for replica in [2, 3] {
@@ -130,7 +130,7 @@ import Testing
   }
 
   @Test
-  func `on the Message tab, the wheel scrolls the details or selects in the list`()
+  func `on the Message tab, the wheel scrolls the details or moves the list selection`()
     throws
   {
     var driver = try driver(80, 24)

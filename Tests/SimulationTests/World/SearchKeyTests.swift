@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test(arguments: 0..<2)
-  func `two states hash alike exactly if they differ only in ordering, time and randomness`(
+  func `a state's hash ignores event order, time and randomness, but nothing else`(
     part: Int
   )
     throws

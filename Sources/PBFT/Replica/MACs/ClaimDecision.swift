@@ -41,7 +41,7 @@ public struct ClaimDecision: Hashable, Sendable {
     public let sequence: SequenceNumber
     /// The batches reported as prepared, sorted by descending view and then by digest.
     ///
-    /// The first eligible candidate is chosen, which is safe because two can be eligible only if
+    /// The first eligible batch is chosen. This is safe because, if two batches are eligible,
     /// neither has committed.
     public let candidates: [Candidate]
     /// The replicas that prepared nothing at this sequence number.
@@ -151,7 +151,7 @@ public struct ClaimDecision: Hashable, Sendable {
       })
   }
 
-  /// Returns whether the reports of a quorum rule out that another batch committed at this sequence
+  /// Returns whether a quorum of VIEW-CHANGEs shows that no other batch committed at this sequence
   /// number (condition A1 of TOCS 2002).
   private func isUnopposed(_ candidate: Candidate) -> Bool {
     candidate.nonConflictingReplicas.count >= quorum || rulesOff.contains(.noConflict)
@@ -210,10 +210,10 @@ public struct ClaimDecision: Hashable, Sendable {
         rows: selectionRows))
   }
 
-  /// The reason why no checkpoint can be chosen yet: the highest number of holders of any
-  /// candidate, against the f + 1 needed.
+  /// The reason why no checkpoint can be chosen yet.
   ///
-  /// Only candidates at or above the low watermarks of a quorum are considered.
+  /// It compares the number of replicas that hold the best-supported checkpoint with the f + 1
+  /// needed. Only checkpoints at or above the low watermarks of a quorum are considered.
   private var checkpointShortage: Selection.Shortage {
     let maxHolderCount: Int? = checkpointCandidates.filter { $0.replicasAtOrBelow.count >= quorum }
       .map(

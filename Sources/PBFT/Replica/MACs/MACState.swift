@@ -25,8 +25,9 @@ struct KeyRefreshState: EmptyByDefault {
   /// The value of `lastExecuted` when the replica last refreshed its keys, or nil if it was not
   /// missing any messages at that time.
   var stalledAtSequence: SequenceNumber?
-  /// The replicas to which this replica will resend its STATUS (a retransmission request) once, if
-  /// a key change may have invalidated that message or its answers.
+  /// The replicas to which this replica may resend its STATUS (a retransmission request) once.
+  ///
+  /// The STATUS is resent if a key change may have invalidated its MACs or those of its answers.
   var pendingStatusReceivers: ReplicaSet = ReplicaSet()
 }
 

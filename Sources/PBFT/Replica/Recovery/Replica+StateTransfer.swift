@@ -54,8 +54,8 @@ extension Replica {
         highWatermark.number)
       reportDetail(.notYet(.checkpointVouched, values), &effects)
     }
-    // With MACs, also fetch the state once the resend timer has expired without progress. Key
-    // refreshes lose messages even in a healthy cluster, and waiting for a second expiry would
+    // With MACs, also fetch the state once the resend timer has expired without progress. Replacing
+    // MAC keys causes message loss even in a healthy cluster, and waiting for a second expiry would
     // cause a view change.
     let hasWaited: Bool = settings.usesMACs && periodsWithoutProgress > 0
     guard let (n, digest) = checkpointAhead, isAboveWindow(n) || hasWaited else { return }
@@ -89,8 +89,9 @@ extension Replica {
     fetchState(&effects)
   }
 
-  /// Sends the FETCH for the state transfer in progress, if any; a non-nil `receiver` limits it to
-  /// that source.
+  /// Sends the FETCH messages for the state transfer in progress, if any.
+  ///
+  /// If `receiver` is given, no other source is asked.
   func fetchState(onlyFrom receiver: ReplicaID? = nil, _ effects: inout [Effect]) {
     guard let transfer else { return }
     for source in transfer.sourcesToAsk(under: settings) where receiver == nil || receiver == source
@@ -111,8 +112,8 @@ extension Replica {
 
   private func batchSources(for slot: Slot) -> [ReplicaID] {
     guard let digest = slot.prePrepare?.digest else { return [] }
-    // With MACs, ask all members: VIEW-CHANGEs do not show which replica holds the batch, and the
-    // correct holder may be outside V.
+    // With MACs, ask all members. VIEW-CHANGEs do not show which replica holds the batch, and the
+    // correct replica that holds it may be missing from the NEW-VIEW's set V.
     if settings.usesMACs, isReproposed(slot) { return settings.members.replicas }
     var replicas: [ReplicaID] = []
     for viewChange in newView?.viewChanges ?? [] {

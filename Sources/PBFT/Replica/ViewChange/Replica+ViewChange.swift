@@ -9,8 +9,8 @@ extension Replica {
     if settings.usesMACs {
       sendViewChangeWithClaims(after: previousView, &effects)
     } else {
-      // Save the certificates again, so that P includes those whose batch arrived after the replica
-      // had left their view.
+      // Save the prepared certificates again, because a batch may have arrived since the replica
+      // left the view. The set P must include that batch's certificate too.
       log.keepCertificates(in: settings)
       // `stableProof` supplies the message's n (the last stable checkpoint) and C (its proof).
       let preparedProofs: [PreparedProof] = preparedCertificates(&effects)
@@ -21,7 +21,7 @@ extension Replica {
     actOnViewChanges(&effects)
   }
 
-  /// Stops working in the current view and moves to view v without entering it.
+  /// Stops working in the current view and sets the view to v, without becoming active in v yet.
   ///
   /// Every change of view, other than by reconfiguration, starts with this call.
   mutating func leaveView(for v: View, _ effects: inout [Effect]) {

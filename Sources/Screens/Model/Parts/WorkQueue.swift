@@ -14,8 +14,9 @@ package struct WorkQueue: Sendable {
   /// The number of steps since the work began.
   var completedStepCount: Int = 0
   @CopyOnWrite var work: PendingWork?
-  /// The `search` or `needed` command in progress.
+  /// The running search for an attack (the `search` command) or for the essential faults of a run
+  /// (the `needed` command).
   var search: SearchWork?
-  /// The progress message, shown in place of the notice.
+  /// The progress message, which replaces the usual status message while the work runs.
   package internal(set) var progress: Notice?
 }

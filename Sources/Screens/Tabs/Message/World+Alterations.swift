@@ -46,7 +46,8 @@ extension World {
     return fieldAlterations + [.withheld, .repeated(after: .milliseconds(500)), .stale, .corrupt]
   }
 
-  /// Returns up to three other recent digests, the null request's digest, and a bogus digest.
+  /// Returns replacements for `digest`: up to three recent request digests, the null request's
+  /// digest, and a bogus digest.
   private func digests(otherThan digest: Digest?) -> [DigestName] {
     let otherIndices = requestLabels.indices.suffix(4).filter { requestLabels[$0] != digest }
     return otherIndices.suffix(3).map { .letter($0) } + [.null, .bogus]

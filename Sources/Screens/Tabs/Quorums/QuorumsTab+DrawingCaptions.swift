@@ -120,8 +120,8 @@ extension QuorumsDrawing {
     let formatter: QuorumFormatter = quorumFormatter(content)
     let rows: [ReplyRow] = content.table.replies
     let row: ReplyRow? = rows.last { !$0.isAccepted } ?? rows.last
-    // Summarise the replies only once one has arrived; until then, leave the space for describing
-    // the missing votes.
+    // Summarise the replies only after the first reply has arrived. Until then, use the space to
+    // describe the missing votes.
     let repliesText: String? = row.flatMap { $0.tally.have > 0 ? formatter.summary(of: $0) : nil }
     return [
       Span(

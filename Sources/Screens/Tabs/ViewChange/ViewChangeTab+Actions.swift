@@ -154,7 +154,7 @@ extension ViewChangeTab {
 
   /// Shows the view change that leads to `view`.
   ///
-  /// If that is the latest one, the tab also moves on to later ones as they begin.
+  /// If it is the latest view change, the tab will switch to each new view change as it begins.
   fileprivate mutating func show(_ view: View, in scene: Scene) {
     let latest: View = ViewChangeTable(
       of: nil, viewChangeEvents.pastEvents(of: scene.history), in: scene.world

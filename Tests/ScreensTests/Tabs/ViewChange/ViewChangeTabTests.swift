@@ -45,7 +45,7 @@ import Testing
   }
 
   @Test(arguments: [(64, 20), (100, 28)])
-  func `the screen at the NEW-VIEW matches its golden files at other sizes`(
+  func `the display of a NEW-VIEW matches its golden file at several screen sizes`(
     _ columns: Int, _ rows: Int
   ) throws {
     var driver = try Self.crashDemo(stop: 6)
@@ -77,12 +77,12 @@ import Testing
     #expect(screen.text.contains("seq 1: the NEW-VIEW omits this seq, but V requires A"))
   }
 
-  @Test func `with the NEW-VIEW check disabled, a wrong O is shown as accepted unchecked`() throws {
+  @Test func `with the NEW-VIEW check disabled, a wrong NEW-VIEW is shown as "accepted unchecked"`() throws {
     let driver = try Self.demo("rules/new-view-computed", stop: 4)
     let screen = driver.render(160, 45)
     #expect(screen.text.contains("accepted a wrong NEW-VIEW unchecked"))
-    // The faulty primary's NEW-VIEW is listed before the correct one that it withheld. The tab does
-    // not report the two as conflicting.
+    // The NEW-VIEW that the faulty primary sent is listed before the correct NEW-VIEW that it
+    // withheld. The tab does not report the two as conflicting.
     for text in [screen.text, driver.render(80, 24).text] {
       #expect(text.contains(#/NEW-VIEW 1 .*✗.*\n NEW-VIEW 2 .*withheld/#), "\(text)")
       #expect(!text.contains("different NEW-VIEWs"), "\(text)")
@@ -221,7 +221,7 @@ import Testing
     #expect(output.contains("(2): sent at 0.75 s, after its timer expired\n"), "\(output)")
   }
 
-  @Test func `a VIEW-CHANGE from the second running copy of a replica is not listed as forged`()
+  @Test func `when a replica runs twice, its second copy's VIEW-CHANGE is not listed as forged`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver("", "twin R3 R0 alice | R1 R2 bob", "crash R0")
@@ -272,7 +272,7 @@ import Testing
       let expiryText = "\(hundredths / 100).\(fraction < 10 ? "0" : "")\(fraction) s"
       #expect(text.contains("\(timer.owner)") && text.contains(expiryText), "\(timer): \(text)")
     }
-    // The f key expires the focused replica's timer, so it requests a view change.
+    // The f key expires the focused replica's timer, so that replica requests a view change.
     driver.press(.character("2"), .character("f"))
     let textAfterTimeout = driver.render(160, 45).text
     #expect(textAfterTimeout.contains("R2 has requested view 1."), "\(textAfterTimeout)")
