@@ -44,7 +44,7 @@ package struct Style: Hashable, Sendable {
   package var reverse: Style { adding(.reverse) }
   package var underline: Style { adding(.underline) }
 
-  /// The same style with more emphasis.
+  /// Returns this style with extra text attributes, such as bold.
   package func adding(_ extraEmphasis: Emphasis) -> Style {
     Style(role, emphasis.union(extraEmphasis))
   }

@@ -2,7 +2,7 @@ package import Language
 package import PBFT
 package import Simulation
 
-/// Formats trace events, messages, rule results and wait reasons as text.
+/// Formats trace events, messages, rule results and the reasons why replicas are waiting as text.
 ///
 /// Digests appear under the same labels (A, B, …) as on screen.
 package struct EventFormatter: Hashable, Sendable {

@@ -2,8 +2,10 @@ package import Language
 internal import PBFT
 internal import Simulation
 
-/// Suggestions added to a parse error when the line uses informal wording that only the prompt
-/// accepts, or names a node that the cluster does not have.
+/// Adds suggestions to parse errors.
+///
+/// They cover lines that use informal wording, which only the interactive prompt accepts, and lines
+/// that name an unknown replica or client.
 extension LanguageError {
   package static let advice: ScenarioParser.Advice = {
     $0.suggestingCanonicalCommand(for: $1, in: $2)

@@ -61,8 +61,8 @@ struct Term {
         ? rest.prefix(while: \.isLetter)
         : isNumeric(first) ? rest.prefix(while: isNumeric) : rest.prefix(1)
       rest = rest[piece.endIndex...]
-      // Drop a hyphen or underscore only after a letter. A hyphen after a number denotes a link, as
-      // in `R0-R1`, and a leading hyphen is a minus sign.
+      // Drop a hyphen or underscore only if it follows a letter. A hyphen after a number denotes a
+      // link, as in `R0-R1`, and a leading hyphen is a minus sign.
       let joinsWords: Bool = "-_".contains(first) && pieces.last?.first?.isLetter == true
       if !joinsWords { pieces.append(String(piece)) }
     }

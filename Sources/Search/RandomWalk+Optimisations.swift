@@ -1,7 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// The part of `soak --mixed` that exercises MACs and the optimisations of §5.
+/// Random settings, requests and faults that exercise MACs and the optimisations of §5, for the
+/// `soak --mixed` command.
 extension RandomWalk {
   /// Enables a random combination of MACs and optimisations in about two out of three
   /// configurations.

@@ -14,8 +14,8 @@ import Testing
     let effects = replica.step(.receive(testCase.message, link: testCase.message.author))
 
     #expect(effects == [.observed(.judged(testCase.expectedResult))])
-    // Only the record of replicas that have sent messages above the high watermark may change. From
-    // f + 1 such senders, the replica learns that it has fallen behind.
+    // One change is allowed: the replica records the senders of messages above its high watermark.
+    // It learns from f + 1 such senders that it has fallen behind.
     replica.epochState.sendersAboveWindow = replicaBefore.epochState.sendersAboveWindow
     #expect(replica == replicaBefore)
   }

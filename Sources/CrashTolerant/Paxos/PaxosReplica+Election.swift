@@ -68,8 +68,8 @@ extension PaxosReplica {
     let highestAccepted = promises.flatMap(\.acceptedEntries).map(\.sequence).max() ?? executed
     nextSequence = max(highestAccepted, logEnd, executed).next
     execute(&effects)
-    // Executed entries are not re-proposed, so announce the commit number again for replicas that
-    // lack them.
+    // Executed entries are not re-proposed, so announce the highest chosen sequence number again
+    // for replicas that lack them.
     lastAnnouncedCommit = .zero
     var n = executed
     while n.next < nextSequence {

@@ -64,8 +64,9 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     var senders = ReplicaSet()
   }
 
-  /// An unanswered request for missing chosen entries, with the last sequence number needed and the
-  /// replica that was asked most recently.
+  /// An unanswered request for chosen entries that this replica lacks.
+  ///
+  /// It holds the last sequence number needed and the replica that was asked most recently.
   struct CatchUpRequest: Hashable, Sendable {
     var lastNeeded: SequenceNumber
     var replica: ReplicaID
@@ -128,7 +129,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   /// exceeds it.
   func isWithinGapLimit(_ n: SequenceNumber) -> Bool { n > .zero && n <= executed + 4_000 }
 
-  /// Replaces the signer with another signer of the same owner.
+  /// Replaces the signer with another one that signs for the same replica.
   public mutating func use(_ signer: Signer) { executor.signer = signer }
 
   /// Replaces the settings, then rechecks the quorums and updates the timers.
@@ -176,7 +177,8 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
       // (not in the paper).
       effects.append(.broadcast(makeMessage(.catchUp(from: executed.next))))
     case .reconnected:
-      // Announce the commit number again, in case a COMMIT was lost while the link was down.
+      // Announce the highest chosen sequence number again, in case a COMMIT was lost while the link
+      // was down.
       commitResendCount = 0
       if isLeader { lastAnnouncedCommit = .zero }
     }

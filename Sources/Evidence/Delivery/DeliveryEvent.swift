@@ -16,8 +16,7 @@ struct DeliveryEvent: Sendable {
     case judgedLater(RuleResult)
   }
 
-  /// The ID and sender of the message copy; nil for `judgedLater`, whose trace event has only the
-  /// message.
+  /// The message's ID and sender; nil for `judgedLater`, whose trace event records neither.
   let idAndSender: (id: Int, from: Principal)?
   let message: Message
   let to: Principal

@@ -12,7 +12,8 @@ extension History {
     }
   }
 
-  /// The IDs of the recent messages that were sent in answer to a STATUS.
+  /// The IDs of the recent messages that were sent in answer to a STATUS (a retransmission
+  /// request).
   package var statusAnswerIDs: Set<Int> {
     var answerIDs: Set<Int> = []
     for event in recentEvents where event.count > 1 {

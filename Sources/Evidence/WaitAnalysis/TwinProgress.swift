@@ -3,8 +3,8 @@ package import Simulation
 
 /// The progress of a request at a twin, the second copy of a Byzantine replica that runs twice.
 ///
-/// Explanations of waits consider only the first copy, so this type reports when the twin is
-/// further along.
+/// The explanation of why a request is waiting considers only the first copy, so this type reports
+/// a twin that is further along.
 package struct TwinProgress: Hashable, Sendable {
   package let replica: ReplicaID
   package let progress: Progress

@@ -19,6 +19,7 @@ package struct AttackExplanation: Sendable {
     /// The simulation's step before the command.
     let startStep: Int
     let events: [TraceEvent]
+    /// Whether an in-flight message was about to arrive when the command ran.
     let hadImminentMessage: Bool
   }
 

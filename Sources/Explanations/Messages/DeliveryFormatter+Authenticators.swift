@@ -79,7 +79,8 @@ extension DeliveryFormatter {
     }
   }
 
-  /// Which VIEW-CHANGEs in a NEW-VIEW the recipient can verify by their MACs; nil for other messages.
+  /// A description of which VIEW-CHANGEs in a NEW-VIEW the recipient can verify by their MACs; nil
+  /// for other messages.
   var embeddedViewChangesText: SignatureText? {
     guard case .newView(let newView) = sentCopy.message, case .replica(let id) = sentCopy.to else {
       return nil
@@ -123,8 +124,9 @@ extension DeliveryFormatter {
       tag: Self.hexadecimal(tag))
   }
 
-  /// Whether the receiver had replaced `key` when the message arrived or, if it has not arrived,
-  /// has replaced it by now.
+  /// Returns whether the receiver had already replaced `key` when the message arrived.
+  ///
+  /// For a message that has not arrived, the receiver's current key decides.
   private func isOldKey(_ key: Int, of message: Message, at receiver: Principal) -> Bool {
     // The keys of clients never change.
     guard case .replica = message.author, case .replica(let id) = receiver else { return false }

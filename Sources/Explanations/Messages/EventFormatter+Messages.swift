@@ -118,8 +118,8 @@ extension EventFormatter {
 
   /// Returns the fields of the proof of a membership change.
   ///
-  /// They are the new members, the sequence number after which those take over, and the signers and
-  /// digest of the checkpoint.
+  /// The fields give the new members, the last sequence number of the old membership, and the
+  /// checkpoint's signers and digest.
   private func epochFields(_ proof: EpochProof) -> [MessageField] {
     let members = proof.members
     let digest = Snapshot.digest(of: proof.service, [members])

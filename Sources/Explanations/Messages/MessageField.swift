@@ -2,7 +2,8 @@
 package struct MessageField: Hashable, Sendable {
   package let kind: Kind
   package let value: String
-  /// A short form of the value for narrow layouts, such as a digest's name without its digits.
+  /// A short form of the value for narrow layouts, such as a digest's label without the hexadecimal
+  /// digits.
   package let briefValue: String
   /// Whether the field belongs to a VIEW-CHANGE inside a NEW-VIEW.
   package let isNested: Bool
@@ -19,8 +20,9 @@ package struct MessageField: Hashable, Sendable {
     case type, view, ballot, sequence, digest, requestDigest, requests, operation, timestamp,
       client, result, stateDigest, checkpoint, checkpoints, lowWatermark, sender, execution,
       resultDigest, version, author, counter, prepared, prePrepared, signer, authenticator
-    /// Any other field, for which no explanation is shown; the values are the paper's symbol, if
-    /// any, and the field's name.
+    /// Any other field, which is shown without an explanation.
+    ///
+    /// The associated values are the paper's symbol, if any, and the field's name.
     case other(String?, String)
 
     /// The field's name with the paper's symbol, as in `d digest`.

@@ -80,8 +80,8 @@ extension ViewChangeFormatter {
     world.firstActiveFault(of: id) == nil ? "" : " because it is faulty"
   }
 
-  /// Lists the replicas whose VIEW-CHANGE replica `id` is missing, each with the message's delivery
-  /// status.
+  /// Lists the replicas from which replica `id` still lacks a VIEW-CHANGE, each with the message's
+  /// delivery status.
   ///
   /// Messages in flight come first, in order of arrival. `count` is the number of VIEW-CHANGEs
   /// still needed.

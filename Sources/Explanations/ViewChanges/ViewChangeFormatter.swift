@@ -2,7 +2,7 @@ package import Evidence
 package import PBFT
 package import Simulation
 
-/// Describes the change to one view: its overall progress, and that of each replica.
+/// Describes one view change as text: its overall progress, and the progress of each replica.
 package struct ViewChangeFormatter: Sendable {
   let formatter: EventFormatter
   let world: World

@@ -126,8 +126,8 @@ extension ViewChange {
   /// The VIEW-CHANGE's trace fields: its stable checkpoint, checkpoint proof (C) and prepared
   /// certificates (P).
   ///
-  /// With MACs, the fields are instead the sender's unproven claims and the digest that
-  /// VIEW-CHANGE-ACKs refer to.
+  /// With MACs there are no proofs. The fields are then the sender's report of its own state, and
+  /// the digest that VIEW-CHANGE-ACKs refer to.
   fileprivate var fields: [(String, JSON)] {
     if let claims {
       return [("view", .view(view)), ("digest", .digest(digest)), ("claims", claims.json)]

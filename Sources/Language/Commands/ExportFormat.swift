@@ -26,8 +26,8 @@ package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Whether the format replays a lesson step by step, even when the lesson switches to another
-  /// timeline branch.
+  /// Whether the export replays a whole lesson step by step, across all branches of the history
+  /// that the lesson visits.
   ///
   /// The other formats show a single branch.
   package var followsLesson: Bool { self == .html || self == .cast || self == .animation }

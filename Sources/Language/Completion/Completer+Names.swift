@@ -108,8 +108,8 @@ extension Completer {
       ]
   }
 
-  /// Returns the completions for `misbehave` with a client: the client, a fault, and the fault's
-  /// argument.
+  /// Returns the completions for the `misbehave` command applied to a client: first the client,
+  /// then a fault, then the fault's argument.
   func clientFault(_ rest: [String]) -> [Completion] {
     switch rest.count {
     case 0: return clients

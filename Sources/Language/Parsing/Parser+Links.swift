@@ -115,8 +115,10 @@ extension Parser {
 
   // MARK: Single messages
 
-  /// Parses a message's number, `#31`, or a description such as `PREPARE R2>R3 v0 n1`, which
-  /// selects the first match.
+  /// Parses a reference to one message: its ID, such as `#31`, or a description such as `PREPARE
+  /// R2>R3 v0 n1`.
+  ///
+  /// A description selects the first matching message.
   mutating func messageReference(compactFiltersOnly: Bool = false) throws(LanguageError)
     -> MessageReference
   {

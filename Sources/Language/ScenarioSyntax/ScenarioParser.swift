@@ -1,7 +1,7 @@
 internal import PBFT
 package import Simulation
 
-/// Parses a scenario line by line, and then the session that follows it, if any.
+/// Parses a scenario file line by line, including the saved session at its end, if any.
 package struct ScenarioParser: Sendable {
   package private(set) var scenario = Scenario(lines: [])
   /// Whether the text contained comments, which the parsed scenario does not keep.
@@ -72,7 +72,7 @@ package struct ScenarioParser: Sendable {
     let parser: Parser = try Parser(line, in: vocabulary, line: number)
     if parser.hasComment { hasComments = true }
     guard let firstToken = parser.next else { return }
-    // The parser may try a line several times, so the scenario is changed only after parsing
+    // `parseLine` may run the closure several times, so change the scenario only after parsing
     // succeeds.
     switch try parser.parseLine({ parser throws(LanguageError) in
       try scenarioLine(&parser, firstToken)

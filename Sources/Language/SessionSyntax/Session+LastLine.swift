@@ -30,9 +30,9 @@ extension Session {
 }
 
 extension Session.Entry {
-  /// Returns whether `line`, the text of this entry, is certainly complete.
+  /// Returns whether `line`, the text of this entry, cannot be a truncated form of a longer line.
   ///
-  /// `step 1`, for example, is not: it could be a truncated `step 12`.
+  /// The result is false for `step 1`, for example, which could be the start of `step 12`.
   package func isComplete(as line: String, in vocabulary: Vocabulary) -> Bool {
     switch self {
     // These lines would not parse if they were truncated. For example, a hash has a fixed length,

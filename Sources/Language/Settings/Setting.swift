@@ -1,7 +1,9 @@
 package import PBFT
 package import Simulation
 
-/// A cluster setting on a `world` line; the cases are in the order in which they are printed.
+/// A setting of the `world` command, which configures a scenario's cluster.
+///
+/// The cases are in the order in which they are printed.
 package enum Setting: String, Hashable, Sendable, CaseIterable {
   case `protocol`
   case faults = "f"
@@ -30,7 +32,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     .auth, .requests, .keyRefresh, .tentative, .reads, .replies, .digestReplies,
   ]
 
-  /// The setting's name on a `world` line.
+  /// The setting's name in a scenario's `world` command.
   package var keyword: String { rawValue }
 
   /// Looks up a setting by name, ignoring case.
@@ -253,8 +255,9 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     return "f = \(cluster.faultsTolerated), a quorum is \(cluster.quorum)"
   }
 
-  /// Returns the setting's value for a `world` line; nil if the line omits it, because it has its
-  /// default or does not apply.
+  /// Returns the setting's value as written in a scenario's `world` command.
+  ///
+  /// Returns nil if the setting is omitted because it has its default value or does not apply.
   func writtenValue(in configuration: Configuration) -> String? {
     let settings: Settings = configuration.settings
     guard inapplicableReason(in: settings.protocol) == nil else { return nil }
@@ -296,7 +299,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Returns the setting's value in a configuration, even if a `world` line would omit it.
+  /// Returns the setting's value in a configuration as text, even if it is the default value.
   package func text(in configuration: Configuration) -> String {
     if let explicitValue = writtenValue(in: configuration) { return explicitValue }
     let settings: Settings = configuration.settings

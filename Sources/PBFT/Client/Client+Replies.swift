@@ -18,7 +18,8 @@ extension Client {
     if let result = checkEpoch(of: reply, &effects) { return result }
     guard let request = request(answeredBy: reply) else { return resultOfUnexpectedReply(reply) }
     if settings.hasOptimisations { return receiveWithOptimisations(reply, to: request, &effects) }
-    // The client waits for f + 1 replies from different replicas, with the same t and r.
+    // The client waits for f + 1 replies from different replicas, with the same timestamp and
+    // result.
     if let result = store(reply, to: request) { return result }
     let matchingGroup: ReplyGroup = replyGroup(of: reply, among: self[repliesTo: request])
     if matchingGroup.isEnough { accept(matchingGroup.replies, to: request, &effects) }

@@ -1,5 +1,7 @@
 extension Client: Fingerprintable {
-  /// Combines the client's state except its signer, which is determined by its ID.
+  /// Adds the client's state to the fingerprint.
+  ///
+  /// The signer is left out, because the client's ID determines it.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(id, settings, outstandingRequest, replies, queue, lastTimestamp)
     fingerprint.combine(lastAcceptedReply, view, retryCount, retryTimerToken)

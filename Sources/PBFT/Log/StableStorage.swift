@@ -40,8 +40,10 @@ public indirect enum StableRecord: Hashable, Sendable {
     }
   }
 
-  /// A report that the rule requiring this write was followed, with the record's sequence number
-  /// and view; nil if there is no such rule.
+  /// An accepted result for the rule that requires this write, with the record's sequence number
+  /// and view.
+  ///
+  /// The value is nil if no rule requires the write.
   public var ruleResult: RuleResult? {
     guard let rule else { return nil }
     if let sequence, let view {
@@ -152,13 +154,14 @@ public struct StableStorage: Hashable, Sendable {
   public private(set) var isActive = true
   /// The replica's own VIEW-CHANGE, while a view change is in progress.
   public private(set) var viewChange: ViewChange?
-  /// The NEW-VIEW that the last view was entered with.
+  /// The NEW-VIEW with which the replica last entered a view.
   public private(set) var newView: NewView?
   public private(set) var stableProof = StableProof.initial
   /// The proof of each reconfiguration, oldest first; these are never discarded.
   public private(set) var epochProofs: [EpochProof] = []
-  /// The replica's own checkpoints with their states, oldest first; a restart replays execution
-  /// from the latest.
+  /// The replica's own checkpoints with their states, oldest first.
+  ///
+  /// A restarted replica re-executes requests from the latest checkpoint.
   public private(set) var checkpoints: [Replica.OwnCheckpoint] = []
   /// The entries, sorted by sequence number.
   public private(set) var entries: [Entry] = []

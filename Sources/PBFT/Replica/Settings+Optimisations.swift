@@ -70,9 +70,9 @@ extension Settings {
 
   /// Whether replicas forward committed batches, in DECIDED messages, to a replica that lags.
   ///
-  /// This is needed with MACs, because other replicas' votes cannot be forwarded. It is also needed
-  /// if clients wait for 2f + 1 replies, because one may have to come from a replica that has left
-  /// the view.
+  /// Forwarding is needed with MACs, because other replicas' votes cannot be passed on. It is also
+  /// needed if clients wait for 2f + 1 replies, because a client may need the reply of a replica
+  /// that has left the view.
   public var forwardsDecisions: Bool { @inline(__always) get { usesMACs || needsReplyQuorum } }
 
   /// Returns the replica that sends a request's full result while the others send only its digest.

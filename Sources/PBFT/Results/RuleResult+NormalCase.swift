@@ -1,4 +1,5 @@
-/// The results of the three phases (§4.2) and of checkpoints (§4.3).
+/// Factory methods for the results of the rule checks in the three phases (§4.2) and for
+/// checkpoints (§4.3).
 extension RuleResult {
   static func otherView(_ v: View, ownView: View) -> Self {
     .refused(.sameView, Values(.view, v.number, .ownView, ownView.number))

@@ -128,8 +128,8 @@ extension Values: CustomStringConvertible {
   }
 }
 
-/// The result of applying a protocol rule: the rule, its verdict, and the values that it was
-/// decided on.
+/// The result of applying a protocol rule: the rule, its verdict, and the values behind the
+/// verdict.
 public struct RuleResult: Hashable, Sendable {
   public let values: Values
   public let rule: Rule

@@ -34,7 +34,7 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   // Stable storage
   case durablePrePrepared, durablePrepared, durableView, durableNewView, durableCheckpoint
   case durableExecuted
-  // Restored network links
+  // Recovery after a network link is restored
   case reconnect
   // Reconfiguration
   case administratorAsks, changeForEpoch, oneChange, leastMembers, changeAtCheckpoint

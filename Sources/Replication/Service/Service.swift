@@ -25,8 +25,9 @@ public enum Operation: Hashable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// Whether the operation leaves the state unchanged, which the service decides rather than the
-  /// client (§5.1).
+  /// Whether the operation leaves the state unchanged.
+  ///
+  /// The service determines this itself, and does not trust the client's claim (§5.1).
   public var isReadOnly: Bool { if case .get = self { true } else { false } }
 
   /// The operation in scenario syntax: `append x a`.
@@ -127,8 +128,10 @@ public struct ReplyTable: Hashable, Sendable {
     /// skipped.
     public let timestamp: Timestamp
     public let result: String
-    /// Replies to other executed requests, which a client with several requests outstanding may
-    /// still retransmit.
+    /// The replies to the client's other executed requests.
+    ///
+    /// They are kept because a client with several outstanding requests may still retransmit those
+    /// requests.
     public internal(set) var otherReplies: [StoredReply] = []
 
     public init(timestamp: Timestamp, result: String) {
@@ -186,7 +189,7 @@ public struct Snapshot: Hashable, Sendable {
 
   public init() {}
 
-  /// The digest of the state, which also covers the memberships after any reconfiguration.
+  /// The digest of the state, which includes the memberships if the cluster has been reconfigured.
   public var digest: Digest { Self.digest(of: serviceDigest, memberships) }
 
   /// Returns the state digest for a service digest and the memberships after each reconfiguration.

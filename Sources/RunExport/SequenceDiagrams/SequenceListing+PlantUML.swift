@@ -2,7 +2,8 @@ internal import FileFormats
 internal import PBFT
 
 extension SequenceListing {
-  /// PlantUML's default limit for each side of a PNG; it cuts off the rest without a warning.
+  /// PlantUML's default maximum width and height of a PNG, beyond which it crops the image without
+  /// a warning.
   private static let plantUMLPixelLimit: Int = 4_096
   /// The height of a line of text in PlantUML's default font, rounded up.
   private static let lineHeightInPixels: Int = 16

@@ -15,7 +15,7 @@ package struct Assignment: Hashable, Sendable {
   package var allowedCommands: [String] = []
   package var maxCommands: Int?
   package var maxFaults: Int?
-  /// The simulated time after the last command within which a goal must become true.
+  /// The time limit for reaching a goal, in simulated time from the student's last command.
   package var timeLimit = Duration.seconds(60)
   package var hints: [String] = []
   /// The commands of the shortest known solution.

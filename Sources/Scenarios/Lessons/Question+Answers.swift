@@ -4,9 +4,8 @@ package import Language
 extension Question {
   /// Whether the choices are numbered 1, 2, 3 for the student to pick from.
   ///
-  /// If a choice is itself numeric, such as `5` or `R2`, the student types the value instead. If
-  /// two choices contain the same number, typing it would be ambiguous, so the choices are numbered
-  /// after all.
+  /// Choices that contain a number, such as `5` or `R2`, are not numbered, and the student types
+  /// that number. The exception is a list in which two choices contain the same number.
   package var hasNumberedChoices: Bool {
     let values: [String] = numbersInChoices.compactMap { $0 }
     return !choices.isEmpty && (values.isEmpty || Set(values).count < values.count)
@@ -70,8 +69,8 @@ extension Question {
 
   /// Parses a student's answer, which is either a choice or a value.
   ///
-  /// Scripts set `acceptsPosition`, so that `2` selects the second choice even in an unnumbered
-  /// list, unless a choice has the value 2.
+  /// If `acceptsPosition` is true, as it is for scripts, `2` also selects the second choice of an
+  /// unnumbered list. A choice whose value is 2 takes precedence.
   ///
   /// - Throws: A `LanguageError` that describes the expected input if the answer is of the wrong
   ///   kind.

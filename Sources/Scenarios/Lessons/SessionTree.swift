@@ -6,8 +6,8 @@ internal import Simulation
 /// simulation.
 ///
 /// This is possible because, in a saved file, `step 12` takes twelve steps and every other command
-/// takes one. The running time therefore depends only on the length of the file, not on the cluster
-/// or the engine that produced it.
+/// takes one. The cost of the reconstruction therefore depends only on the file's length, not on
+/// the cluster or the engine version.
 struct SessionTree {
   private struct Branch {
     let parent: Int?
@@ -106,8 +106,9 @@ struct SessionTree {
     return Array(segments.reversed().joined())
   }
 
-  /// Returns the branch that first simulated the given step, which is an ancestor branch if the
-  /// step is not after the fork.
+  /// Returns the branch that first simulated the given step.
+  ///
+  /// Steps up to a branch's fork belong to one of its ancestors.
   private func originatingBranch(of moment: Moment) -> Int {
     var branch: Int = moment.branch
     while let parent = branches[branch].parent, moment.step <= branches[branch].forkStep {

@@ -8,8 +8,8 @@ internal import Simulation
 extension Scene {
   /// Returns the colour role of the request with this digest.
   ///
-  /// The colour follows the request's letter (A, B, …). A digest without a letter is coloured by
-  /// its index in `unlabelledDigests`, or else is plain.
+  /// The request's letter (A, B, …) determines the colour. A digest without a letter is coloured by
+  /// its index in `unlabelledDigests`, and is uncoloured if it is not listed there.
   func role(of digest: Digest?, among unlabelledDigests: [Digest] = []) -> Role {
     guard let digest, digest != Batch.null.digest,
       let index = formatter.labelledDigests.firstIndex(of: digest)

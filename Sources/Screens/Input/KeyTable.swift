@@ -46,17 +46,19 @@ package struct KeyBinding: Hashable, Sendable {
   package let group: Group
   /// The equivalent command, in which `R0` and `#1` stand for the selected replica and message.
   package let command: String?
-  /// The binding's priority for the limited space in the footer, where a lower number wins; nil if
-  /// it is normally not shown there.
+  /// The binding's priority for the limited space in the footer; lower numbers come first.
+  ///
+  /// The value is nil if the footer does not normally show the binding.
   package let footerRank: Int?
-  /// Whether the user's settings may leave this binding without any key, with no warning.
+  /// Whether to omit the warning when the user's settings leave this binding without a key.
   ///
   /// This keeps older settings files valid if they use the binding's default key for something
   /// else.
   private(set) var mayBeUnbound: Bool = false
 
-  /// The binding's name in the settings file, if that must differ from the name derived from `hint`
-  /// to keep existing files working.
+  /// The binding's name in the settings file, or nil to derive the name from `hint`.
+  ///
+  /// An explicit name keeps existing settings files working when the hint is reworded.
   private(set) var explicitSettingsName: String?
 
   func named(_ name: String) -> KeyBinding {

@@ -3,19 +3,20 @@ internal import Language
 package import PBFT
 internal import Simulation
 
-/// A possibly long-running command that is executed a few steps at a time, with the history's state
-/// from before it began.
+/// A command in progress, which is executed a few steps at a time because it may take long.
+///
+/// The value also records the state of the history before the command began.
 struct PendingWork: Sendable {
   /// The command, breakpoint search or lesson line that started the work.
   enum Origin: Sendable {
     case command(Command, explanation: String?)
     case time(TimeCommand)
-    /// A run forwards until a breakpoint's condition becomes true.
+    /// The simulation runs forwards until a breakpoint's condition becomes true.
     case breakpoint
     /// A line of the lesson's scenario that is played on the way to the next pause.
     case lesson(LessonSegment)
-    /// A replay towards the lesson's next pause that ends early, at the first breakpoint set by the
-    /// user.
+    /// The lesson's steps up to its next pause are replayed, to stop at the first breakpoint that
+    /// the user has set.
     case userBreakpoint
   }
 

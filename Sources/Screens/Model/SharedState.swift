@@ -30,9 +30,9 @@ extension SharedState {
   /// Whether the open scenario compares several protocols side by side.
   var comparesProtocols: Bool { lesson?.scenario.otherProtocols.isEmpty == false }
 
-  /// The command that the user issued at this step earlier, and that stepping forward would replay.
+  /// The user's recorded command that stepping forward would replay next.
   ///
-  /// It is nil if the next step is an event, or a command from the lesson.
+  /// The value is nil if the next step is an event, or a command from the lesson.
   var upcomingCommand: Command? {
     guard let command = history.nextCommand, !display.isForRecording else { return nil }
     // Ignore the first request of a new cluster, which is sent by the program and not by the user.

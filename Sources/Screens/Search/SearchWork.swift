@@ -4,7 +4,8 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// A `search`, `needed` or `retract` command in progress.
+/// A command in progress that searches for an attack (`search`), finds the necessary faults
+/// (`needed`) or removes an earlier command (`retract`).
 ///
 /// The work is done on a copy of the history, so interrupting it changes nothing.
 struct SearchWork: Sendable {
@@ -25,7 +26,7 @@ struct SearchWork: Sendable {
     var lines: [String] = []
     /// Whether `lines` describe an attack that the search found.
     ///
-    /// The attack's branch carries the same description as notes.
+    /// The same description is also stored in notes on the attack's branch of the history.
     var isAttack: Bool = false
     /// For `retract`, the last step before the removed command, where the new branch forks.
     var forkStep: Int?
@@ -37,8 +38,10 @@ struct SearchWork: Sendable {
   private var lastClockReading: Duration?
   private var elapsed: Duration = .seconds(0)
 
-  /// The number of steps per call of `proceed` when replaying a run and when recording a branch;
-  /// each takes a few milliseconds.
+  /// The number of steps that one call of `proceed` replays, and the number that it records on a
+  /// new branch.
+  ///
+  /// Either amount takes a few milliseconds.
   private static let (replayStepsPerCall, recordedStepsPerCall): (Int, Int) = (1_000, 16)
 
   init(_ command: SearchCommand, in history: History) throws(CommandError) {

@@ -62,7 +62,7 @@ extension ClusterDrawing {
 
 /// The text of the screen at one step, without hints about keys or commands.
 package struct StepSummary: Sendable {
-  /// One cluster summary for each of ``Model/comparedHistories``.
+  /// One cluster summary for each simulation in ``Model/comparedHistories``.
   package let clusters: [ClusterSummary]
   package let lastEventText: String
   package let waitingText: String?

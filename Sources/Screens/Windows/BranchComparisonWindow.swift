@@ -48,7 +48,8 @@ struct BranchComparisonWindow: Window {
     return true
   }
 
-  /// Scrolls like Page Up and Page Down, because the arrow keys select a branch.
+  /// Treats the mouse wheel as Page Up and Page Down, because the arrow keys select a branch
+  /// instead of scrolling.
   mutating func handleWheel(isUp: Bool, _ context: inout ActionContext) {
     _ = handle(isUp ? .pageUp : .pageDown, &context)
   }

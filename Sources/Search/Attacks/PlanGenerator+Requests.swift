@@ -1,8 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// Generates the client requests of an attack plan, arranged so that the primaries of successive
-/// views receive different requests first.
+/// Generates the client requests of an attack plan.
+///
+/// The requests are timed so that each view's primary receives a different request first.
 extension PlanGenerator {
   mutating func addRequests() {
     var random: RandomSource = seeds[.requests]

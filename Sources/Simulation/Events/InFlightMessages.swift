@@ -2,8 +2,8 @@ internal import PBFT
 
 /// The in-flight messages, each in its own slot.
 ///
-/// The slots are stored in small groups, so that adding or removing a message in a copied
-/// simulation copies only one group.
+/// The slots are stored in small groups. When a message is added or removed, copy-on-write then
+/// duplicates only one group.
 struct InFlightMessages: Sendable {
   /// The contents of one slot: a message and its ticket (its serial number in the event queue).
   private struct Entry: Sendable {

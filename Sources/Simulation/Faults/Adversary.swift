@@ -120,8 +120,8 @@ extension Replica {
 
   /// Returns a copy of a vote with a different digest.
   ///
-  /// A DECIDED message forwards a committed batch, so that batch is replaced with another request
-  /// or the null request.
+  /// If the vote is a DECIDED message, which forwards a committed batch, the batch is replaced with
+  /// another request or the null request.
   func falsified(_ vote: Message) -> Message {
     guard case .decided(let decided) = vote else {
       return vote.altered(.digest(.bogus, nil), by: signer)

@@ -37,12 +37,12 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
   case twoNewViews = "two-new-views"
   /// The primary sends a NEW-VIEW without a valid quorum of VIEW-CHANGEs.
   case thinNewView = "thin-new-view"
-  // Only in VR and Multi-Paxos
+  // The following faults exist only in VR and Multi-Paxos.
   case falseVotes = "false-votes"
   case hideLog = "hide-log"
   case inventLog = "invent-log"
   case replaceLog = "replace-log"
-  // Only with MACs
+  // The following faults exist only in PBFT with MACs.
   case badMAC = "bad-mac"
   case inventPrepared = "invent-prepared"
   case inventPrePrepared = "invent-pre-prepared"

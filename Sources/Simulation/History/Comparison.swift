@@ -43,10 +43,9 @@ public struct Comparison: Hashable, Sendable {
     }
   }
 
-  /// Returns the position on each of two branches that is `steps` steps after their fork, or the
-  /// branch's end if that comes first.
+  /// Returns, for each of two branches, the position `steps` steps after their fork.
   ///
-  /// If `steps` is nil, returns the ends of both branches.
+  /// A branch's end is used instead if the branch is too short or `steps` is nil.
   public static func moments(
     _ history: History, branches left: Int, _ right: Int, after steps: Int?
   ) -> (left: Moment, right: Moment) {

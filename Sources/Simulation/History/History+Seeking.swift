@@ -124,8 +124,8 @@ extension History {
 
   /// Replays the current branch in `world` up to step `target`, calling `visit` after each step.
   func walk(_ world: inout World, to target: Int, _ visit: (World, [TraceEvent]) -> Void) {
-    // Compute the segments once, because finding each step's branch would climb the tree every
-    // time.
+    // Compute the branch's chain of ancestors once, instead of searching the branch tree again for
+    // each step.
     let segments = path(of: branch)
     var index = 0
     while world.step < target {

@@ -6,7 +6,7 @@ public import PBFT
 /// consistent: it can be displayed, described and saved, and stopping there is the same as having
 /// asked for a shorter run.
 public struct ResumableOperation: Sendable {
-  /// The destination of a run, or the progress of a search.
+  /// The time or step at which a run will end, or the step that a search has reached.
   public enum Goal: Hashable, Sendable {
     /// The operation runs until this instant, unless it finishes earlier.
     case time(Instant)
@@ -68,9 +68,9 @@ public struct ResumableOperation: Sendable {
 
   /// Creates an operation that replays a command from a saved session.
   ///
-  /// A `run` during which no event is due is always recorded as a wait step, so that it forks a
-  /// branch as it did when the session was recorded. An ordinary `run` would stay on the existing
-  /// branch.
+  /// A replayed `run` always adds a step to the history, even if no event is due. It therefore
+  /// forks the history as it did in the saved session, whereas an ordinary `run` would stay on the
+  /// existing branch.
   public init(again command: Command) { stage = .savedCommand(command) }
 
   /// Creates a forward search for a step at which one of the conditions becomes true.
@@ -248,7 +248,7 @@ public struct ResumableOperation: Sendable {
   }
 }
 
-/// The incremental parts of long-running commands.
+/// Helpers that `ResumableOperation` uses to perform long-running commands in increments.
 extension History {
   /// Returns the end time of a `run` command during which no event is due; nil in all other cases.
   package mutating func endOfIdleRun(_ command: Command) -> Instant? {

@@ -27,7 +27,8 @@ struct ClientRequestLog: Sendable {
   private(set) var hasAnomaly = false
   /// The highest timestamp whose entries may have been discarded.
   private(set) var discardedUpTo = Timestamp(0)
-  /// Whether requests with equal digests are the same, whatever their authenticators.
+  /// Whether two requests count as the same if their digests are equal, even if their
+  /// authenticators differ.
   private let comparesDigests: Bool
 
   init(comparesDigests: Bool = false) { self.comparesDigests = comparesDigests }

@@ -151,8 +151,10 @@ package struct Links: Hashable, Sendable {
     state(of: link) { $0.covers(MessageFilter(kind)) }
   }
 
-  /// Returns the combined effect on a link of the faults that apply to all messages, and of those
-  /// whose message filter satisfies `isSelected`.
+  /// Returns the combined effect of a link's faults.
+  ///
+  /// A fault that applies only to certain messages is included only if its filter satisfies
+  /// `isSelected`.
   private func state(of link: Link, with isSelected: (MessageFilter) -> Bool) -> LinkState {
     let linkIndex = linkIndex(of: link)
     var state = states[linkIndex]
@@ -244,8 +246,8 @@ package struct Links: Hashable, Sendable {
     }
   }
 
-  /// The index and state of each link of a twin (the second copy of a replica) that differs from
-  /// the original replica's link.
+  /// The links of twins (second copies of replicas) whose state differs from that of the original
+  /// replica's link.
   var differingTwinLinkStates: [(linkIndex: Int, state: LinkState)] {
     states.indices.compactMap { linkIndex in
       guard let link = link(at: linkIndex), link.fromTwin || link.toTwin else { return nil }

@@ -55,8 +55,9 @@ extension Milestone {
 }
 
 extension World {
-  /// Whether a sequence number has reached the given phase, or has been executed, in a replica's
-  /// current state, under any protocol.
+  /// Returns whether sequence number `n` has reached the given phase, or execution, at a replica.
+  ///
+  /// This works for every protocol, and considers only the replica's current state.
   public func hasReached(
     _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID
   ) -> Bool {

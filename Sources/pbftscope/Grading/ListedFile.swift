@@ -44,8 +44,8 @@ struct ListedFile: Sendable {
 
   /// Returns the files that a command-line argument refers to.
   ///
-  /// There can be several: if two arguments are not valid UTF-8, they can decode to the same
-  /// string.
+  /// There can be several, because different arguments that are not valid UTF-8 can decode to the
+  /// same string.
   static func named(by argument: String) -> [ListedFile] {
     let file: ListedFile = ListedFile(Array(argument.utf8), followingLink: true)
     guard file.identity == nil else { return [file] }

@@ -15,8 +15,8 @@ struct DigestLabeller {
 
   /// Assigns a label to the digest of each proposal that is sent in the events.
   ///
-  /// Call this before printing any of the events: the event in which a primary logs a request needs
-  /// the label, but precedes the send event.
+  /// Call this before printing any of the events. A primary logs a request before it sends the
+  /// proposal, and that earlier event already needs the label.
   mutating func assignLabels(in traceEvents: some Sequence<TraceEvent>) {
     for traceEvent in traceEvents {
       switch traceEvent.kind.unwrappingTwin {

@@ -45,7 +45,7 @@ import Testing
     #expect(try Program.run("run \(sessionPath)").status == 0)
   }
 
-  @Test func `saving overwrites a session's own file, unless the user has added comments to it`()
+  @Test func `saving overwrites the open session file, unless the user has added comments to it`()
     throws
   {
     let scratch = try ScratchDirectory()

@@ -66,13 +66,13 @@ import Testing
     ("4009fe6/sessions/partition-heal", true), ("07f9d94/sessions/partition-heal", false),
     ("4009fe6/sessions/primary-restart", false), ("4009fe6/corrected/demo-stable-checkpoint", true),
   ])
-  func `the "reconnect" rule is disabled only for old sessions whose replay needs it off`(
+  func `an old session has the "reconnect" rule disabled only if its replay requires that`(
     name: String, isOff: Bool
   ) throws {
     #expect(try read(name).history.world.rulesOff.contains(.reconnect) == isOff)
   }
 
-  @Test func `every way of opening an old session reports a replay that differs from the record`()
+  @Test func `opening an old session always warns if its replay differs from the saved run`()
     throws
   {
     let scratch = try ScratchDirectory()

@@ -40,8 +40,8 @@ private struct TracedVotes {
   /// Records a trace line.
   ///
   /// If the line reports that a replica reached a quorum, returns the numbers of votes received and
-  /// needed; otherwise returns `nil`. A replica does not send itself its own vote, so a quorum of q
-  /// needs q - 1 received votes.
+  /// needed; otherwise returns `nil`. A replica's own vote is not a message, so a quorum of q needs
+  /// q - 1 received votes.
   mutating func read(_ line: `JSON traces`.Line) -> (votes: Int, need: Int)? {
     if line["kind"] as? String == "receive" { receiveLines.append(line) }
     let values = line["values"] as? `JSON traces`.Line ?? [:]

@@ -40,8 +40,8 @@ import Testing
     #expect(scenario.title?.hasPrefix("Without \(rule.name): ") == true)
   }
 
-  /// Violations of `withinWindow` are ignored, because a sequence number outside the watermarks
-  /// concerns memory use, not safety.
+  /// This test ignores the `withinWindow` invariant, because a sequence number outside the
+  /// watermarks affects memory use, not safety.
   @Test(arguments: try RepositoryFiles.ruleDemos())
   func `a demo violates an invariant if and only if its disabled rule protects safety`(path: String)
     throws
@@ -102,8 +102,8 @@ import Testing
         "\(path), with all rules: line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
     }
     #expect(!player.outcomes.isEmpty)
-    // The demo with two faulty replicas out of four violates safety even with all rules enabled.
-    // Its `control` check passes because it comes before the second fault.
+    // Skip the demo with two faulty replicas out of four, which violates safety even with all rules
+    // enabled. That demo passes the checks above only because they apply before its second fault.
     if path != Self.tooManyFaultsDemoPath { #expect(player.history.world.violations.isEmpty) }
   }
 

@@ -101,7 +101,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.demos())
-  func `the trace is in time order, and each received message ID was sent before`(demo: String)
+  func `the trace is in time order, and every message is sent before it is received`(demo: String)
     throws
   {
     let (header, lines) = try trace(of: demo)
@@ -120,7 +120,7 @@ import Testing
       default: break
       }
     }
-    // VR and Multi-Paxos need fewer messages.
+    // Expect fewer steps for VR and Multi-Paxos, which send fewer messages than PBFT.
     #expect(step > (header["protocol"] == nil ? 50 : 40))
   }
 

@@ -104,7 +104,7 @@ import TmuxSupport
     ("05-silent-primary", "fire R1 idle"), ("12-early-view-change", "fire R1 idle"),
     ("16-held-messages", "release COMMIT R0>R1"), ("22-different-views", "fire R1 idle"),
   ])
-  func `a useless command earns no points after timeouts have solved an exercise`(
+  func `waiting until an exercise solves itself earns no points, even if a command follows`(
     name: String, command: String
   ) throws {
     let exercise = try Exercise(

@@ -132,7 +132,7 @@ import Testing
     }
   }
 
-  @Test func `an "in pbft" prefix does not let a submission change an exercise's rules`() throws {
+  @Test func `a submission cannot disable a protocol rule by prefixing the command with "in pbft"`() throws {
     try createFiles(["rule-by-in.txt": "in pbft rule quorum off\n"])
     let output = try run("grade exercises/19-stuck-at-high-watermark rule-by-in.txt").output
     #expect(output.contains("0 of 4") && output.contains("rules cannot be changed here"))

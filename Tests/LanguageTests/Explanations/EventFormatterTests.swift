@@ -216,7 +216,7 @@ private func prepare(_ digest: Digest) -> Message {
     #expect(formatter.traceLine(traceEvent).hasSuffix(line))
   }
 
-  @Test func `disk writes, state lost in a restart and timer commands have sentences`() throws {
+  @Test func `the formatter describes disk writes, state lost in a restart, and timer commands`() throws {
     let prePrepare = PrePrepare(
       view: View(0), sequence: SequenceNumber(1), digest: digestA, replica: ReplicaID(0),
       by: signer)

@@ -100,7 +100,7 @@ private let completionsOfParenthesis = completionTexts("expect ").map { "(" + $0
     }
   }
 
-  @Test func `following random completions usually gives a command that parses`() throws {
+  @Test func `a command built from randomly chosen completions usually parses`() throws {
     var random = SplitMix64(5)
     var parsedCount = 0
     for _ in 0..<2_000 {

@@ -66,8 +66,8 @@ import Testing
     #expect(try Scenario(parsing: DecodedText(bytes).text).title == "é")
   }
 
-  /// The arguments are Windows-1251, GBK, UTF-8 with a stray byte, and a byte that Windows-1252
-  /// leaves unassigned.
+  /// The test inputs are Windows-1251 text, GBK text, UTF-8 with a stray byte, and a byte that is
+  /// unassigned in Windows-1252.
   @Test(
     arguments: [
       [0xcf, 0xf0, 0xe8, 0xe2, 0xe5, 0xf2], [0xc4, 0xe3, 0xba, 0xc3], [0xc3, 0xa9, 0x20, 0xff],

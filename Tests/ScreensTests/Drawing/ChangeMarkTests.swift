@@ -69,7 +69,7 @@ import Testing
   }
 
   @Test
-  func `the Ladder tab highlights new rows and the arrowhead of a new arrival`() throws {
+  func `the Ladder tab highlights new rows and the arrowhead of a message that just arrived`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("L"))
     let screen = driver.render(100, 28)

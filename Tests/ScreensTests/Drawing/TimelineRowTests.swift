@@ -7,7 +7,7 @@ import Testing
 @Suite struct `The timeline row and its bar` {
   @Test
   func
-    `with details on, the timeline row always shows step, branch, state hash and seed`()
+    `in detailed mode, the timeline row always shows the step, branch, state hash and seed`()
     throws
   {
     var driver = try GoldenState.changing.driver()
@@ -114,7 +114,7 @@ import Testing
     driver.mouse(.drag, left, 22)
     #expect(driver.model.history.step == end)
     driver.mouse(.press, right, 22)
-    // The release is registered even while the command prompt is open.
+    // Releasing the mouse button ends the drag even while the command prompt is open.
     driver.press(.character(":"))
     driver.mouse(.release, right, 22)
     driver.press(.escape)

@@ -28,7 +28,7 @@ import Testing
   }
 
   @Test(arguments: ["", "n=7", "protocol=vr", "protocol=paxos"], [0, 1, 4, 9, 22, 200])
-  func `the e key leads to an equivocation, whenever it is pressed`(_ cluster: String, _ steps: Int)
+  func `the e key causes an equivocation, regardless of the step at which it is pressed`(_ cluster: String, _ steps: Int)
     throws
   {
     var driver = try ScreenDriver(cluster)
@@ -103,7 +103,7 @@ import Testing
     #expect(driver.shows("R0 receives COMMIT") && driver.shows("from R1 and steps down."))
   }
 
-  @Test func `stepping over routine events stops at a note, a breakpoint or the skip limit`() throws
+  @Test func `skipping routine events stops at a note, a breakpoint or the maximum number of steps`() throws
   {
     var driver = try ScreenDriver("", "crash R0", "step 13", "note \"here\"", "goto 7")
     driver.press(.right)

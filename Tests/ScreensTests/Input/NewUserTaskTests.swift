@@ -34,7 +34,8 @@ import Testing
       driver.press(.character("]"))
       pressCount += 1
     }
-    // Each press of ] stops at the next new phase, and finally where the client accepts the result.
+    // Each press of the `]` key jumps to the next phase. The last press stops where the client
+    // accepts the result.
     #expect(driver.shows("alice got the result \"a\""), "\(pressCount) times ]:\n\(driver.text)")
     for index in 0..<4 { #expect(replica(driver, index).lastExecuted == SequenceNumber(1)) }
     #expect(driver.text.split(separator: "executed ✓").count == 5, "\(driver.text)")
@@ -94,7 +95,7 @@ import Testing
   }
 
   @Test
-  func `after a primary crash, the status line names the first timeout in full`() throws {
+  func `after a primary crash, the status line shows the earliest timeout without truncation`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("c"))
     // Step until alice has multicast the request and every backup has started its timer.
@@ -169,7 +170,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7, 13])
-  func `the menu's equivocation deceives the last backup, at any cluster size`(_ replicas: Int)
+  func `equivocation from the fault menu targets the last backup, at any cluster size`(_ replicas: Int)
     throws
   {
     var driver = try ScreenDriver(replicas: replicas)
@@ -186,7 +187,7 @@ import Testing
     #expect(plan.shares.map(\.replicas) == [backups.dropLast(), [backups[replicas - 2]]])
   }
 
-  @Test func `dropping a message ten steps back starts a branch, and the o key switches back`()
+  @Test func `dropping a message in the past starts a branch, and the o key returns to the original`()
     throws
   {
     var driver = try ScreenDriver()

@@ -178,7 +178,7 @@ import Testing
     for word in ["quit", "exit", "q", "QUIT"] { #expect(session.enter(word).response == .quit) }
   }
 
-  // MARK: Advice suits plain mode
+  // MARK: Hints in --plain mode
 
   @Test func `the help in --plain mode never tells the user to press a key`() throws {
     var session = Conversation(try ScreenDriver())
@@ -189,7 +189,7 @@ import Testing
     }
   }
 
-  @Test func `a lesson whose branch was deleted suggests the "open again" command`()
+  @Test func `the "open again" command is suggested after the lesson's branch has been deleted`()
     throws
   {
     var session = Conversation(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))

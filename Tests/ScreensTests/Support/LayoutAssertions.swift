@@ -55,7 +55,7 @@ func expectValidLayout(
 }
 
 /// Checks that every part lies inside the screen, and that no two parts overlap unless one is a
-/// window.
+/// pop-up window.
 func expectDisjoint(
   _ screenParts: [ScreenPart], _ size: Size, _ failureContext: String,
   sourceLocation: SourceLocation = #_sourceLocation

@@ -26,7 +26,7 @@ import Testing
     #expect(driver.showsNotice && driver.shows("run `crash R0` first"))
   }
 
-  @Test func `a digit switches the fault menu to another replica`() throws {
+  @Test func `a digit key switches the fault menu to another replica`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("b"), .character("3"))
     #expect(driver.shows("Faults for R3") && driver.shows(": crash R3"))

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Simulation
 
-@Suite struct `Changing which peers each copy of a duplicated replica (a twin) can reach` {
+@Suite struct `Changing the peers of the two copies of a duplicated replica (a twin)` {
   private let settings = "latency=60ms scheme=ideal clients=2"
 
   @Test func `the two copies of a duplicated replica keep their state when they swap peers`() throws
@@ -32,7 +32,7 @@ import Testing
     #expect(harness.world.twin(of: ReplicaID(3)) != nil)
   }
 
-  @Test func `a link fault can target one copy of a duplicated replica, and ends with that copy`()
+  @Test func `a link fault on one copy of a duplicated replica ends when that copy is removed`()
     throws
   {
     #expect(throws: CommandError.self) { _ = try ScenarioHarness(settings, "cut R0>R3'") }

@@ -87,8 +87,8 @@ import Testing
     }
     #expect(branchCount > 100 && branchCount <= remainingSteps / Branch.overheadInSteps)
     #expect(history.branches.map(\.snapshots.count).reduce(0, +) == snapshotCount)
-    // Each branch has a unique name for look-up, and repeating its first command re-enters the
-    // branch.
+    // Each branch can be found by its unique name. Repeating a branch's first command at the fork
+    // returns to that branch.
     #expect(
       history.branches[1...].map(\.name) == ["delay"] + (2...branchCount).map { "delay-\($0)" })
     #expect(history.index(named: "DELAY-77") == 77)

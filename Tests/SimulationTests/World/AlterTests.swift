@@ -108,7 +108,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `altering a PRE-PREPARE's digest to another request also swaps its batch`() throws {
+  @Test func `changing a PRE-PREPARE's digest to another request's digest also replaces its batch`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.silence(r0))
     try testCluster.perform(.honest(r0))

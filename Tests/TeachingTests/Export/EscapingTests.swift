@@ -46,7 +46,7 @@ import Testing
 
   /// Removes backslash escapes from `text`, or returns nil if a scalar in `special` is not escaped.
   ///
-  /// The escape `\n` becomes `backslashN`.
+  /// The parameter `backslashN` is the scalar that the escape `\n` stands for.
   private func unescaped(_ text: String, special: String, backslashN: Unicode.Scalar = "n")
     -> [UInt8]?
   {

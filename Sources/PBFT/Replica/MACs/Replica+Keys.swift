@@ -73,8 +73,8 @@ extension Replica {
   /// Whether the replica has asked for missing messages with a STATUS and is still waiting for
   /// them.
   ///
-  /// Such a replica asks again at each key change. Otherwise every attempt could fail if the keys
-  /// change as often as the resend timer expires.
+  /// Such a replica asks again at each key change. Otherwise, frequent key changes could invalidate
+  /// the answers to every STATUS.
   private var isAwaitingRetransmission: Bool {
     isMember && periodsWithoutProgress > 0 && isMissingMessages
   }
@@ -112,8 +112,9 @@ extension Replica {
     return .accepted(.keyCurrent, values)
   }
 
-  /// Records the receivers of a one-off STATUS (a retransmission request), so that the message can
-  /// be repeated if its MAC key was outdated.
+  /// Records the receivers of a STATUS (a retransmission request) that is sent only once.
+  ///
+  /// The record lets the replica repeat the STATUS if its MAC key turns out to be outdated.
   mutating func recordPendingStatus(to receivers: [ReplicaID]) {
     guard settings.usesMACs, !settings.usesLegacy(.recoveringOnlyByTimer) else { return }
     for receiver in receivers { keyRefreshState.value.pendingStatusReceivers.insert(receiver) }

@@ -71,7 +71,8 @@ extension Replica {
     -> Outcome?
   {
     let (o, t, c) = (request.operation, request.timestamp, request.client)
-    // Exactly once: a request is skipped unless t is above that of the last reply to c (§4.2).
+    // Execute each request exactly once: skip it unless its timestamp is above that of the last
+    // reply to its client (§4.2).
     if isOn(.exactlyOnce), state.replies.hasExecuted(request), let lastReply = state.replies[c] {
       return (lastReply.result(of: t) ?? lastReply.result, isSkipped: true)
     }

@@ -20,16 +20,18 @@ enum CompareAction: TabAction {
 }
 
 extension CompareTab {
-  /// Returns the drawing state of the compared protocol that fills the tab; nil if there is none,
-  /// or it is the main simulation.
+  /// Returns the scene for the protocol that the user has expanded to fill the tab.
+  ///
+  /// Returns nil if no protocol is expanded, or if the expanded one is the main simulation.
   func expandedScene(in scene: Scene) -> Scene? {
     guard isExpanded, mirroredSimulations.indices.contains(selectedIndex - 1) else { return nil }
     let history: History = mirroredSimulations[selectedIndex - 1].history
     return Scene(scene, showing: (history, logs[selectedIndex - 1], history.previousWorld))
   }
 
-  /// The compared protocols, other than the main one, that have violated an invariant; empty while
-  /// one protocol fills the tab.
+  /// The protocols whose comparison runs have violated an invariant, excluding the main simulation.
+  ///
+  /// The list is empty while one protocol is expanded to fill the tab.
   var violatedProtocols: [ReplicationProtocol] {
     !isExpanded
       ? mirroredSimulations.filter { !$0.world.violations.isEmpty }.map(\.protocol) : []

@@ -12,10 +12,10 @@ struct MessageDetailLine {
   var opensAlterationWindow = false
 }
 
-/// Builds the details pane for one recipient's copy of a message.
+/// Builds the pane that shows the details of a message as sent to one recipient.
 ///
-/// The pane shows whether the copy was accepted, how it differs from the others, and its fields,
-/// signature and history.
+/// The pane shows whether the message was accepted, how it differs from the other recipients'
+/// copies, and its fields, signature and history.
 extension MessageDrawing {
   /// The width of the margin that holds the section names.
   static let detailIndent = 11

@@ -4,7 +4,8 @@ internal import Simulation
 
 /// One line of the Quorums tab's vote table.
 enum QuorumLine: Hashable {
-  /// A section header, with the vote type, the number of votes needed, and each replica's tally.
+  /// A section header, which shows the vote type, the number of votes needed, and the number that
+  /// each replica has.
   case header(VoteKind)
   case voteStatuses(VoteRow)
 }
@@ -30,8 +31,8 @@ struct QuorumsContent {
 
   /// Returns at most `maxLineCount` lines of the vote table.
   ///
-  /// Space goes first to the PRE-PREPAREs and section headers, then to the section with the
-  /// selected or missing votes, then to the replies, and last to the other votes.
+  /// If space is short, the PRE-PREPAREs and section headers have priority. Next comes the section
+  /// that has the selected row or still lacks votes, then the replies, then the other votes.
   func lines(_ maxLineCount: Int, selected: VoteRow?) -> [QuorumLine] {
     var availableRows = maxLineCount - prePrepareRows.count - sections.count
     var replies = selected.map(replyRows.contains) == true ? replyRows : []

@@ -9,9 +9,9 @@ internal import Simulation
 struct ViewChangeTab: TabDefinition {
   /// The view whose view change is shown; nil shows the latest view change.
   var view: View?
-  /// The selected table cell or sequence-number column; nil while a replica is selected.
+  /// The selected table cell or sequence-number column; nil if a replica is selected instead.
   var item: ViewChangeItem?
-  /// The view whose table `item` was selected in.
+  /// The view that the table showed when `item` was selected.
   var viewOfItem: View?
   /// The events of all view changes on the current branch.
   var viewChangeEvents: EventArchive = EventArchive(of: .viewChanges)

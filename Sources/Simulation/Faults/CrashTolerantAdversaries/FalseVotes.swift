@@ -1,8 +1,9 @@
 internal import CrashTolerant
 internal import PBFT
 
-/// An adversary that acknowledges the next sequence number without having received it, at most once
-/// per resend period.
+/// An adversary that acknowledges the next sequence number without having received its proposal.
+///
+/// It sends at most one such vote per resend period.
 struct FalseVotes: Adversary {
   private var lastSentAt: Instant?
 

@@ -30,7 +30,7 @@ import Testing
     #expect(driver.words(of: "R1").contains("1-2 discarded"), "\(driver.text)")
   }
 
-  @Test func `a checkpointed sequence number keeps its row at a replica still working on it`()
+  @Test func `a checkpointed sequence number keeps its own row at a replica that has not executed it`()
     throws
   {
     let driver = try ScreenDriver("K=1 L=2", "cut COMMIT *>R3", "cut CHECKPOINT *>R3", "run 900ms")

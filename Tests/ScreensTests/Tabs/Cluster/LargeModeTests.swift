@@ -47,7 +47,7 @@ import Testing
   }
 
   @Test
-  func `large mode shows each replica's actual phase as blocks and in words`() throws {
+  func `large mode shows each replica's current phase both as block glyphs and in words`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("+"))
     var phasesSeen: Set<String> = []

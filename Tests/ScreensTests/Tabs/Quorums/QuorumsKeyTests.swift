@@ -49,8 +49,8 @@ extension QuorumsTabTests {
       }
       driver.press(.character("/"))
     }
-    // The loop visits the current PREPARE, two more PREPAREs, four COMMITs and the replies to two
-    // requests.
+    // The loop above visits nine rows: the initially selected PREPARE, two more PREPAREs, four
+    // COMMITs and the replies to two requests.
     #expect(rows.count == 1 + 2 + 4 + 2 && driver.quorumStatusContains("R3 needs 1 more"))
   }
 

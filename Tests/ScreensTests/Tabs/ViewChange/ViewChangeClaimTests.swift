@@ -79,7 +79,7 @@ import Testing
     #expect(text.containsWords("NEW-VIEW (O) 0 A B null D"), "\(text)")
   }
 
-  @Test func `the tab explains which of two requests reported as prepared is re-proposed`() throws {
+  @Test func `if two requests are reported as prepared, the tab explains which one is re-proposed`() throws {
     var driver = try ScreenDriver(
       "n=7 auth=macs latency=60ms", "run 500ms", "misbehave R2 invent-prepared", "crash R0",
       "request bob append x b", "run until R3 view 1")
