@@ -1,8 +1,9 @@
 internal import Language
 internal import PBFT
 
-/// A placeholder in a command pattern, such as `NUMBER`, whose possible values cannot be listed in
-/// advance and are recognised by code.
+/// A placeholder in a command pattern, such as `NUMBER`.
+///
+/// Its possible values cannot be listed in advance, so a function recognises them.
 enum PatternSlot: String {
   case number = "NUMBER"
   /// A number with or without a decimal point.
@@ -11,7 +12,7 @@ enum PatternSlot: String {
   case index = "INDEX"
   /// A number of at least 20 without a unit.
   ///
-  /// It is read as milliseconds, because so many seconds would be an unlikely delay.
+  /// It is read as milliseconds, because a delay of 20 seconds or more is unlikely.
   case milliseconds = "MILLISECONDS"
   /// A repeat count, which makes the resulting command run that many times.
   case repeatCount = "REPEATS"

@@ -44,7 +44,8 @@ package enum PromptCommand: Hashable, Sendable {
     }
   }
 
-  /// A `world` line without the settings that have their default values.
+  /// Returns the `world` command that creates this configuration, omitting settings that have their
+  /// default values.
   private static func minimalWorldLine(for configuration: Configuration) -> String {
     let worldCommand: FileCommand = .world(configuration)
     let minimalLine: String = (["world"] + configuration.nonDefaultSettings).joined(separator: " ")

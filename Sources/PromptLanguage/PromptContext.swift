@@ -9,7 +9,7 @@ package struct PromptContext: Sendable {
   private let configuration: Configuration
   /// The running simulation; nil for a line of a file, which is parsed before anything has run.
   private let world: World?
-  /// The replica that the user's line names, if any, which is then used in example commands.
+  /// The replica named in the line that the user typed, if any; example commands use this replica.
   var mentionedReplica: String?
   /// How many steps `undo` goes back.
   package var undoSteps: Int = 1

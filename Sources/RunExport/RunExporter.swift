@@ -73,8 +73,8 @@ package struct RunExporter {
       : try SequenceListing(title: title, clusters: clusters, notes: notes).output(as: format)
   }
 
-  /// Records the messages of every cluster, and returns one array of clusters for each part of the
-  /// plan.
+  /// Records the messages of every cluster, and returns one array of clusters for each range of
+  /// steps in `plan`.
   ///
   /// - Throws: `ExportError` if `--seq` or `--view` selects nothing.
   func record(_ plan: ExportPlan, keepingContext: Bool) throws(ExportError) -> [[RecordedCluster]] {

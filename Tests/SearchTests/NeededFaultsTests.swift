@@ -54,7 +54,7 @@ import Testing
     #expect(try neededFaults("not alice/1 accepted", in: history) == ["crash R1", "crash R2"])
   }
 
-  @Test func `fault minimisation blames no fault for a later condition that holds without faults`()
+  @Test func `fault minimisation blames no fault if the condition would hold without faults`()
     throws
   {
     var history = try playScenario(
@@ -63,7 +63,7 @@ import Testing
     #expect(try neededFaults("alice/1 accepted", in: history) == [])
   }
 
-  @Test func `fault minimisation reports that an attack depends on a rule being disabled`() throws {
+  @Test func `fault minimisation reports that an attack needs a disabled rule`() throws {
     var history = try playScenario("", "delay R3>bob 1ms", "rule prepared off")
     for command in try #require(history.world.search().attack).commands {
       try history.perform(command)

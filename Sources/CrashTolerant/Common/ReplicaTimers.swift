@@ -11,8 +11,9 @@ struct ReplicaTimer: Hashable, Sendable {
 
   init(_ name: TimerName) { self.name = name }
 
-  /// Runs the timer for `duration`, or stops it if that is nil; a running timer restarts when
-  /// `progress` has increased.
+  /// Starts the timer for `duration`, or stops the timer if `duration` is nil.
+  ///
+  /// A running timer restarts only if `progress` has increased.
   mutating func update(_ duration: Duration?, progress: Int = 0, _ effects: inout [Effect]) {
     guard let duration else { return stop(&effects) }
     guard !isSet || progress > progressWhenSet else { return }

@@ -25,7 +25,7 @@ package struct DiagramSource: Sendable {
   /// The highest view in which a replica was active when recording began.
   package let firstView: View
   private let principals: [Principal]
-  /// The history of health changes of each node, indexed like `principals`.
+  /// The changes to each node's fault status, indexed like `principals`.
   private var healthChanges: [[Health]]
   /// The last recorded step of the source history.
   private var lastRecordedStep: Int
@@ -44,8 +44,8 @@ package struct DiagramSource: Sendable {
 
   /// Records the events since the last call, and gives them all the step number `step`.
   ///
-  /// This lets a second simulation, which runs alongside the main one for comparison, use the main
-  /// one's step numbers.
+  /// A simulation that runs alongside the main simulation for comparison can thereby share its step
+  /// numbers.
   package mutating func follow(_ history: History, at step: Int) {
     guard lastRecordedStep < history.step else { return }
     let world: World = history.world

@@ -10,7 +10,7 @@ package import Simulation
 package struct MessageLog: Sendable {
   /// A message to one recipient, with the history of its delivery.
   struct Record: Sendable {
-    /// The delivery state of the message copy, valid from `step` on.
+    /// The message's delivery state from `step` on.
     struct State: Sendable {
       let step: Int
       let message: Message
@@ -126,7 +126,7 @@ package struct MessageLog: Sendable {
 
   /// Returns the sequence number at which `step` violated an invariant.
   ///
-  /// If there are several violations, one of agreement takes priority.
+  /// If the step has several violations, an agreement violation takes priority.
   package func violatedSequence(at step: Int) -> SequenceNumber? { violatedSequenceByStep[step] }
 
   private mutating func add(_ events: [TraceEvent], _ replicationProtocol: ReplicationProtocol) {

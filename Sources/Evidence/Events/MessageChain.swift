@@ -9,8 +9,10 @@ struct MessageChain {
   /// The depth of each message, keyed by ID: the number of message delays from the client's request
   /// up to and including this message.
   private var depths: [Int32: Int] = [:]
-  /// The depth, in message delays, of the first message of each kind that each node received; for
-  /// replies, the greatest depth.
+  /// The depth, in message delays, of the first message that a node received, by node and message
+  /// kind.
+  ///
+  /// For replies, the greatest depth is stored instead.
   private var receivedDepths: [Principal: [Message.Kind: Int]] = [:]
   /// The greatest depth, in message delays, of any reply sent so far, whether or not it arrived.
   private var maxReplyDepth: Int = 0

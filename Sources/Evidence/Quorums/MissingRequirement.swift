@@ -3,8 +3,7 @@ package import Simulation
 
 /// What a replica still needs to execute a sequence number and make its checkpoint stable.
 package enum MissingRequirement: Hashable, Sendable {
-  /// The replica does not belong to the given membership, which is the group that orders this
-  /// sequence number.
+  /// The replica is not in the given membership, whose replicas order this sequence number.
   case notMember(Membership)
   /// The replica is fetching the state of this checkpoint.
   case checkpointState(SequenceNumber)
@@ -38,8 +37,8 @@ extension World {
     return column.isTwin ? twin(of: column.replica) ?? original : original
   }
 
-  /// Returns two views of the column's replica: the view that it is in or changing to, and the view
-  /// that it last entered.
+  /// Returns two view numbers for the replica in this column: the view that it is in or changing
+  /// to, and the view that it last entered.
   package func views(of column: QuorumColumn) -> [View] {
     if column.isTwin, twin(of: column.replica) == nil { return [] }
     return replicaState(of: column).map { [$0.view, $0.enteredView] } ?? []

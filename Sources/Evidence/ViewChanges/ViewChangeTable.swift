@@ -115,7 +115,8 @@ package struct ViewChangeTable: Sendable {
   /// The number of completed stages out of four: view requested, votes collected, new view
   /// announced, and view entered.
   package internal(set) var completedStageCount: Int = 0
-  /// Whether the view can no longer start, because its primary or too many others have gone on to a later one.
+  /// Whether the view can no longer start, because its primary or too many other replicas have
+  /// moved to a later view.
   package private(set) var isAbandoned: Bool = false
 
   package var view: View { record.view }

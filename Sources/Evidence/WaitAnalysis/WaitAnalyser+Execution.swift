@@ -1,8 +1,10 @@
 internal import PBFT
 internal import Simulation
 
-/// Explains why a replica has not executed a sequence number when replicas execute tentatively or
-/// forward committed batches.
+/// Explains why a replica has not executed a sequence number.
+///
+/// These methods account for two optimisations: tentative execution and the forwarding of committed
+/// batches.
 extension WaitAnalyser {
   /// Explains why sequence number `n` has not reached the given phase at a replica; nil if it has.
   mutating func whyNot(_ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID) -> Reason? {
@@ -23,7 +25,8 @@ extension WaitAnalyser {
 
   /// Extends `voteReason` with the missing DECIDED messages, if enough replicas can send them.
   ///
-  /// A DECIDED reports a batch as committed, and f + 1 of them replace the votes.
+  /// A DECIDED message reports a batch as committed. A replica that has f + 1 of them needs no
+  /// votes for that batch.
   private mutating func addingDecisions(
     to voteReason: Reason, _ n: SequenceNumber, _ replica: Replica
   )
@@ -50,15 +53,17 @@ extension WaitAnalyser {
       : replicasAhead.filter { holder in !decisions.contains { $0.replica == holder.id } }
         .map { whyNoDecision(n, from: $0.id, at: replica) }.uniqued()
     let fact: Reason.Fact = .decisions(replica.id, n, have: matchingCount, need: requiredCount)
-    // A replica that is not in the others' view will get no votes from them.
+    // A replica gets no votes from replicas in another view. In that case, the missing DECIDED
+    // messages are the main reason.
     return canReceiveVotes
       ? Reason(
         voteReason.fact, remedy: voteReason.remedy, voteReason.causes + [Reason(fact, causes)])
       : Reason(fact, causes + [voteReason])
   }
 
-  /// Explains why `holder` has not reported `n` as committed to `replica`; it sends that DECIDED
-  /// message only in answer to a STATUS.
+  /// Explains why `replica` has no DECIDED message from `holder` that reports `n` as committed.
+  ///
+  /// A DECIDED is sent only in answer to a STATUS message.
   private func whyNoDecision(_ n: SequenceNumber, from holder: ReplicaID, at replica: Replica)
     -> Reason
   {

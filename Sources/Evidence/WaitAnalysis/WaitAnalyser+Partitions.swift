@@ -4,8 +4,8 @@ internal import Simulation
 /// Detects link faults that leave no connected quorum, in which case no timeout can restore
 /// progress.
 extension WaitAnalyser {
-  /// Whether link faults prevent every new request from committing, whichever replica is primary,
-  /// although a quorum is running.
+  /// Whether a quorum is running, but link faults would prevent any new request from committing
+  /// under any primary.
   private var isPartitioned: Bool {
     let quorumSizes = world.settings.voteThresholds
     let runningIDs = runningMembers.map(\.id)

@@ -144,10 +144,10 @@ struct WaitAnalyser {
       .message(kind, from: from, to: to, problem), remedy: .heal(LinkPattern(from: from, to: to)))
   }
 
-  /// Returns a reason if one of the two nodes runs as two copies (twins) and the other node is
-  /// connected only to the second copy.
+  /// Returns a reason if the two nodes cannot communicate because one of them runs as two copies
+  /// (twins).
   ///
-  /// The analyser examines only the first copy, which that node cannot reach.
+  /// The analyser examines only the first copy, so a connection to the second copy does not count.
   private func twinSeparation(_ first: Principal, _ second: Principal) -> Reason? {
     for (endpoint, peer) in [(first, second), (second, first)] {
       guard case .replica(let replica) = endpoint,
@@ -256,8 +256,9 @@ struct WaitAnalyser {
       + retryTimerReasons
   }
 
-  /// Ensures that `reason` suggests a command to the user, normally by adding a cause that says to
-  /// run until the next event.
+  /// Ensures that `reason` suggests a command to the user.
+  ///
+  /// If it suggests none, the usual fallback is to run until the next event.
   func withFallbackRemedy(_ reason: Reason) -> Reason {
     guard reason.remedies.isEmpty else { return reason }
     if let due = world.nextEvent?.due {

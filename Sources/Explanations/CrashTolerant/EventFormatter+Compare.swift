@@ -17,8 +17,8 @@ extension EventFormatter {
   /// Returns a column with the leader, each replica's log at the last `count` sequence numbers, the
   /// message count and any violation.
   ///
-  /// This formatter names the digests, so that a letter stands for the same request in every
-  /// column.
+  /// The request labels (A, B, …) come from this formatter, not from `world`, so that they match in
+  /// every column.
   package func column(
     of world: World, inapplicableCommand: MirroredSimulation.InapplicableCommand?, last count: Int
   ) -> ComparedColumn {

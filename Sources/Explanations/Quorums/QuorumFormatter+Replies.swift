@@ -3,10 +3,11 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// How replies count under tentative execution, fast reads and digest replies (§5.1).
+/// Describes how replies count towards a client's quorum with tentative execution, read-only
+/// requests and digest replies (§5.1).
 extension QuorumFormatter {
   /// Describes how many of the required replies a client has; nil unless the cluster uses an
-  /// optimisation of section 5.
+  /// optimisation from §5 of the paper.
   package func summary(of row: ReplyRow) -> String? {
     guard let countedReplies = row.countedReplies else { return nil }
     let tallyText: String =

@@ -217,8 +217,10 @@ extension ViewChangeCaptions {
     return notes
   }
 
-  /// Returns whether the VIEW-CHANGEs conflict or offer no usable request at the row's sequence
-  /// number, or the NEW-VIEW's entry there is wrong.
+  /// Returns whether the proposal for the row's sequence number is in dispute.
+  ///
+  /// It is if the VIEW-CHANGEs conflict, if they offer no usable request, or if the NEW-VIEW's
+  /// proposal is wrong.
   func isDisputed(_ row: NewViewRow) -> Bool {
     guard let claims = row.claims else {
       return row.isWrong || Set(row.proofs.map(\.digest)).count != 1

@@ -164,8 +164,10 @@ extension ViewChangeFormatter {
 
   private func disabledRuleText(_ rule: Rule) -> String { "\(rule.name) is disabled" }
 
-  /// Explains why a request that a replica claims to have prepared was not chosen, in alternative
-  /// texts from longest to shortest.
+  /// Explains why the new view does not re-propose a request that a replica claims to have
+  /// prepared.
+  ///
+  /// The result holds alternative texts, from longest to shortest.
   package func objection(to candidate: ClaimDecision.Candidate, in derivation: NewViewDerivation)
     -> [String]
   {

@@ -90,7 +90,7 @@ package struct Vocabulary: Hashable, Sendable {
 /// The largest view, sequence number, timestamp or message number that the language takes.
 let maxNumber = 1_000_000_000
 
-/// Parses decimal digits; nil for any other text or a number above `greatestNumber`.
+/// Parses decimal digits; nil for any other text or a number above `maxNumber`.
 package func naturalNumber(_ text: some StringProtocol) -> Int? {
   let digits = text.unicodeScalars
   guard !digits.isEmpty, digits.allSatisfy({ ("0"..."9").contains($0) }) else { return nil }

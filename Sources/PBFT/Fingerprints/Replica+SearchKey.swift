@@ -15,8 +15,8 @@ extension Replica {
     fingerprint.combine(lastExecuted, lastAssigned, log.lowWatermark, log.windowSize)
     fingerprint.combine(state, waitingRequests, Int(epochState.sendersAboveWindow))
     fingerprint.combine(isActive, isBehind, !resendToken.isNil, !idleToken.isNil)
-    // The count of resend periods without progress is hashed as 0 if the replica has progressed
-    // since it set the resend timer, because progress resets that count.
+    // Any progress since the resend timer was set will reset `periodsWithoutProgress`, so hash 0 in
+    // that case.
     fingerprint.combine(hasProgressed ? 0 : periodsWithoutProgress)
     switch viewChangeTimer?.purpose {
     case nil: fingerprint.combine(0)
@@ -46,8 +46,8 @@ extension Replica {
       sum &+= Slot.searchKeyBits(at: index, in: log.slots)
     }
     for checkpoint in ownCheckpoints {
-      // The digest identifies the state, unless the rule that checks fetched state against its
-      // digest is disabled.
+      // The digest normally identifies the state. If fetched state is not checked against its
+      // digest, hash the state too.
       sum &+= Fingerprint.bits {
         $0.combine(
           checkpoint.sequence, checkpoint.digest, isOff(.dataDigest) ? checkpoint.snapshot : nil)

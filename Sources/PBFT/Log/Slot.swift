@@ -13,10 +13,10 @@ public struct Slot: Hashable, Sendable {
   private(set) var prepareVotes = VoteSet()
   /// The COMMITs of the current view, including the replica's own.
   private(set) var commitVotes = VoteSet()
-  /// The prepared certificate saved when the replica last left a view in which this slot had
-  /// prepared.
+  /// The prepared certificate from the latest past view in which this slot prepared.
   ///
-  /// The certificate is kept across later views until a stable checkpoint covers the slot (§4.4).
+  /// The certificate is saved when the replica leaves that view, and kept until a stable checkpoint
+  /// covers the slot (§4.4).
   public internal(set) var certificate: PreparedProof?
   /// The last phase that the replica has acted on in this view.
   var handledPhase = Phase.empty
@@ -73,7 +73,9 @@ public struct Slot: Hashable, Sendable {
     return vote.replica != settings.primary(of: view) || settings.rulesOff.contains(.notFromPrimary)
   }
 
-  /// A slot holds only votes for its sequence number and the current view, so only the digest can differ.
+  /// Returns whether a vote has the digest of the accepted PRE-PREPARE.
+  ///
+  /// The view and sequence number need no check, because they are the same for all votes in a slot.
   @inline(__always)
   private func hasAcceptedDigest(_ vote: Vote, in settings: Settings) -> Bool {
     guard let prePrepare else { return false }

@@ -9,15 +9,15 @@ extension RuleResult {
     let isAccepted = verdict == .accepted
     let actualCount = values[.have] ?? 0
     let isEnough = actualCount >= values[.need] ?? 0
-    // If an implied rule is not satisfied, its verdict is "not yet", unless this result was
-    // rejected or ignored, in which case it gets the same verdict.
+    // The verdict for an implied rule that is not satisfied. It equals this result's verdict if
+    // that is a rejection or `.nothingNew`, and is otherwise `.notYet`.
     let unsatisfiedVerdict = verdict == .refused || verdict == .nothingNew ? verdict : .notYet
     func reportImplied(_ rule: Rule, _ isSatisfied: Bool) {
       report(RuleResult(rule, isSatisfied ? .accepted : unsatisfiedVerdict, values))
     }
     switch rule {
-    // A reply counts as accepted only once its quorum is complete, and a STATUS only if it caused
-    // messages to be resent.
+    // The verdict for a reply is "accepted" only once its quorum is complete. The verdict for a
+    // STATUS is "accepted" only if it caused messages to be resent.
     case .replyQuorum, .tentativeQuorum, .readQuorum, .writeQuorum, .viewChangeAck:
       reportImplied(rule, isAccepted && isEnough)
     case .statusHelps: reportImplied(rule, isAccepted && actualCount > 0)

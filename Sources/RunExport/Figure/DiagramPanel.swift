@@ -8,8 +8,8 @@ internal import Screens
 
 /// One space-time diagram in SVG: a line for each node, and a column for each phase.
 ///
-/// A figure shows the last state of each arrow. The web page gets every state, with the steps at
-/// which to show it.
+/// A static figure shows each message's final delivery state. An exported web page includes every
+/// delivery state, with the steps at which to show it.
 struct DiagramPanel {
   let recordedDiagram: RecordedDiagram
   let cluster: RecordedCluster
@@ -31,7 +31,7 @@ struct DiagramPanel {
     )
     headings = cluster.formatter.headings(of: recordedDiagram.diagram)
     let widestHeadingWidth: Double = headings.map { SVGWriter.width(of: $0, size: 13) }.max() ?? 0
-    // All-to-all arrows of many replicas need wider columns.
+    // Widen the columns in a large cluster, to make room for the all-to-all arrows.
     let minimumWidth: Double = (headings.count > 2 ? 92 : 124) + 9 * Double(max(lanes.count - 7, 0))
     columnWidth = max(widestHeadingWidth + 8, minimumWidth).rounded()
   }

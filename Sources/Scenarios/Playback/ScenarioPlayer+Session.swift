@@ -4,8 +4,8 @@ internal import Simulation
 
 /// Playback of saved sessions and timeline commands.
 extension ScenarioPlayer {
-  /// Replays a saved session, recording a pass or a failure for each hash that it compares with the
-  /// saved run.
+  /// Replays a saved session and compares its hashes with the saved ones, recording a pass or a
+  /// failure for each.
   mutating func play(
     _ session: Session, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(LanguageError) {
@@ -89,9 +89,9 @@ extension ScenarioPlayer {
 
   /// Handles a command that the simulation rejected, normally by throwing a scenario error.
   ///
-  /// A control run, which keeps every rule enabled, records the command as skipped instead. If an
-  /// earlier `run until` has failed, later commands are likely to fail too, so the rejection is
-  /// only recorded as another failure.
+  /// There are two exceptions. A control run, which keeps every protocol rule enabled, records the
+  /// command as skipped. After a failed `run until`, later commands are likely to fail too, so the
+  /// rejection is only recorded as another failure.
   mutating func handleRejection(_ rejection: CommandError, _ line: Scenario.Line)
     throws(LanguageError)
   {
@@ -109,7 +109,7 @@ extension ScenarioPlayer {
 }
 
 extension History {
-  /// Calls `body` with the events of each step added since `stepCount` was `count`.
+  /// Calls `body` with the events of each step added since the history had `count` steps.
   ///
   /// The new steps are at the end of the current branch.
   fileprivate func visitSteps(addedSince count: Int, _ body: ([TraceEvent]) -> Void) {

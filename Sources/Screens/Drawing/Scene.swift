@@ -42,8 +42,8 @@ final class Scene: SharedState {
 
   /// Creates a scene.
   ///
-  /// If `requestLabels` is given, its order decides which request digest is shown as A, B, and so
-  /// on, instead of the simulation's own order.
+  /// Requests are labelled A, B, and so on. If `requestLabels` is given, the labels follow its
+  /// order of digests instead of the simulation's.
   init(
     _ state: some SharedState, highlightsReplica: Bool = true,
     showing comparedSimulation: ComparedSimulation? = nil,

@@ -57,9 +57,9 @@ extension CommentaryDrawing {
       ? [appendingHint(idleText + "; ", .request), idleText] : [idleText]
   }
 
-  /// Whether the hint on what the user can do next is shown in the row for the next event.
+  /// Whether the row that describes the next event also shows the hint on what the user can do.
   ///
-  /// Outside a lesson, the hint is shown in an earlier row instead.
+  /// Outside a lesson, an earlier row shows the hint instead.
   var hasHintInNextEvent: Bool { scene.lesson != nil && !hasHintAbove }
 
   /// Whether a hint on what to do next already appears in an error message or in the opening text
@@ -111,10 +111,10 @@ extension CommentaryDrawing {
     ]
   }
 
-  /// Alternative texts, from longest to shortest, saying that the next step repeats a command that
-  /// the user gave before stepping back.
+  /// Alternative texts, from longest to shortest, which announce that the next step replays a user
+  /// command.
   ///
-  /// The array is empty if the next step is not such a command.
+  /// The array is empty unless the user has stepped back to just before such a command.
   var upcomingCommandTexts: [String] {
     guard let command = scene.upcomingCommand else { return [] }
     if display.isPlainMode {

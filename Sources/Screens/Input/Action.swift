@@ -8,7 +8,9 @@ package enum Action: Hashable, Sendable {
   case forward, back
   /// Steps to the next (1) or previous (-1) event that changes protocol state.
   case stepToSignificantEvent(Int)
-  /// `goToStart` goes to the step at which the scenario opened or, if already there, to step 0;
+  /// `goToStart` goes to the step that was shown when the scenario was opened, and from that step
+  /// to step 0.
+  ///
   /// `goToEnd` goes to the last step.
   case goToStart, goToEnd
   /// Goes to the next (1) or previous (-1) pause in the lesson; outside a lesson, steps by one
@@ -22,10 +24,10 @@ package enum Action: Hashable, Sendable {
   case advance
   /// Goes back to the previous pause in the lesson.
   case previousLessonStop
-  /// Takes back a command.
+  /// Undoes a user command.
   ///
-  /// If the next step would replay a recorded command, the run continues without it. Otherwise the
-  /// user chooses an earlier fault to undo.
+  /// If the next step would replay a recorded command, the run continues without that command.
+  /// Otherwise the user chooses an earlier fault to undo.
   case retract
   /// Opens the window that compares two branches side by side.
   case compareBranches

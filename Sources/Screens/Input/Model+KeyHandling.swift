@@ -9,7 +9,8 @@ extension Model {
   package mutating func update(_ input: Input) -> UpdateEffect {
     let beforeInput = stateSnapshot
     defer { refreshDerivedState(beforeInput) }
-    // Any input but a tick ends the animation, so that animations never delay a key.
+    // Any input other than a timer tick ends the animation, so that animations never delay a key
+    // press.
     if input != .tick { playback.stepAnimation = nil }
     if isWorking, let response = handleWhileWorking(input) { return response }
     switch input {

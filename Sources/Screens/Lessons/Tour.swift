@@ -11,8 +11,8 @@ package struct Tour: Hashable, Sendable {
   package internal(set) var step = 0
   /// The history step and the request count at the time the current instruction was first shown.
   var initialCounters = Counters()
-  /// Whether the user went back to a tour step that is already complete, so that the tour must not
-  /// skip it automatically.
+  /// Whether the tour must not advance automatically, because the user went back to a tour step
+  /// that is already complete.
   var requiresManualAdvance = false
 
   /// The step and request counts by which the tour detects that the user has done what it asked.

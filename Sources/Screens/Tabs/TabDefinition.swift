@@ -58,7 +58,8 @@ protocol TabDefinition: Sendable {
   /// Returns the history scans, such as the message log, that must be kept up to date while the tab
   /// is shown.
   func lookups(on display: Display) -> [Lookup]
-  /// Whether the tab needs more ticks to finish loading its content from the history.
+  /// Whether the tab is still loading its content from the history, which continues on each timer
+  /// tick.
   var isScanningHistory: Bool { get }
   /// Returns the region in which the tab shows the message with this ID, so that a lesson can
   /// highlight it.

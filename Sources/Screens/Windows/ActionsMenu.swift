@@ -4,7 +4,7 @@ internal import Simulation
 
 /// The menu of actions for the selected item, each with its shortcut.
 ///
-/// Enter or a second click on the item opens it.
+/// The user opens the menu by pressing Enter or by clicking the selected item.
 struct ActionsMenu: ListWindow {
   var choice: Int = 0
   /// The search text; nil until `/` starts a search, so that the listed shortcut keys work

@@ -47,8 +47,8 @@ enum FaultMenu {
     "partition", "heal", "burst", "fire",
   ]
 
-  /// Returns all menu templates: the common faults, the other replica and network faults, and those
-  /// of the first three clients.
+  /// Returns all menu templates: the common faults, the other replica and network faults, and the
+  /// faults of the first three clients.
   static func templates(in world: World, countsCommands: Bool) -> [FaultMenuTemplate] {
     let generalTemplates: [FaultMenuTemplate] =
       localFaults + linkFaults + presets + networkTemplates + [equivocation(countsCommands)]

@@ -17,8 +17,8 @@ struct FaultWindow: ListWindow {
   }
 
   mutating func setSearch(_ filter: TypedFilter, after key: Key) -> Bool {
-    // Typing a digit selects that replica. It goes into the search text only after a space, as in
-    // `partition 2`.
+    // A typed digit selects the replica with that number. The digit becomes search text only after
+    // a space, as in `partition 2`.
     if case .character(let character) = key, character.isNumber, !filter.text.contains(" ") {
       return false
     }

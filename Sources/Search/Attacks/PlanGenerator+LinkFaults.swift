@@ -3,7 +3,7 @@ internal import Simulation
 
 /// Generates the link faults that lose, delay or duplicate the messages of one view.
 extension PlanGenerator {
-  /// Adds random link faults to a stage.
+  /// Adds random link faults to one stage of the attack plan; each stage covers one view.
   ///
   /// - Returns: The replicas that still receive all votes, or an empty array if no votes are
   ///   blocked.

@@ -96,8 +96,10 @@ struct PlanGenerator {
     return move
   }
 
-  /// Returns a random time within a stage, in ticks of half the maximum latency, at which messages
-  /// may still be in flight.
+  /// Returns a random time within one stage of the plan, early enough that messages may still be in
+  /// flight.
+  ///
+  /// The unit is a tick, which is half the maximum latency.
   func randomTick(in stage: Int, _ random: inout RandomSource) -> Int {
     random.number(0...(stage == 0 ? 7 : 11))
   }

@@ -1,7 +1,7 @@
 internal import PBFT
 
-/// Rejecting conditions that can never hold under the cluster's settings, because checking them
-/// proves nothing.
+/// Rejects scenario conditions that can never hold under the cluster's settings, because checking
+/// such a condition proves nothing.
 extension World {
   /// Throws if the condition needs a protocol or feature that this cluster lacks.
   ///

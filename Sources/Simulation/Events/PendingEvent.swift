@@ -42,12 +42,13 @@ public struct PendingTimer: Hashable, Sendable {
   public internal(set) var isTwin = false
 }
 
-/// A scheduled event: a message delivery, a timer, or the next request of the periodic load.
+/// A scheduled event: a message delivery, a timer expiry, or the next periodically generated client
+/// request.
 public enum PendingEvent: Hashable, Sendable {
   case delivery(Envelope)
   /// The expiry of a replica's or client's timer.
   case alarm(PendingTimer)
-  /// The next request of the periodic load.
+  /// The next periodically generated client request.
   case load(Instant)
 
   public var due: Instant? {

@@ -186,8 +186,8 @@ extension World {
     return links.index(of: owner) * TimerName.count + Int(name.rawValue)
   }
 
-  /// The event-queue slot of the periodic load's timer, which follows the timers of the replicas
-  /// and clients.
+  /// The event-queue slot of the timer that generates periodic client requests; it comes after the
+  /// replicas' and clients' timer slots.
   var loadTimerSlot: Int { links.endpointCount * TimerName.count }
 
   private mutating func scheduleTimer(

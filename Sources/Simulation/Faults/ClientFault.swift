@@ -28,7 +28,7 @@ public enum ClientFault: Hashable, Sendable {
   /// `write-as-read`: sends each write as a read-only request.
   case writeAsRead
 
-  /// A request that the honest code sends to one replica.
+  /// A request to one replica, as an honest client would send it.
   struct OriginalRequest {
     let request: Request
     let to: ReplicaID

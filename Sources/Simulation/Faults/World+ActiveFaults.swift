@@ -104,8 +104,8 @@ package struct ConflictingProposals: Hashable, Sendable {
 }
 
 extension World {
-  /// Returns the proposals that a replica sent under `equivocate` in its current view; nil if it
-  /// has not equivocated there.
+  /// Returns the conflicting proposals that a replica sent in its current view; nil if it has not
+  /// equivocated in that view.
   package func conflictingProposals(of replica: ReplicaID) -> ConflictingProposals? {
     for fault in activeFaults(of: replica) {
       guard let proposals = (fault.adversary as? Equivocator)?.sentProposals,

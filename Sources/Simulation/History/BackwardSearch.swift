@@ -9,7 +9,7 @@ struct BackwardSearch: Sendable {
   private let earliestStep: Int
   /// The last step of the snapshot interval that is being searched.
   private(set) var intervalEnd: Int
-  /// The simulation and the monitor from which a paused search resumes.
+  /// The simulation state and the condition monitor with which a paused search resumes.
   private var resumePoint: (world: World, monitor: ConditionMonitor)?
   /// The matching step and condition, valid once the search has finished.
   private(set) var match: (step: Int, condition: Condition)?

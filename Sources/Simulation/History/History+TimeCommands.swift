@@ -16,8 +16,9 @@ extension History {
     try resumableOperation.finish(in: &self)
   }
 
-  /// Performs a command that moves to another step at most once, and therefore need not run
-  /// incrementally.
+  /// Performs a command in a single call.
+  ///
+  /// The command must need at most one jump in the history; other commands run incrementally.
   mutating func performAtOnce(_ command: TimeCommand) throws(CommandError) {
     switch command {
     case .back(let count): try back(count)
@@ -98,7 +99,7 @@ extension History {
   private mutating func goToPrevious(_ target: NavigationTarget) throws(CommandError) {
     try checkCanGoBack()
     try check(target)
-    // Nothing has happened at step 0, but it may have a note.
+    // Step 0 has no events, so search it only when looking for a user's note.
     let firstStep = target == .note ? 0 : 1
     guard let matchingStep = find(target, in: firstStep..<max(step, firstStep), isLast: true) else {
       throw CommandError("no matching event occurred before step \(step)")

@@ -9,11 +9,10 @@ public struct HistoryCursor: Sendable {
 
   public init() {}
 
-  /// Marks the history's whole current path as visited, and returns the last step that this path
-  /// shares with the previously visited one.
+  /// Marks the history's whole current path as visited, including the steps after the current step.
   ///
-  /// The path includes the steps after the current one. No events are read, which suits callers
-  /// that fetch steps on demand.
+  /// Returns the last step that the new path shares with the previously visited path. No events are
+  /// read, which suits callers that fetch steps on demand.
   public mutating func adoptPath(of history: History) -> Int {
     let path = path(of: history)
     defer { visitedSegments = path }

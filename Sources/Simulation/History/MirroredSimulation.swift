@@ -95,7 +95,8 @@ extension Configuration {
     guard `protocol` != settings.protocol else { return self }
     let toleratedFaultCount = settings.cluster.faultsTolerated
     var newSettings = Settings(of: `protocol`, like: settings)
-    // Protocols with the same allowed cluster sizes need the same number of replicas for a given f.
+    // If both protocols support the same cluster sizes, they need equally many replicas to tolerate
+    // f faults, so keep the cluster size.
     let hasSameSizes = settings.protocol.supportedSizes == `protocol`.supportedSizes
     newSettings.cluster =
       hasSameSizes

@@ -2,11 +2,13 @@ internal import PBFT
 
 /// The operations on one key as clients saw them, with an incremental search for a linearization.
 ///
-/// A write with an unknown result could have taken effect anywhere, which makes the search
-/// exponential, whereas a known result usually fits only one position. The search therefore
-/// advances past only a few pending operations, and restarts from an operation's invocation once
-/// its result is known. An event is searched again at most once per overlapping operation, so the
-/// time is linear in the history.
+/// A write with a known result usually fits only one position in the order. A write with an unknown
+/// result could fit anywhere, which makes the search exponential. The search therefore advances
+/// past only a few pending operations. When an operation's result arrives, the search restarts from
+/// its invocation.
+///
+/// An event is searched again at most once per overlapping operation, so the time is linear in the
+/// length of the history.
 struct KeyHistory: Equatable, Sendable {
   enum Status: Equatable, Sendable {
     case checking
@@ -24,10 +26,11 @@ struct KeyHistory: Equatable, Sendable {
     case acceptance(of: Int)
   }
 
-  /// The maximum number of writes with unknown results that the search advances past.
+  /// The maximum number of writes with unknown results that the linearization search considers at
+  /// once.
   static let maxPendingWrites: Int = 4
-  /// The number of concurrent operations at which the search stops advancing past operations with
-  /// unknown results.
+  /// The number of concurrent operations at which the linearization search waits for an operation's
+  /// result before including that operation.
   static let maxConcurrentCalls: Int = 16
 
   let key: String

@@ -1,9 +1,9 @@
 internal import PBFT
 
-/// Checks that the results that correct clients accept are linearizable (§3).
+/// Checks that the results accepted by correct clients are linearizable (§3).
 ///
-/// It sees only what clients send and accept, and nothing of the replicas. A store is linearizable
-/// if each of its keys is, so each key has a ``KeyHistory`` of its own.
+/// The checker sees only what clients send and accept, not the replicas' state. A key-value store
+/// is linearizable if the operations on each key are, so each key has its own ``KeyHistory``.
 struct LinearizabilityChecker: Equatable, Sendable {
   /// The history of operations on each key of the store, in the order in which the keys were first
   /// used.
@@ -13,8 +13,10 @@ struct LinearizabilityChecker: Equatable, Sendable {
   private var historyIndexByPendingRequest: [RequestName: Int] = [:]
   /// The requests of faulty clients, each of which is added once however often it is sent.
   private var faultyRequests: DigestList = DigestList()
-  /// The store key that holds the replicas' agreed time, and is excluded from the check; nil if the
-  /// replicas keep no such clock.
+  /// The key under which the key-value store holds the replicas' agreed time; nil if they keep no
+  /// such clock.
+  ///
+  /// Operations on this key are not checked.
   private let clockKey: String?
 
   init(_ settings: Settings) { clockKey = settings.clockBound == nil ? nil : Replica.timeKey }
@@ -48,9 +50,9 @@ struct LinearizabilityChecker: Equatable, Sendable {
     histories[index].recordUnobservedInvocation(request.operation, as: RequestName(request))
   }
 
-  /// Records an accepted result, and returns any violation.
+  /// Records the result that a client accepted, and returns any violation.
   ///
-  /// The result is nil if the client has become faulty.
+  /// The `result` argument is nil if the client has become faulty.
   mutating func recordResult(_ result: String?, for name: RequestName) -> Violation? {
     guard let index = historyIndexByPendingRequest.removeValue(forKey: name),
       let call = histories[index].recordResult(result, for: name)

@@ -1,7 +1,7 @@
 internal import PBFT
 
-/// The results that correct replicas have sent without a committed execution: tentative results and
-/// answers to reads (section 5.1).
+/// The results that correct replicas have sent before or without a commit: tentative results and
+/// answers to read-only requests (§5.1).
 ///
 /// A client may accept such a result. An accepted tentative result is kept until its request
 /// commits.
@@ -97,8 +97,11 @@ extension ServiceInvariantChecker {
     reportWrongAcceptedResult(entry, against: [committedExecution], &newViolations)
   }
 
-  /// Reports a violation for each tentative result that a client accepted, if different batches
-  /// have since committed wherever the request was executed.
+  /// Reports a violation for each tentative result that a client accepted and that has been
+  /// superseded.
+  ///
+  /// A result is superseded once other batches have committed at every sequence number where its
+  /// request executed tentatively.
   mutating func checkAcceptedResults(_ newViolations: inout [Violation]) {
     for entry in uncommittedResults?.acceptedEntries ?? [] where areSuperseded(entry.executions) {
       uncommittedResults?.acceptedEntries.removeAll { $0.name == entry.name }
@@ -107,9 +110,10 @@ extension ServiceInvariantChecker {
   }
 
   /// Whether correct replicas have executed other batches at the sequence numbers of all these
-  /// executions.
+  /// tentative executions.
   ///
-  /// The request itself must be uncommitted, so that any batch executed there is a different one.
+  /// Call this only for an uncommitted request, because any batch executed at those numbers is
+  /// assumed not to contain the request.
   private func areSuperseded(_ executions: [Violation.Witness]) -> Bool {
     executions.compactMap(\.sequence).allSatisfy { n in
       n.number <= executionRecords.discardedUpTo

@@ -1,9 +1,9 @@
 internal import PBFT
 
-/// Read access to the replicas of a simulation, whatever their protocol.
+/// Read access to the replicas of a simulation, whichever replication protocol they run.
 ///
-/// The arrays of replicas conform to this protocol, not the individual replicas. An array fits in
-/// an existential without boxing, and a `Replica` does not.
+/// The conforming types are arrays of replicas, because an array fits in an existential without
+/// boxing and a single `Replica` does not.
 protocol ReplicaCollection {
   /// A proposal in a replica's log, with the phase that it has reached.
   typealias Proposal = (sequence: SequenceNumber, digest: Digest, phase: Phase)

@@ -22,7 +22,7 @@ public struct Configuration: Hashable, Sendable {
   /// The maximum random extension of a timer, as a percentage of its duration.
   public var timerSpread = 5
   /// The maximum random offset by which a replica's clock runs ahead of simulated time; used only
-  /// if the settings have a clock bound.
+  /// if `settings.clockBound` is set.
   public var skew = Duration(microseconds: 0)
 
   public init(

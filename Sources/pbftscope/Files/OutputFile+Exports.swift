@@ -4,8 +4,8 @@ internal import Platform
 
 /// Checks that keep an export from overwriting the user's other files.
 extension OutputFile {
-  /// Opens the file for an export, and throws if it holds a scenario or a session, whatever its
-  /// extension.
+  /// Opens the file for an export; throws if the file already holds a scenario or a session,
+  /// whatever its extension.
   convenience init(exportingTo path: String, sparing inputs: [String]) throws(FileError) {
     try self.init(path, sparing: inputs)
     guard replacedFileDescription != nil, Self.beginsAsScenario(path) else { return }

@@ -33,7 +33,7 @@ enum InterruptHandler {
     return sigpending(&signals) == 0 && sigismember(&signals, SIGINT) == 1
   }
 
-  /// Reads a session to its end; returns false if the user cancels with Ctrl-C.
+  /// Reads a saved session to its end; returns false if the user cancels with Ctrl-C.
   static func read(_ reader: inout SessionReader) throws(SessionProblem) -> Bool {
     while !(try reader.proceed(for: 1_000)) { if isPending() { return false } }
     return true

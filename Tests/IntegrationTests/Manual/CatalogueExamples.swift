@@ -16,7 +16,7 @@ struct CatalogueExamples: Hashable, Sendable {
     sentencesByResult[RuleResult(rule, verdict)]
   }
 
-  /// The first sentence about this kind of reason for waiting, or nil.
+  /// The first recorded sentence that explains a wait of the given kind, or nil if there is none.
   subscript(topic: Reason.Topic) -> String? { sentencesByTopic[topic] }
 
   /// Records example sentences for the rule check that a trace event reports, if any.

@@ -38,8 +38,8 @@ import Testing
       }
     }
 
-    /// The exit code when writing is refused: 2 for a command-line option, but 0 for `save`, after
-    /// which the session continues.
+    /// The exit code when the file cannot be written: 2 for a command-line option, but 0 for the
+    /// interactive `save` command, because the session continues.
     var exitCodeOnError: Int32 { self == .save ? 0 : 2 }
   }
 
@@ -194,7 +194,7 @@ import Testing
     #expect(try fileNames() == ["page.pbft"])
   }
 
-  @Test func `soak saves its scenario under a new name instead of overwriting one`() throws {
+  @Test func `the soak command saves under a new name instead of overwriting a scenario`() throws {
     func soak(_ seed: String) throws -> String {
       let result = try Program.shell(
         "( cd '\(scratch.path)' && '\(Program.path)' soak --without committed --seed \(seed) --seconds 30 )"

@@ -6,10 +6,10 @@ import Scenarios
 import Simulation
 import Testing
 
-/// Makes the checks on the scenarios in `ScenarioFiles/Combined` that an `expect` line cannot
-/// express.
+/// Tests the scenarios in `ScenarioFiles/Combined` for properties that a scenario's `expect` lines
+/// cannot express.
 ///
-/// `RuleCoverageTests` checks the `expect` lines of those scenarios.
+/// `RuleCoverageTests` checks the `expect` lines themselves.
 @Suite struct `Scenarios that combine several features` {
   private static let folder = "Tests/IntegrationTests/ScenarioFiles/Combined"
 

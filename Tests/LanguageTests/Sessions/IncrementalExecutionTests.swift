@@ -8,7 +8,7 @@ import Testing
 /// running it all at once.
 @Suite struct `Running long operations a few steps at a time` {
   @Test(arguments: 0..<4)
-  func `an operation gives the same history and output run in slices or all at once`(shard: Int)
+  func `an operation gives the same history and output whether run incrementally or at once`(shard: Int)
     throws
   {
     var sliceCount = 0
@@ -91,7 +91,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `reading a session in slices gives the same result or error as reading it at once`(
+  func `reading a session incrementally gives the same result or error as reading it at once`(
     shard: Int
   )
     throws
@@ -131,10 +131,12 @@ import Testing
   }
 }
 
-/// Runs an operation in slices of random length, and decides at random when to interrupt it.
+/// Runs an operation a random number of steps (a slice) at a time, and decides at random when to
+/// interrupt it.
 struct RandomSlicer {
   private var generator: SyntaxGenerator
-  /// An operation is interrupted after about one in this many slices, or never if `nil`.
+  /// The chance of an interruption after each slice of steps is 1 in this number; nil means no
+  /// interruptions.
   private let interruptionOdds: Int?
   private(set) var sliceCount = 0
   private(set) var interruptionCount = 0

@@ -59,7 +59,7 @@ import Testing
   }
 
   @Test
-  func `animation moves message markers from sender to recipient, and nothing else`()
+  func `animation only moves message markers from sender to recipient`()
     throws
   {
     var driver = try runningDriver()

@@ -178,7 +178,7 @@ import Testing
   }
 
   @Test(arguments: clusters.filter { $0 != "n=16" })
-  func `routine events that stepping skips do not change the protocol state`(_ cluster: String)
+  func `the routine events skipped during stepping do not change the protocol state`(_ cluster: String)
     throws
   {
     var housekeepingStepCount = 0

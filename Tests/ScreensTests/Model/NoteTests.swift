@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test
-  func `a note passed during playback stays visible, in both directions and at any speed`() throws {
+  func `a note stays visible after playback passes its step, in any direction and at any speed`() throws {
     for key: Key in [.character("."), .character(",")] {
       for speed in 0...3 {
         var driver = try GoldenState.changed.driver()
@@ -77,7 +77,7 @@ import Testing
     #expect(violationRange.upperBound < noteRange.lowerBound)
   }
 
-  @Test func `the quote key opens the command prompt with a note command started`() throws {
+  @Test func `the quote key opens the command prompt, prefilled with the note command`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("\""))
     #expect(driver.model.isPromptOpen && driver.model.prompt.text == "note \"")
@@ -180,7 +180,7 @@ import Testing
   }
 
   @Test
-  func `a lesson can return to a pause until the branch with that pause is deleted`()
+  func `a lesson can return to an earlier pause unless its history branch was deleted`()
     throws
   {
     var history = History(Configuration(scheme: .ideal))

@@ -124,7 +124,7 @@ import Testing
     guard driver.model.tab == .viewChange, case .copy(let copy) = selection,
       let cell = highlightedPositions.last(where: { screen[$0.x, $0.y].glyph == "[" })
     else { return }
-    // The row of the cell names the sender, and its column the recipient.
+    // The selected table cell must be in the sender's row and the recipient's column.
     let rows = screen.text.split(separator: "\n", omittingEmptySubsequences: false).map(Array.init)
     let heading = rows.first { String($0).hasPrefix(" from") } ?? []
     #expect(

@@ -27,7 +27,7 @@ import Testing
   }
 
   @Test
-  func `compared branches are equal at their fork, and the arrows step both together`() throws {
+  func `compared branches are equal at their fork, and the arrow keys step through both`() throws {
     var driver = try ScreenDriver.withBranches()
     let history = driver.model.history
     let forkStep = history.branches[history.branch].forkStep

@@ -105,7 +105,7 @@ extension ScreenDriver {
     ("invent-prepared", false), ("invent-pre-prepared", false), ("private-view-change", false),
     ("invent-view-changes", false), ("bad-mac to R1", false), ("bad-mac to R0", true),
   ])
-  func `the Why window blames only a fault that can affect the awaited message`(
+  func `the explanation of a wait blames only faults that can affect the awaited message`(
     _ fault: String, _ isBlamed: Bool
   ) throws {
     let text = try whyWindowText(
@@ -116,7 +116,7 @@ extension ScreenDriver {
     #expect(text.containsWords("R3's COMMIT is lost") != isBlamed, "\(text)")
   }
 
-  @Test func `if the selected replica is up to date, the Why window explains why a client waits`()
+  @Test func `if the selected replica is up to date, the client's wait is explained instead`()
     throws
   {
     let textForWrite = try whyWindowText("crash R1", "run 500ms")
@@ -132,7 +132,7 @@ extension ScreenDriver {
     ("backups", "only the primary vouches for it; 2 PREPAREs from other backups are needed"),
     ("R1,R2,R3,R4,R5", "only the primary and 1 backup vouch for it; 1 more PREPARE from another"),
   ])
-  func `the explanation of an unverified request counts the PREPAREs still needed`(
+  func `for a request with an invalid MAC, the explanation says how many PREPAREs are missing`(
     _ badMACRecipients: String, _ expectedText: String
   ) throws {
     let world = try ScreenDriver(

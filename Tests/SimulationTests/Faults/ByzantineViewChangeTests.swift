@@ -49,8 +49,8 @@ import Testing
           "refused prepared-proofs"
         ])
     }
-    // The NEW-VIEW holds the other three VIEW-CHANGEs and re-proposes the request that they prove
-    // prepared.
+    // The NEW-VIEW holds the other three VIEW-CHANGEs, and re-proposes the request in their
+    // prepared certificates.
     let newView = try #require(testCluster.replica(r0).newView)
     #expect(newView.viewChanges.map(\.replica).sorted() == [r0, r1, r3])
     #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R0 R1 R3"]])

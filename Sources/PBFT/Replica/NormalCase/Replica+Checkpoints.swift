@@ -57,8 +57,9 @@ extension Replica {
         || (isOff(.changeAtCheckpoint) && state.memberships.last?.since == n))
   }
 
-  /// Limits the CHECKPOINTs kept per sender to as many as fit between the watermarks, plus two (not
-  /// in the paper).
+  /// Limits the number of CHECKPOINTs kept per sender (not in the paper).
+  ///
+  /// The limit is the number of checkpoints that fit between the watermarks, plus two.
   private mutating func makeRoomForCheckpoint(from sender: ReplicaID) {
     let maxCountPerSender: Int = settings.logSize / settings.checkpointInterval + 2
     while checkpoints.count(where: { $0.replica == sender }) >= maxCountPerSender {

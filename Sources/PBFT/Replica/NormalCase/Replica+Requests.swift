@@ -112,7 +112,7 @@ extension Replica {
   /// sequence number plus `assignAhead`.
   @inline(__always)
   func mayAssign(_ n: SequenceNumber) -> Bool {
-    // Sequence numbers saturate at `Int.max`, where n no longer exceeds `lastAssigned`.
+    // Sequence numbers stop increasing at `Int.max`, so check that n has not been assigned already.
     guard n > lastAssigned, n <= epochEnd else { return false }
     if isOff(.flowControl) { return true }
     return n <= lastExecuted + settings.assignAhead

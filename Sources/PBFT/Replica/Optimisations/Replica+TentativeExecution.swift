@@ -34,8 +34,8 @@ extension Replica {
 
   /// Returns whether a batch may execute tentatively.
   ///
-  /// Reconfigurations are excluded because they change more than the state, and null requests
-  /// because no client waits for them.
+  /// Reconfigurations may not, because they change more than the service state. Null requests may
+  /// not, because no client waits for them.
   private func allowsTentativeExecution(_ batch: Batch) -> Bool {
     !batch.isNull
       && !batch.requests.contains { if case .members = $0.operation { true } else { false } }

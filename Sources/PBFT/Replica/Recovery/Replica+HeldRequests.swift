@@ -5,9 +5,10 @@ extension Replica {
   /// before fetching the batch instead.
   private static let maxCandidateBatches: Int = 400
 
-  /// The batch with this digest, if it is in the log or consists of waiting requests.
+  /// Returns the batch with this digest, if it is in the log or can be rebuilt from waiting
+  /// requests.
   ///
-  /// A batch with a clock value cannot be rebuilt from its requests.
+  /// A batch that also carries a clock reading cannot be rebuilt from its requests alone.
   func localBatch(with digest: Digest) -> Batch? {
     guard !settings.usesLegacy(.fetchingHeldRequests) else { return nil }
     if let loggedBatch = log.slots.lazy.flatMap(\.batches).first(where: { $0.digest == digest }) {

@@ -71,16 +71,16 @@ extension Replica {
     if d == Batch.null.digest { log[at: n].add(.null) }
     if !log[at: n].hasBatch, let batch = localBatch(with: d) { log[at: n].add(batch) }
     guard acceptsClockOfReproposal(at: n, &effects) else { return }
-    // The batch prepared in an earlier view, so a backup sends its PREPARE even if it has yet to
-    // fetch the batch.
+    // The batch was already prepared in an earlier view, so a backup sends its PREPARE even if it
+    // has yet to fetch the batch.
     if !isPrimary { sendPrepare(for: n, &effects) }
     if isPrimary, settings.usesMACs { recordPrePrepared(prePrepare) }
   }
 
   /// Resumes the waiting requests in a new view (not in the paper).
   ///
-  /// The primary marks the requests that the NEW-VIEW did not re-propose as needing a sequence
-  /// number. A backup relays its requests to the primary and starts its timer.
+  /// At the primary, a request needs a new sequence number unless the NEW-VIEW re-proposed it. A
+  /// backup relays its requests to the primary and starts its timer.
   mutating func resumeRequests(_ effects: inout [Effect]) {
     for request in log.slots.flatMap({ $0.batch?.requests ?? [] }) { enqueue(request) }
     let orderedRequests: [Request] = log.slots.filter { !isSequenceConsumed($0.sequence) }.flatMap {

@@ -90,7 +90,7 @@ extension ClusterDrawing {
 
   private func sequencesInUse(_ id: ReplicaID) -> [SequenceNumber] {
     world.pbft(id).map { replica in
-      // These sequence numbers may have no message in the replica's log.
+      // Also list these sequence numbers, for which the replica's log might not hold any message.
       let extraSequences: [SequenceNumber] =
         replica.unverifiedProposals.map(\.prePrepare.sequence)
         + replica.forwardedDecisions.map(\.sequence)
@@ -204,7 +204,7 @@ extension ClusterDrawing {
 
   /// Lists the replicas that voted.
   ///
-  /// One that voted for a request other than the proposed one is shown with that request's letter,
+  /// If a vote does not match the proposal, the label of the request that it supports is appended,
   /// as in `R2:B`.
   private func votersLabel(_ slot: SlotSummary, _ votes: [SlotSummary.Vote]) -> Span {
     let names = votes.sorted { $0.replica < $1.replica }.map { vote in

@@ -4,8 +4,8 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The rows of a sequence diagram that are to be drawn, with the history chunks that record whether
-/// each message arrived.
+/// The rows of a sequence diagram to draw, with the cached parts of the diagram (`chunks`) that
+/// record whether each message arrived.
 struct SequenceDiagram {
   /// The rows to draw, oldest first.
   let diagramRows: [SequenceDiagramRow]

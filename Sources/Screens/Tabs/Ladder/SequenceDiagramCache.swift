@@ -95,7 +95,7 @@ extension [SequenceDiagramChunk] {
     } else if !outcome.category.isFinal {
       outcome.state.status = .unknown
     }
-    // Show that a later message overtook this one only once this one has arrived.
+    // Do not mark a message as overtaken by a later message until it has arrived.
     if !outcome.category.hasArrived { outcome.isOvertaken = false }
     return outcome
   }

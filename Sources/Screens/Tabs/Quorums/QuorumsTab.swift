@@ -107,7 +107,8 @@ struct QuorumsTab: TabDefinition {
 }
 
 extension [String] {
-  /// The first word as a sequence number.
+  /// The first word of the query's arguments, parsed as a sequence number; nil if it is not a valid
+  /// one.
   var firstSequence: SequenceNumber? {
     firstNumber.flatMap {
       (1...TabQuery.maxNumericArgument).contains($0) ? SequenceNumber($0) : nil

@@ -142,7 +142,8 @@ struct TimelineDrawing: ClickableDrawing {
     if isChosen { scene.highlightSelectedRow(&buffer, region.inset(right: 1)) }
   }
 
-  /// The width of the column of views or ballots, with the space before it.
+  /// The width of the column that shows each branch's view (or Multi-Paxos ballot), including the
+  /// leading space.
   private var viewWidth: Int { formatter.terms.view.columns + 1 }
   private var summaryWidth: Int { 17 + viewWidth }
 

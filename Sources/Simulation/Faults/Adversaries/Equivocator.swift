@@ -106,8 +106,8 @@ struct Equivocator: Adversary {
       let assignments = requestAssignments(
         of: replica.waitingRequests.map(\.request), among: replica.otherMembers)
     else { return [] }
-    // Use the lowest unexecuted sequence number that the honest replica code assigned to one of the
-    // requests.
+    // The replica's unmodified protocol code has already assigned sequence numbers to these
+    // requests. Use the lowest one that has not been executed.
     guard
       let slot = replica.log.slots.first(where: { slot in
         slot.sequence > replica.lastExecuted

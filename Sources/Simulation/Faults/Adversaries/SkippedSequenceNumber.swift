@@ -8,7 +8,8 @@ struct SkippedSequenceNumber: Adversary {
   let sequences: ClosedRange<SequenceNumber>?
   /// The skipped sequence number and its view.
   private var gap: Position?
-  /// The last sequence number that the honest replica code had assigned as of the previous step.
+  /// The last sequence number that the primary's unmodified protocol code had assigned by the
+  /// previous step.
   private var lastAssigned: Position?
 
   private struct Position: Equatable {

@@ -4,8 +4,8 @@ internal import PBFT
 struct WrongReplies: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard case .reply(let reply) = message else { return nil }
-    // Falsify only the result. The reply keeps its kind (such as tentative or read-only), and a
-    // reply that held only a digest still does.
+    // Falsify only the result. Keep the reply's kind, such as tentative or read-only. If the reply
+    // holds a digest of the result, send a digest of the false result.
     let falseReply: Reply = Reply(
       reply.kind, view: reply.view, timestamp: reply.timestamp, client: reply.client,
       replica: replica.id, result: reply.isDigest ? Reply.digest(of: "LIE") : "LIE",

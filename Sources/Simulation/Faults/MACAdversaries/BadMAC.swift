@@ -1,6 +1,7 @@
 internal import PBFT
 
-/// The fault `bad-mac`: puts invalid MACs for some receivers into the authenticators of its messages (§5.2).
+/// The fault `bad-mac`: a replica puts invalid MACs for some receivers into its messages'
+/// authenticators (§5.2).
 ///
 /// Every copy of a broadcast gets the same authenticator, so the other receivers accept the message
 /// and cannot tell that anything is wrong.

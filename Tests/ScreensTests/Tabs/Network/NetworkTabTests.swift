@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct `The Network tab` {
   @Test(arguments: ["", "n=7", "protocol=vr"])
-  func `a message is selected by click or key, and inspected, held, delivered or dropped`(
+  func `the user can select a message, and then inspect, hold, deliver or drop it`(
     _ cluster: String
   ) throws {
     var driver = try ScreenDriver(cluster, "step 1")
@@ -29,7 +29,7 @@ import Testing
       driver.model.history.recordedAction(after: 3) == .command(.drop(.number(id))))
   }
 
-  @Test func `a link is selected by click or key, and delayed, cut or healed`() throws {
+  @Test func `the user can select a link, and then delay, cut or heal it`() throws {
     var driver = try ScreenDriver("")
     driver.type("N//\\d")
     #expect(driver.shows("delay R0<>R1 500ms") && driver.shows("slow +500ms"))

@@ -70,7 +70,7 @@ struct ViewChangeFuzzer {
     }
   }
 
-  /// Returns the record of the change to `view` that the View change tab displays.
+  /// Returns the data from which the View change tab displays the change to `view`.
   func record(of view: View) -> ViewChangeRecord {
     ViewChangeRecord(of: view, viewChangeEvents, in: world)
   }
