@@ -13,8 +13,9 @@ internal import Language
 struct Phrasing: Sendable {
   /// The name of the command whose help is shown for this phrasing's verbs.
   let helpTopic: String
-  /// The verbs, without hyphens, of which the line must contain one; empty if the line needs no
-  /// verb.
+  /// The accepted verbs, without hyphens.
+  ///
+  /// A matching line must contain one of them, unless the list is empty.
   let verbs: [String]
   let verbsByInitial: [UInt8?: [String]]
   /// Whether the verb must start the line and no filler words are skipped.

@@ -44,12 +44,11 @@ extension RandomWalk {
     }
   }
 
-  /// Sends a VIEW-CHANGE for each of the next f + 1 views to that view's primary and to some
-  /// backups, called witnesses here.
+  /// Sends the attacker's VIEW-CHANGE for each of the next f + 1 views.
   ///
-  /// With MACs, only the primary can authenticate the message sent to the primary, so the other
-  /// backups depend on the witnesses. The witnesses then receive a VIEW-CHANGE for a still later
-  /// view.
+  /// Each goes to that view's primary and to randomly chosen backups, the `witnesses`. With MACs,
+  /// the primary's copy is valid only for the primary, so the remaining backups need the witnesses
+  /// to confirm it. Finally, the witnesses receive a VIEW-CHANGE for a still later view.
   private mutating func sendViewChangesAhead(_ attacker: ReplicaID) {
     let (currentView, members): (View, Membership) = (trial.highestView, world.members)
     let views: [View] = (1...members.cluster.faultsTolerated + 1).map {

@@ -12,7 +12,7 @@ import Testing
     #expect(Set(names).count == Rule.allCases.count)
   }
 
-  @Test func `only the expected PBFT rules give a reason why they cannot be disabled`() {
+  @Test func `exactly the expected PBFT rules are mandatory and cannot be disabled`() {
     let mandatoryRules = Rule.allCases.filter {
       $0.applies(to: .pbft) && $0.reasonCannotBeDisabled != nil
     }
@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test(arguments: 0..<20)
-  func `shuffled primaries cycle through a permutation of the replicas`(seed: UInt64) {
+  func `with a shuffled primary order, the primary cycles through a permutation of the replicas`(seed: UInt64) {
     let settings = Settings(primaries: .permuted(seed: seed))
     let firstCycle = (0..<4).map { settings.primary(of: View($0)).index }
     #expect(firstCycle.sorted() == [0, 1, 2, 3], "seed \(seed)")

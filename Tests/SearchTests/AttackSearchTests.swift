@@ -12,7 +12,7 @@ import Testing
     "durable-pre-prepared", "durable-view", "one-pre-prepare", "prepared", "new-view-quorum",
     "new-view-computed", "not-from-primary", "prepared-proofs", "one-vote",
   ])
-  func `the attack search finds an agreement violation that needs a safety rule to be off`(
+  func `the attack search finds an agreement violation when a safety rule is disabled`(
     rule: String
   )
     throws

@@ -45,7 +45,7 @@ import Testing
   }
 
   @Test
-  func `a random run finds the view-change stall when emulating an earlier release`()
+  func `a random run finds an earlier release's view-change stall when emulating that release`()
     throws
   {
     var legacyWalk = RandomWalk(seed: 13, mixed: true, like: .third)

@@ -3,8 +3,9 @@ internal import PBFT
 /// The three timers of VR and Multi-Paxos, which start a view change, resend messages, and make an
 /// idle leader send a COMMIT.
 extension CrashTolerantReplica {
-  /// How long a leader waits, after executing a request, for another proposal that could announce
-  /// the commit before it sends a separate COMMIT.
+  /// How long a leader waits after executing a request before it sends a separate COMMIT.
+  ///
+  /// A new proposal during that time announces the commit instead.
   private static var commitDelay: Duration { .milliseconds(100) }
 
   /// The maximum number of times that a leader repeats a COMMIT to lagging replicas.

@@ -3,11 +3,12 @@ internal import PBFT
 /// The learner role: the leader announces which values are chosen, and a replica fetches any that
 /// it lacks (Paxos Made Simple §2.3, §3).
 extension PaxosReplica {
-  /// Handles COMMIT(b, k): marks as chosen the entries up to sequence number k that were accepted
-  /// in ballot b, and fetches the other entries up to k.
+  /// Handles COMMIT(b, k), which announces that all entries up to sequence number k are chosen (not
+  /// in the paper).
   ///
+  /// The replica marks the entries that it accepted in ballot b as chosen, and fetches the others.
   /// A COMMIT carries no values, and an entry accepted in another ballot may differ from the chosen
-  /// value. This message is not in the paper.
+  /// value.
   mutating func learn(
     upTo committed: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -39,8 +40,9 @@ extension PaxosReplica {
     send(.catchUp(from: executed.next), to: pendingCatchUp.replica, &effects)
   }
 
-  /// Answers a CATCH-UP with the entries from `start` on that this replica knows to be chosen,
-  /// whether or not it is the leader.
+  /// Answers a CATCH-UP with the chosen entries that this replica holds, beginning at `start`.
+  ///
+  /// The replica need not be the leader.
   func answerCatchUp(
     from start: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {

@@ -55,8 +55,8 @@ extension ViewstampedReplica {
     _ message: CrashTolerantMessage,
     _ effects: inout [Effect]
   ) -> RuleResult {
-    // A replica stops acknowledging PREPAREs of a view that it has left, unless that rule is
-    // disabled (VR Revisited §4.1, §8.1).
+    // Once a replica has left a view, it acknowledges no more PREPAREs of that view, unless the
+    // rule `viewChangingSilent` is disabled (VR Revisited §4.1, §8.1).
     let acceptsLatePrepare =
       status == .viewChange && message.view == lastNormalView && isOff(.viewChangingSilent)
     guard acceptsLatePrepare || isInActiveView(message) else {

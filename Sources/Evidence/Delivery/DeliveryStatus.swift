@@ -103,7 +103,7 @@ extension RuleResult {
     verdict == .refused && [.authentic, .keyCurrent, .ownWords].contains(rule)
   }
 
-  /// The delivery status that corresponds to this rule result.
+  /// The delivery category of a message that its recipient processed with this result.
   package var deliveryCategory: DeliveryStatus.Category {
     switch verdict {
     case .accepted: isSurplusVote ? .late : .counted

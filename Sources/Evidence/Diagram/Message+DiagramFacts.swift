@@ -44,8 +44,9 @@ extension Message {
 }
 
 extension ViewChange {
-  /// The sequence numbers and digests in the set *P* of prepared requests, which has certificates
-  /// only if signatures are used.
+  /// The sequence numbers and digests in the VIEW-CHANGE's set *P* of prepared requests.
+  ///
+  /// They come from certificates if signatures are used, and from unproven claims if MACs are used.
   package var preparedDigests: [(sequence: SequenceNumber, digest: Digest)] {
     claims?.prepared.map { ($0.sequence, $0.digest) } ?? prepared.map { ($0.sequence, $0.digest) }
   }

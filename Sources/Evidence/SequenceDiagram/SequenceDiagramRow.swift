@@ -24,7 +24,8 @@ package struct SequenceDiagramRow: Sendable {
   package let from: Principal?
   package let content: Content
   package var copies: [Copy] = []
-  /// The row's role in a STATUS exchange, if any.
+  /// The row's role in an exchange of STATUS messages and their answers; nil if it is not part of
+  /// one.
   package var statusRole: StatusGroup.Role?
 
   package var message: Message? {

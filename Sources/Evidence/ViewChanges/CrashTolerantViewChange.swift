@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// The messages of one view change of VR or one election of Multi-Paxos, with their deliveries.
+/// The messages of one VR view change or one Multi-Paxos election, with their delivery statuses.
 struct CrashTolerantViewChange: Sendable {
   let view: View
   let replicaCount: Int

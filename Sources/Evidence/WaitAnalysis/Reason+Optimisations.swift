@@ -6,7 +6,7 @@ extension Reason {
   public enum ReplyQuorumCause: Hashable, Sendable {
     /// Some of the replies are tentative.
     case tentative
-    /// The request is a READ, which is not ordered.
+    /// The request is read-only, so the replicas answer it without ordering it.
     case read
     /// The read-only optimisation is enabled, and its reads must see every write that a client has
     /// accepted.
@@ -27,8 +27,8 @@ extension Reason {
   public enum ReadObstacle: Hashable, Sendable {
     /// The replica has executed this sequence number only tentatively.
     case uncommitted(SequenceNumber)
-    /// The replica must first execute this sequence number again, because it may have replied for
-    /// it before a rollback or restart.
+    /// The replica must first re-execute this sequence number, because it may have sent a client
+    /// its result before a rollback or restart.
     case rolledBack(SequenceNumber)
     case changingView(View)
     /// The replica lacks the state of this checkpoint.

@@ -55,8 +55,8 @@ extension WaitAnalyser {
         (nextMessage.map { [inFlightReason($0)] } ?? []) + obstacles + timerReasons))
   }
 
-  /// Explains what a VR replica that lost its disk is waiting for (VRR 4.3); nil if the replica is
-  /// not recovering.
+  /// Explains what a VR replica that lost its disk is waiting for (VR Revisited §4.3); nil if the
+  /// replica is not recovering.
   func whyRecovering(_ id: ReplicaID) -> Reason? {
     guard isRecovering(id) else { return nil }
     let recoveringReplica: Principal = .replica(id)

@@ -8,8 +8,9 @@ package struct DeliveryFormatter: Sendable {
   let world: World
   let sentMessage: SentMessage
   let sentCopy: SentCopy
-  /// The recipient of the message; for a replica that runs twice, this also says which of its two
-  /// copies.
+  /// The recipient of the message.
+  ///
+  /// If a replica runs as two instances, this identifies the receiving instance.
   let recipient: LinkEndpoint
 
   package init(

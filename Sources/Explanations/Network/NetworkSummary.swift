@@ -45,8 +45,8 @@ package struct NetworkSummary: Equatable, Sendable {
     func areConnected(_ first: LinkEndpoint, _ second: LinkEndpoint) -> Bool {
       !isCut(first, second) && !isCut(second, first)
     }
-    // The two copies of a replica that runs twice have no link between them, so they fit on the
-    // same side or on different sides.
+    // The two copies of a replica that runs twice have no link between them, so they may be on the
+    // same or different sides of a partition.
     func areApart(_ first: LinkEndpoint, _ second: LinkEndpoint) -> Bool {
       first.principal == second.principal || (isCut(first, second) && isCut(second, first))
     }

@@ -171,8 +171,8 @@ extension Parser {
   /// The result is in Unicode's composed form unless `skipsNormalisation` is set.
   mutating func text(_ expected: String, maxBytes: Int) throws(LanguageError) -> String {
     guard let token = next, token.kind != .punctuation else { throw unexpected(expected) }
-    // Unicode composition leaves at least a third of the bytes, so a string over three times the
-    // limit can be rejected without composing it.
+    // NFC normalisation shrinks a string to no less than a third of its bytes. A string over three
+    // times the limit can therefore be rejected without normalising it.
     let keepsOriginal = skipsNormalisation || token.text.utf8.count > 3 * maxBytes
     let text = keepsOriginal ? token.text : normalisedToNFC(token.text)
     try checkLength(text, maxBytes: maxBytes, at: token)

@@ -47,8 +47,8 @@ package struct Parser {
 
   /// Returns whether the next token is the given keyword, ignoring case.
   func nextIs(_ word: String) -> Bool {
-    // Avoid lowercasing a token that is too long to match. The factor 3 is needed because a
-    // three-byte character can have a one-byte lower case.
+    // Avoid lowercasing a token that is too long to match. The factor 3 is needed because
+    // lowercasing can shrink a character from three bytes to one.
     guard let next, next.kind == .word, next.text.utf8.count <= 3 * word.utf8.count else {
       return false
     }

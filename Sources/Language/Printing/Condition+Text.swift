@@ -30,10 +30,10 @@ extension Condition {
   /// The text of a condition that has no operators.
   private var simpleText: String { simpleText(with: "") }
 
-  /// Prints a condition that has no operators.
+  /// Returns the text of a condition that has no operators.
   ///
-  /// `prefix`, which is `disk ` or empty, goes before the keyword of a condition on a phase, a view
-  /// or a stable checkpoint.
+  /// `prefix` is either `disk ` or empty. It goes before the keyword if the condition tests a
+  /// phase, a view or a stable checkpoint.
   private func simpleText(with prefix: String) -> String {
     switch self {
     case .phase(let phase, let n, let digest, let scope):

@@ -22,7 +22,7 @@ package enum Typography {
   /// The ASCII form of an arrow, a dash or a full-width punctuation mark.
   static func asciiPunctuation(_ scalar: Unicode.Scalar) -> String? {
     switch scalar {
-    // Word turns `-->` into U+F0E0, an arrow in the Wingdings font.
+    // Microsoft Word turns `-->` into U+F0E0, an arrow in the Wingdings font.
     case "→", "⟶", "⇒", "⇨", "➔", "➜", "➝", "➞", "➡", "￫", "›", "》", "\u{F0E0}": ">"
     case "↔", "⟷", "⇄", "⇆", "⇔", "⬌": "<>"
     case "‐", "‑", "‒", "–", "—", "−", "ー": "-"

@@ -8,8 +8,8 @@ extension Client {
 
   /// Sends further queued requests while an earlier request is outstanding.
   ///
-  /// Replicas store only a limited number of replies per client, so a new timestamp must exceed the
-  /// oldest outstanding timestamp by less than that number.
+  /// Replicas store only a limited number of replies per client. A new timestamp must therefore
+  /// stay below the oldest outstanding timestamp plus `maxOutstanding`.
   mutating func sendPipelinedRequests(_ effects: inout [Effect]) {
     guard let oldestTimestamp = outstandingRequest?.timestamp else { return }
     while lastTimestamp.next.number < oldestTimestamp.number + settings.maxOutstanding,

@@ -27,8 +27,8 @@ public struct Status: Signed {
   /// *h*, the last stable checkpoint.
   public let lowWatermark: SequenceNumber
   public let lastExecuted: SequenceNumber
-  /// The missing messages for each logged sequence number that the sender has not committed in its
-  /// view.
+  /// A summary of the messages held for each sequence number that the sender has logged but not
+  /// committed in its view.
   public let missing: [MissingMessages]
   /// The number of times that the sender's resend timer has expired since the sender last made
   /// progress.

@@ -1,4 +1,4 @@
-/// Which key signs a message, and over which bytes.
+/// Access to a message's signing key, signature and MACs.
 extension Message {
   /// The membership epoch whose key must sign the message.
   ///

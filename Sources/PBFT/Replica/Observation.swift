@@ -22,11 +22,14 @@ public enum Observation: Hashable, Sendable {
   case stable(StableProof, low: SequenceNumber, high: SequenceNumber)
   /// The replica installed the checkpoint at n by state transfer.
   case transferred(SequenceNumber, Digest)
-  /// The replica entered this view (`active` is true), or left its previous view and requested this
-  /// one.
+  /// The replica changed its view.
+  ///
+  /// If `active` is true, it entered this view. Otherwise it left its previous view and started a
+  /// view change to this one.
   indirect case view(View, active: Bool, ViewEntry?)
-  /// The replica or client adopted the new membership after a reconfiguration, which need not
-  /// include that replica.
+  /// The replica or client adopted a new membership after a reconfiguration.
+  ///
+  /// A replica may report a membership that does not include itself.
   case epoch(Membership)
   /// A client accepted a result from these replicas.
   case accepted(Timestamp, result: String, from: [ReplicaID])

@@ -7,7 +7,7 @@ public struct Thresholds: Hashable, Sendable {
   public var prepares: Int { Int(counts.prepares) }
   /// The number of votes in a certificate: *2f + 1* (§4).
   public var quorum: Int { Int(counts.quorum) }
-  /// The fewest votes that must include a correct replica's: *f + 1*.
+  /// The smallest number of votes that is certain to include one from a correct replica: *f + 1*.
   public var weakQuorum: Int { Int(counts.weakQuorum) }
   /// The number of CHECKPOINTs that make a checkpoint stable (§4.3).
   public var stableCheckpoint: Int { Int(counts.stableCheckpoint) }

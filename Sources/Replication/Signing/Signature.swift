@@ -1,13 +1,15 @@
 /// How messages are signed.
 public enum Scheme: String, Hashable, Sendable, CaseIterable {
-  /// Ed25519 signatures, or HMACs where MACs are used, over the canonical bytes, each verified once.
+  /// Real cryptography: Ed25519 signatures, or HMACs where MACs are used.
+  ///
+  /// Each covers the message's canonical encoding and is verified only once.
   case ed25519
   /// Idealised signatures that record the signer without any cryptography, for fast search, replay
   /// and benchmarks.
   case ideal
 }
 
-/// The result of verifying a message's signature: whose key signed exactly these bytes.
+/// The result of verifying a message's signature, which records the owner of the signing key.
 ///
 /// A signature is created with its message and cannot be moved to another. It is therefore verified
 /// once, at creation, and messages carry the result instead of the bytes, which makes them cheap to
@@ -70,7 +72,7 @@ public struct Signature: Hashable, Sendable {
 
   public func hash(into hasher: inout Hasher) { hasher.combine(normalisedBits) }
 
-  /// The owner of the key, or nil when no key verifies these bytes.
+  /// The owner of the signing key, or nil if the signature is invalid.
   public var signedBy: Principal? {
     normalisedBits == -1 ? nil : Principal(encodedID: Int(packedBits & 0xFFFF))
   }

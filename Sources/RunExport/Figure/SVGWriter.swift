@@ -22,7 +22,9 @@ extension Double {
   }
 }
 
-/// Writes SVG elements for a figure, or for the web page, whose style sheet colours them.
+/// Writes SVG elements for a standalone figure or for the exported web page.
+///
+/// On the web page, the colours come from a style sheet.
 struct SVGWriter {
   /// The default font and stroke attributes of a figure; `page.css` sets the same values for the
   /// web page.

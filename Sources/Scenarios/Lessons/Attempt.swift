@@ -16,8 +16,8 @@ package struct Attempt: Sendable {
   /// For a goal that must hold throughout (`keep`), the entry is instead the step at which it was
   /// first violated.
   package private(set) var goalSteps: [Int?]
-  /// For each of the assignment's conditional messages, the step at which its condition became
-  /// true; nil if it has not.
+  /// The step at which each of the assignment's feedback messages was triggered; nil for a message
+  /// that has not been.
   package private(set) var remarkSteps: [Int?]
   /// The student's commands that count towards the command limit.
   package private(set) var commands: [Command] = []

@@ -30,8 +30,8 @@ struct CommentaryDrawing: Drawing {
 
   /// Returns the lines of text that fit into `size`.
   ///
-  /// Rows are given in this order to a notice, an invariant violation, the user's note, the last
-  /// event and what the cluster is waiting for.
+  /// Rows are allocated by priority: first a notice, then an invariant violation, the user's note,
+  /// the last event, and finally what the cluster is waiting for.
   private func commentaryLines(_ size: Size) -> [[Span]] {
     var freeRows: Int = size.rows
     func allocateRows(_ spans: [Span], leaving reservedRows: Int = 0) -> [[Span]] {

@@ -119,8 +119,8 @@ struct HeaderDrawing: Drawing {
       variants[0].columns + $0.columns + 2 + 2 * leftSideWidth <= columns
     }
     if let detailedLabel { return networkSpans(detailedLabel) + variants[0] }
-    // If rules are disabled, use the shortest status, to leave room for the more important view and
-    // leader.
+    // If rules are disabled, use the shortest status text. This leaves room for the view and the
+    // leader, which matter more.
     let allowedVariants: [[Span]] = scene.disabledRulesWarnings.isEmpty ? variants : [variants[3]]
     let compactVariants = networkLabels.suffix(3).flatMap { networkLabel in
       allowedVariants.map { networkSpans(networkLabel) + $0 }

@@ -3,7 +3,7 @@ internal import Language
 internal import Scenarios
 internal import Simulation
 
-/// The progress of playing a scenario from one pause in a lesson to the next.
+/// The state of a lesson while it plays from one pause to the next.
 ///
 /// A user's breakpoint must not interrupt the scenario's `run` commands, because the following
 /// commands would then happen too early. So the scenario is played all the way to the pause, and
@@ -126,10 +126,10 @@ extension Model {
     return segment.userBreakpoints.filter { !scenarioBreakpoints.contains($0) }
   }
 
-  /// Records the pause that ends the segment.
+  /// Records that the lesson has reached the pause at the end of the segment.
   ///
-  /// The history then stays at that step, or is rewound to animate the segment or to look for a
-  /// user's breakpoint.
+  /// The history is then rewound if the segment must be animated or searched for a user's
+  /// breakpoint.
   private mutating func finishSegment(_ segment: LessonSegment) {
     if let firstProblem = segment.firstProblem { showError(firstProblem) }
     let end = lastLessonStep
@@ -154,8 +154,8 @@ extension Model {
       }
       return
     }
-    // Rewind to look for a user's breakpoint, unless an error is shown, because the error refers to
-    // the current step.
+    // Rewind to look for a user's breakpoint. Do not rewind while an error is shown, since the
+    // error refers to the current step.
     guard !segment.userBreakpoints.isEmpty, notice == nil, stopStep > segment.start.step,
       moment(segment.start.step) == segment.start
     else { return reportLessonBranch() }

@@ -25,9 +25,8 @@ struct PlaybackAnimation: Hashable, Sendable {
 
   /// Returns the animation's length in microseconds of real time.
   ///
-  /// 20 ms of simulated time take one `speed.interval`, which is also the minimum length. The
-  /// maximum is 10 intervals when waiting for a message, so that a slow message still looks slow,
-  /// and 4 intervals otherwise.
+  /// Every 20 ms of simulated time is shown for one `speed.interval`. An animation lasts from 1 to
+  /// 4 intervals, or up to 10 if it ends with a delivery, so that a slow message still looks slow.
   func lengthInMicroseconds(at speed: Speed) -> Double {
     let intervalCount: Double = Double(end.microseconds - start.microseconds) / 20_000
     return min(max(intervalCount, 1), endsWithDelivery ? 10 : 4)

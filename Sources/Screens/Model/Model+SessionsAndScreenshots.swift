@@ -62,8 +62,8 @@ extension Model {
     }
   }
 
-  /// Returns the effect that the program must carry out for a typed command that saves, exports,
-  /// opens or starts a simulation.
+  /// Translates a file command (save, export, open or new simulation) into the effect that the
+  /// program must carry out.
   mutating func execute(_ command: FileCommand) -> UpdateEffect {
     switch command {
     case .save(let path): return .save(path)
@@ -96,10 +96,9 @@ extension Model {
     if newTab != self.tab { _ = perform(.showTab(newTab)) }
   }
 
-  /// Plays the lesson up to its pause number `stop`, counted from 1, or to its end if `stop` is
-  /// nil.
+  /// Plays the lesson up to a given pause, and returns the error message if playing fails.
   ///
-  /// Returns the error message if playing fails.
+  /// `stop` is the number of the pause, counted from 1; nil plays the lesson to its end.
   package mutating func playLesson(to stop: Int? = nil) -> String? {
     while let lesson, !lesson.isOver, lesson.reachedStops.count < stop ?? .max {
       _ = update(.key(.character(" ")))

@@ -81,10 +81,9 @@ extension Model {
     window = WhyWindow(cell: initialWhyCell)
   }
 
-  /// The phase that the Why window explains when it opens.
+  /// The sequence number and phase that the Why window explains when it opens.
   ///
-  /// It belongs to the selected sequence number, provided that the window can explain that number
-  /// for the selected replica.
+  /// The selected sequence number is used if it can be queried at the selected replica.
   private var initialWhyCell: WhyCell {
     if let n = cursor.sequence, world.queryableSequences(at: replica).contains(n.number) {
       return WhyCell(n, at: replica, in: world)
@@ -92,8 +91,9 @@ extension Model {
     return WhyCell(for: replica, in: world)
   }
 
-  /// Opens the Values window on the sequence number that the Why window explains or, failing that,
-  /// on the selected one.
+  /// Opens the Values window for the selected sequence number.
+  ///
+  /// If the Why window is open, its sequence number is used instead.
   mutating func openValuesWindow() {
     let n: SequenceNumber? = (window as? WhyWindow)?.cell.sequence ?? cursor.sequence
     let expressions: [WatchExpression] = ValuesWindow.expressions(of: replica, in: world)

@@ -3,7 +3,7 @@ internal import Language
 internal import PromptLanguage
 internal import Simulation
 
-/// Executes `:` prompt commands in plain mode.
+/// Executes the commands of the `:` prompt in the line-based `--plain` mode.
 extension Model {
   /// Executes a command or evaluates a condition, and prints the result; prints an error if the
   /// line is neither.
@@ -28,8 +28,8 @@ extension Model {
     }
   }
 
-  /// Parses a line leniently after it has failed as a plain-mode command; returns nil if that fails
-  /// too.
+  /// Interprets a line that failed strict parsing as informally worded commands; returns nil if
+  /// that fails too.
   func interpretation(of line: String) -> [PromptCommand]? {
     try? PromptCommand.interpreting(
       line, rejectedWith: LanguageError(line: 1, column: 1, problem: ""), in: promptContext)
@@ -95,7 +95,7 @@ extension Model {
     -> UpdateEffect
   {
     switch command {
-    // Plain mode has its own versions of these commands.
+    // The line-based `--plain` mode has its own versions of these commands.
     case .help, .state, .log, .simple(.whereAmI), .simple(.faults), .simple(.invariants):
       return respond(to: command.text, printLine)
     case .simple(.play):

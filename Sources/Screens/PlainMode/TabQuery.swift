@@ -1,4 +1,4 @@
-/// A plain-mode command that prints what a tab shows.
+/// A command of the line-based `--plain` mode that prints the contents of a tab.
 struct TabQuery: Sendable {
   let name: String
   /// The usage pattern shown in help.
@@ -32,10 +32,10 @@ extension TabQuery {
 }
 
 extension TabDefinition {
-  /// Creates a plain-mode query for this tab.
+  /// Creates a command that prints this tab's contents in the line-based `--plain` mode.
   ///
-  /// The query first completes the history scans listed in `needs`, and then calls `answer` with a
-  /// copy of the tab's state.
+  /// The command first completes the history scans listed in `needs`, and then calls `answer` with
+  /// a copy of the tab's state.
   static func query(
     _ name: String, as pattern: String? = nil, argumentCount count: Int? = nil,
     requiresPBFT: Bool = false,

@@ -35,17 +35,18 @@ struct Plan: Hashable, Sendable {
     /// this view.
     var unlessInView: View?
 
-    /// Two negative tick values that order the actions at the start of a stage: those before the
-    /// forced timeouts, and the timeouts themselves.
+    /// The ticks of the actions at the start of a stage, which are negative so that they sort
+    /// first.
     ///
-    /// No simulated time passes between them.
+    /// Actions at the first tick precede the forced timeouts at the second. No simulated time
+    /// passes between the two ticks.
     static let (beforeTimeoutsTick, timeoutsTick): (Int, Int) = (-2, -1)
   }
 
   /// One fault, view change or request, which may take several commands.
   struct Move: Hashable, Sendable {
     let id: Int
-    /// Whether this counts towards the search's limit on faults and view changes; false for a
+    /// Whether the move counts towards the search's limit on faults and view changes; false for a
     /// client request.
     let isCounted: Bool
   }

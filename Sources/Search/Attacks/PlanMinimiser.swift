@@ -31,8 +31,8 @@ struct PlanMinimiser: Sendable {
   /// The shortest attack so far.
   var attack: Attack {
     let moveCount: Int = shortestRun.performedActions.moves.count(where: \.isCounted)
-    // A link cut that only keeps a request from the primary is normally not counted. Count it if
-    // the attack has no other fault or view change.
+    // Cutting a link just to stop a request from reaching the primary does not normally count as an
+    // attacker's move. It does count if the attack has no other fault or view change.
     let hasLinkCut: Bool = shortestRun.performedActions.contains {
       if case .cut = $0.command { true } else { false }
     }
@@ -77,7 +77,7 @@ struct PlanMinimiser: Sendable {
 extension Command {
   /// Whether the command may be removed only together with the other commands of the same fault.
   ///
-  /// Without this command, the others would be hard for a reader to understand.
+  /// Removing it alone would make the reported attack hard to understand.
   fileprivate var isEssentialToMove: Bool {
     switch self {
     case .misbehave, .crash, .restart, .restartEmpty: true

@@ -17,8 +17,8 @@ package struct NeededFaults: Sendable {
   package let condition: Condition
   /// The number of completed replays.
   package private(set) var replayCount: Int = 0
-  /// The commands, from step 0, of the replay that has met the condition with the fewest faults so
-  /// far.
+  /// All commands of the best replay so far, which is the one that met the condition with the
+  /// fewest faults.
   package private(set) var commands: [Command] = []
   package private(set) var isOver: Bool = false
 
@@ -26,8 +26,10 @@ package struct NeededFaults: Sendable {
   private var recordedRun: RecordedRun
   /// The replay in progress; nil while the original branch is still being recorded.
   private var replay: PartialReplay?
-  /// The delta debugger that shrinks the list of faults, given as entry indices; nil until a replay
-  /// with all faults has met the condition.
+  /// The delta-debugging search that shrinks the list of faults; nil until a replay with all faults
+  /// has met the condition.
+  ///
+  /// Each fault is an index into `recordedRun.entries`.
   private var debugger: DeltaDebugger<Int>?
 
   /// Prepares to examine the current branch: up to the current step if the condition holds there,

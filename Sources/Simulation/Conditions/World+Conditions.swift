@@ -157,10 +157,10 @@ extension World {
 
 /// Conditions on what messages contain and what is on a disk.
 extension World {
-  /// Whether a set in the replica's last VIEW-CHANGE, or in the NEW-VIEW that it accepted, contains
-  /// the entry.
+  /// Returns whether the given set (C, P, V or O) contains the entry.
   ///
-  /// A nil entry tests that the message exists and the set is empty.
+  /// The set comes from the replica's last VIEW-CHANGE or from the NEW-VIEW that it accepted. A nil
+  /// entry tests that the message exists and the set is empty.
   func contains(
     _ set: ViewChangeSet, _ entry: ViewChangeSet.Entry?, _ name: DigestName?,
     _ replica: ReplicaID

@@ -1,9 +1,12 @@
-/// The sixteen-byte heap key of a scheduled event: its due time, its ticket (the order of
-/// scheduling) and its slot.
+/// The 16-byte heap key of a scheduled event.
+///
+/// It holds the due time, a ticket number that gives the order of scheduling, and the slot in which
+/// the event is stored.
 struct EventQueueKey: Comparable, Sendable {
   /// The due time, in microseconds.
   let due: Int
-  /// The ticket in the upper 40 bits and the slot in the lower 24 bits.
+  /// The event's scheduling order (its ticket) in the upper 40 bits, and its storage slot in the
+  /// lower 24 bits.
   private let ticketAndSlot: UInt64
 
   init(due: Int, ticket: Int, slot: Int) {
@@ -53,8 +56,9 @@ struct EventQueueHeap: Sendable {
     guard let key = keys.popLast(), !keys.isEmpty else { return }
     var span = keys.mutableSpan
     let count = span.count
-    // Move the hole down to a leaf along the smallest children, then sift the last key up from
-    // there. The smallest child is unpredictable, so its index is computed without branches.
+    // Move the vacant position down to a leaf along the smallest children, then sift the last key
+    // up from there. The smallest child is unpredictable, so its index is computed without
+    // branches.
     var hole = 0
     var child = 1
     while child &+ 3 < count {

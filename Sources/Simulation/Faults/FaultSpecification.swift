@@ -32,11 +32,11 @@ public struct FaultSpecification: Hashable, Sendable {
 
 /// The messages that a fault applies to; all others are sent as the honest code produced them.
 public struct FaultTarget: Hashable, Sendable {
-  /// `to R1,R2`: for these recipients only; nil for all.
+  /// The recipients that the fault is limited to, written as `to R1,R2`; nil for all.
   public let recipients: [Principal]?
-  /// `n 1..3`: at these sequence numbers only.
+  /// The sequence numbers that the fault is limited to, written as `n 1..3`; nil for all.
   public let sequences: ClosedRange<SequenceNumber>?
-  /// `v 0..2`: in these views only.
+  /// The views that the fault is limited to, written as `v 0..2`; nil for all.
   public let views: ClosedRange<View>?
 
   public static let everything = FaultTarget()

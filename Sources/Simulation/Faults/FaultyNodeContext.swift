@@ -1,7 +1,8 @@
 internal import CrashTolerant
 internal import PBFT
 
-/// The state of a faulty VR or Multi-Paxos replica that its adversaries can read.
+/// The state of a faulty VR or Multi-Paxos replica, as exposed to the code that simulates its
+/// faults.
 struct FaultyNodeContext {
   let id: ReplicaID
   let configuration: Configuration

@@ -152,7 +152,7 @@ extension World {
   }
 }
 
-/// Altering one element of C, P, V or O by hand.
+/// Lets the user alter one element of the set C or P of a VIEW-CHANGE, or V or O of a NEW-VIEW.
 extension World {
   func check(
     _ set: ViewChangeSet, _ entry: ViewChangeSet.Entry, _ entryAlteration: Alteration,

@@ -109,11 +109,11 @@ extension World {
     }
   }
 
-  /// Returns the state version (a sequence number) to put in a forged reply to a read-only request;
-  /// nil if the client is not waiting for such a reply.
+  /// Returns the sequence number at which a forged reply claims to have answered a read-only
+  /// request.
   ///
-  /// The version is copied from another reply with the same result, so that the client counts the
-  /// two as matching.
+  /// The number is copied from another reply with the same result, so that the client counts the
+  /// two as matching. Returns nil if the client is not waiting for such a reply.
   private func readVersion(of name: RequestName, for result: String) -> SequenceNumber? {
     guard name.client.index < clients.count, clients[name.client.index].isReading,
       clients[name.client.index].outstandingRequest?.timestamp == name.timestamp
@@ -140,10 +140,11 @@ extension World {
     return batch
   }
 
-  /// Builds the sets C, P and Q of a forged MAC-authenticated VIEW-CHANGE.
+  /// Builds the sets C (checkpoints), P (prepared) and Q (pre-prepared) of a forged VIEW-CHANGE
+  /// with MACs.
   ///
-  /// C holds the forger's stable checkpoint unless another is given, and both P and Q hold
-  /// `prepared`.
+  /// C holds `checkpoint`, or by default the forger's stable checkpoint. Both P and Q hold the
+  /// entries in `prepared`.
   private func claims(
     _ checkpoint: Forgery.ClaimedCheckpoint?, _ prepared: [Forgery.ClaimedProof], of forger: Replica
   ) throws(CommandError) -> Claims {
@@ -277,7 +278,7 @@ extension World {
       }, replica: claimedSender, by: forger.signer)
   }
 
-  /// The digest that the user names, and its requests where they are known.
+  /// Returns the digest that a name such as `alice/1` refers to, and its batch if that is known.
   func resolve(_ name: DigestName) throws(CommandError) -> (digest: Digest, batch: Batch?) {
     switch name {
     case .null: return (Batch.null.digest, .null)

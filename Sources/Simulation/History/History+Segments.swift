@@ -1,6 +1,7 @@
 public import PBFT
 
-/// The part of a path through the history tree whose steps are stored on one branch.
+/// A range of consecutive steps that are stored on one branch, as part of a path through the
+/// history tree.
 public struct BranchSegment: Hashable, Sendable {
   public let branch: Int
   /// The first step of the segment, which is greater than `lastStep` if the segment is empty.
@@ -126,7 +127,8 @@ extension Branch {
     let (firstIndex, lastIndex) = (steps.lowerBound - forkStep - 1, steps.upperBound - forkStep - 1)
     var (union, index): (StepMarks, Int) = ([], firstIndex)
     while index <= lastIndex {
-      // Use the cached union for each whole chunk, and single steps at the ends of the range.
+      // Use the cached event flags for each whole chunk of steps, and read the steps at the ends of
+      // the range one by one.
       if index % Self.chunkSize == 0, index + Self.chunkSize <= lastIndex + 1 {
         union.formUnion(chunkMarks[index / Self.chunkSize])
         index += Self.chunkSize

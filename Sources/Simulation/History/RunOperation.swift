@@ -1,7 +1,8 @@
 internal import PBFT
 
-/// Advances a history until an instant or until a condition holds, first along recorded steps and
-/// then with new ones.
+/// Runs the simulation until a given time or until a condition holds.
+///
+/// Steps that the history has already recorded are replayed before new ones are simulated.
 struct RunOperation: Sendable {
   let endTime: Instant
   /// The condition of a `run until`, with its time limit.
@@ -68,8 +69,8 @@ struct RunOperation: Sendable {
   private mutating func wait(
     in history: inout History, _ onEvents: ([TraceEvent]) -> Void
   ) throws(CommandError) {
-    // The next recorded step comes after the end of this run, so a wait would only open a needless
-    // branch.
+    // The next recorded step comes after the end of this run, so recording a clock advance here
+    // would needlessly fork the history.
     if history.step < history.end, !ignoresRecordedCommands { return }
     if history.world.now < endTime {
       onEvents(try history.performAndRecord(.wait(from: history.world.now, to: endTime)))

@@ -2,8 +2,8 @@ internal import PBFT
 
 /// The intervals of simulated time during which each replica was faulty.
 ///
-/// A crash ends with the restart. A replica that has been Byzantine stays faulty, and the
-/// invariants ignore all its messages, including those sent before it became Byzantine.
+/// A crashed replica is faulty until it restarts. A replica that has been Byzantine stays faulty,
+/// and the invariants ignore all its messages, including those sent before it became Byzantine.
 struct FaultIntervals: Equatable, Sendable {
   struct Interval: Equatable, Sendable {
     let from: Instant
@@ -37,7 +37,8 @@ struct FaultIntervals: Equatable, Sendable {
     crashIntervals[replica.index][lastIndex].until = now
   }
 
-  /// Whether a replica counts against f now.
+  /// Returns whether a replica is currently crashed or has ever been Byzantine, and so counts
+  /// towards the limit f.
   func isFaulty(_ replica: ReplicaID) -> Bool {
     misbehavingSince[replica.index] != nil
       || crashIntervals[replica.index].last.map { $0.until == nil } ?? false

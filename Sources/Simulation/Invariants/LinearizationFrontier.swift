@@ -1,10 +1,10 @@
 internal import PBFT
 
-/// The states that one key of the store can be in after the events examined so far, over all
-/// linearizations of those events.
+/// The possible states of one key in the store, over all linearizations of the client calls
+/// examined so far.
 ///
-/// A write is applied as late as possible: when its own result is accepted, or just before another
-/// call whose result is accepted first.
+/// Each write is applied as late as possible. That is either when the write completes, or just
+/// before another call that completes earlier.
 struct LinearizationFrontier: Equatable, Sendable {
   /// One operation of a client.
   struct Call: Equatable, Sendable {
@@ -12,7 +12,7 @@ struct LinearizationFrontier: Equatable, Sendable {
     let position: Int
     let name: RequestName
     let operation: Operation
-    /// The last call on the key that was accepted before this one was sent.
+    /// The last call on the same key that completed before this call was sent.
     let predecessor: Violation.Call?
     /// Whether the client is still waiting for the call's result.
     var isPending: Bool
@@ -28,8 +28,8 @@ struct LinearizationFrontier: Equatable, Sendable {
     var isUnobserved: Bool { !isPending && result == nil }
   }
 
-  /// Whether some order of the calls produces an accepted result, none does, or the search hit its
-  /// limit.
+  /// The outcome of searching for an order of the calls that produces a client's accepted result:
+  /// found, impossible, or too many states to search.
   enum Outcome { case explained, unexplained, tooManyStates }
 
   private struct State: Hashable, Sendable {
@@ -47,8 +47,9 @@ struct LinearizationFrontier: Equatable, Sendable {
     }
   }
 
-  /// The maximum number of states to visit for one accepted result, in addition to one per
-  /// unfinished call.
+  /// The maximum number of states to visit when checking one result.
+  ///
+  /// Each unfinished call raises this limit by one.
   static let maxStates: Int = 1_000
   /// The maximum number of writes that may still take effect but whose results will never be known.
   static let maxUnobservedWrites: Int = 64

@@ -7,8 +7,7 @@ extension Instant: Fingerprintable {
 extension Envelope: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(id, message, from, to, sent, due, heldByLink, toTwin)
-    // The legacy hash layout omits `fromTwin`, and the hashes in older saved sessions depend on
-    // that.
+    // Older saved sessions were hashed without `fromTwin`, so the legacy layout must omit it.
     if fromTwin, !fingerprint.usesLegacyLayout { fingerprint.combine(1) }
   }
 }

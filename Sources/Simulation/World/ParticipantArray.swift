@@ -14,7 +14,8 @@ extension Client: Participant {}
 ///
 /// Copies of the array share every element that has not changed.
 public struct ParticipantArray<Member: Participant>: Sendable {
-  /// A replica or client, with the cached hash of its state that goes into the ``SearchKey``.
+  /// A replica or client with a cached hash of its state, which searches use to recognise repeated
+  /// states.
   private struct Entry: Sendable {
     var member: Member
     var searchKeyBits: UInt64?
@@ -48,8 +49,8 @@ public struct ParticipantArray<Member: Participant>: Sendable {
     count = members.count
   }
 
-  /// Returns the hash of a participant's state for the ``SearchKey``, recomputing it only if the
-  /// participant has changed.
+  /// Returns the hash of a replica's or client's state, recomputing it only if that state has
+  /// changed.
   mutating func searchKeyBits(at index: Int) -> UInt64 {
     // A cache hit does not write, so the entry stays shared. On a miss the entry has just changed
     // and is unshared, so writing copies nothing.

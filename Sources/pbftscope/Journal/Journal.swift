@@ -121,8 +121,8 @@ struct Journal {
       do throws(FileError) {
         try file.append((initialText ?? "") + Self.text(lines))
       } catch {
-        // Delete the empty file. Only the newest journals are kept, so it could push out an older
-        // one that can be resumed.
+        // Delete the empty file. Only a limited number of journals are kept, so an empty one could
+        // displace an older session that can still be resumed.
         file.remove()
         throw error
       }

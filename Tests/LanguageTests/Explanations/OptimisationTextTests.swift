@@ -21,7 +21,7 @@ import Testing
     """
 
   @Test(arguments: ["n=4", "n=5 requests=signed"])
-  func `the event sentences of a run with MACs describe each optimisation`(
+  func `the event descriptions of a run with MACs mention each protocol optimisation`(
     settings: String
   ) throws {
     let allOptimisations = "auth=macs tentative=on reads=fast digest-replies=on scheme=ideal"
@@ -78,7 +78,7 @@ import Testing
     (.refused(.digestReply, Values(.replica, 1)), "R1 did not send the result"),
     (.notYet(.digestReply, Values(.replica, 1)), "from R1 has not arrived (section 5.1)"),
   ])
-  func `the different outcomes of one rule get different sentences`(
+  func `each outcome of a rule check is described by a different sentence`(
     result: RuleResult, expectedText: String
   ) {
     #expect(EventFormatter().sentence(result).contains(expectedText))

@@ -2,7 +2,7 @@ import PBFT
 import Simulation
 
 extension SyntaxGenerator {
-  /// The number of forms that `timeCommand(form:)` can generate.
+  /// The number of command variants that `timeCommand(form:)` can generate.
   static let timeCommandFormCount = 16
 
   mutating func timeCommand(form: Int) -> TimeCommand {

@@ -103,7 +103,7 @@ import Testing
     #expect(driver.model.isPromptOpen && driver.model.prompt.text.isEmpty)
   }
 
-  @Test func `a tour step can be completed by a command instead of the suggested key`() throws {
+  @Test func `a step of the guided tour accepts a typed command in place of the suggested key`() throws {
     var driver = try ScreenDriver()
     driver.model.toggleTour()
     driver.command("step 1")

@@ -4,7 +4,7 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Every key has an effect or shows a notice` {
+@Suite struct `Every key press has an effect or shows a notice` {
   /// Varied simulation states, each with the commands that produce it.
   private static let states: [(name: String, lines: [String])] = [
     ("the start", []),
@@ -60,14 +60,14 @@ import Testing
   }
 
   @Test(arguments: 0..<7)
-  func `the keys of a presentation remote never quit or discard history`(_ index: Int) throws {
+  func `the buttons of a slide clicker never quit the program or discard history`(_ index: Int) throws {
     let state = Self.states[index]
     var driver = try driver(state.lines)
     let endsBefore = driver.model.history.branches.map(\.end)
     let keys: [Key] = [.pageUp, .pageDown, .character("."), .function(5), .escape]
     for tab in Tab.allCases {
       driver.press(.escape, .escape, .character(tab.shortcutKey))
-      // Press the remote's keys in varying order.
+      // Press the slide clicker's keys in varying order.
       for pairIndex in 0..<keys.count * keys.count {
         let key = keys[
           pairIndex.isMultiple(of: 2) ? pairIndex / keys.count : pairIndex % keys.count]

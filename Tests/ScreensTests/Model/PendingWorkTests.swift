@@ -63,7 +63,7 @@ import Testing
     #expect(
       shorterRunDriver.model.history.branches.map(\.end) == driver.model.history.branches.map(\.end)
     )
-    // The suggested command runs to the original end time.
+    // The command suggested for resuming the interrupted run must reach the original end time.
     let remainingMicroseconds = 99_999_000_000 - driver.model.world.now.microseconds
     #expect(
       String(resumeCommand) == Command.run(Duration(microseconds: remainingMicroseconds)).text)
@@ -113,7 +113,8 @@ import Testing
       slicedDriver.press(.escape)
     }
     #expect(unslicedDriver.model.history.branches.count == 2)
-    // Also compare the keys that search for an event, and Home.
+    // The keys that search for an event, and the Home key, must also give the same result with and
+    // without slicing.
     for key: Key in [.character("("), .character(")"), .character("]"), .character("["), .home] {
       unslicedDriver.press(key)
       slicedDriver.press(key)
@@ -180,7 +181,7 @@ import Testing
     #expect(driver.model.history.breakpoints.map(\.text).sorted() == ["R2 crashed", "R3 crashed"])
   }
 
-  @Test func `a lesson that deletes a branch keeps its recorded pauses on the other branches`()
+  @Test func `a lesson still knows where it paused after it deletes an unrelated branch`()
     throws
   {
     let source = """

@@ -96,7 +96,7 @@ import Testing
       output.contains { $0.hasPrefix("R3 is a backup in view 0; its timer for alice/2 expires") })
   }
 
-  @Test func `a request queued behind the client's previous one is reported as upcoming`() throws {
+  @Test func `a request queued behind the same client's earlier request is reported as upcoming`() throws {
     var session = `Plain mode`.Conversation(try ScreenDriver())
     let output = session.enter("request alice append x b").output
     #expect(session.driver.model.world.clients[0].queue.count == 1)

@@ -218,7 +218,7 @@ import Testing
     #expect(text.contains(#/alice/1 \d digests/#) && text.contains("✓ dig"), "\(text)")
   }
 
-  @Test func `the Ladder tab spells out REPLY for a tentative reply that carries only a digest`()
+  @Test func `the Ladder tab does not abbreviate the word REPLY for a tentative, digest-only reply`()
     throws
   {
     let text = textAfterKeys(
@@ -247,8 +247,8 @@ import Testing
       #expect(driver.model.tab == tab)
       expectValidLayout(driver.model, Size(columns: 80, rows: 24), "\(tab)")
     }
-    // The Quorums tab's caption omits bob's finished read. That read still uses the reply quorum
-    // from before the reconfiguration.
+    // The Quorums tab must not show reply counts for bob's finished read. When queried, that read
+    // must still report the reply quorum from before the reconfiguration.
     #expect(
       !textAfterKeys("Q", driver).containsWords("bob/1 has")
         && !textAfterKeys("Q", driver).containsWords("alice/2 has"))

@@ -8,11 +8,11 @@ import Testing
 
 @testable import CrashTolerant
 
-/// Tests the on-screen "Waiting for" line, which predicts the next event that helps a waiting
+/// Tests the on-screen "Waiting for" line, which predicts the next event that advances a pending
 /// request.
 ///
-/// The prediction is compared with the events that really follow, independently of how the forecast
-/// measures progress.
+/// Each prediction is compared with the events that really follow, without using the predictor's
+/// own measure of progress.
 @Suite struct `The event predicted by the "Waiting for" line` {
   private func makeWorld(_ clusterIndex: Int, seed: UInt64) -> World {
     guard clusterIndex == 3 else { return FaultyCluster.allCases[clusterIndex].world(seed: seed) }
@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `the "Waiting for" line names the next event that helps the waiting request`(
+  func `the "Waiting for" line names the next event that advances a pending request`(
     clusterIndex: Int
   ) throws {
     var (predictionCount, noPredictionCount) = (0, 0)

@@ -168,7 +168,7 @@ import Testing
     }
   }
 
-  @Test func `a primary-only fault given to a backup reports the view in which it takes effect`() {
+  @Test func `giving a backup a primary-only fault reports the view in which the fault will apply`() {
     let world = TestCluster().world
     #expect(
       FaultKind.skipNumber.deferralReason(for: r2, in: world)

@@ -32,7 +32,7 @@ import Testing
     #expect(testCluster.world.faultCount == 1)
   }
 
-  @Test func `when two copies of the primary split the backups, the larger group's order wins`()
+  @Test func `if two copies of the primary propose different requests, the one with more backups wins`()
     throws
   {
     var testCluster = TestCluster()
@@ -90,8 +90,8 @@ import Testing
     #expect(testCluster.world.inFlight.allSatisfy { !$0.toTwin })
     #expect(testCluster.world.pendingTimers.allSatisfy { !$0.isTwin })
     #expect(testCluster.world.isFaulty(r3))
-    // Duplicating a message that was sent to the removed copy of R3 delivers the message to the
-    // remaining copy.
+    // If the network repeats a message that was sent to R3's removed second instance, the remaining
+    // instance must receive it.
     let lastMessageID = try #require(
       testCluster.traceEvents.compactMap { traceEvent -> Int? in
         if case .ofTwin(.receive(let id, .checkpoint, _, _, _)) = traceEvent.kind {

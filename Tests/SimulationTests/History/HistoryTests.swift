@@ -171,7 +171,7 @@ import Testing
     #expect(history.step == step + World.defaultRunEventLimit)
   }
 
-  @Test func `the error for an exceeded time limit shows a limit under a second in milliseconds`()
+  @Test func `a time-limit error uses milliseconds if the limit is under a second`()
     throws
   {
     var history = try makeHistory()

@@ -35,7 +35,7 @@ import Testing
     #expect(history.branches.count == 1 && history.end > end)
   }
 
-  @Test func `a breakpoint on a step that only advances the clock works forwards and backwards`()
+  @Test func `a breakpoint at a time between two events stops both forward and backward runs`()
     throws
   {
     var history = try historyWithTwoRuns()
@@ -68,8 +68,8 @@ import Testing
     history.seek(history.end)
     try history.perform(.backUntil(unreachableCondition))
     #expect(history.step == expectedStep && history.stoppedAt == prePreparedCondition)
-    // If the run's condition and a breakpoint become true at the same step, the breakpoint is
-    // reported in both directions.
+    // If the run's condition and a breakpoint become true at the same step, both forward and
+    // backward runs must report the breakpoint.
     history.seek(1)
     try history.perform(.runUntil(prePreparedCondition, within: .seconds(1)))
     #expect(history.step == expectedStep && history.stoppedAt == prePreparedCondition)
@@ -123,7 +123,7 @@ import Testing
     }
   }
 
-  @Test func `comparing two branches beyond their ends uses the last step of each`() throws {
+  @Test func `a branch comparison uses each branch's last step if asked for a later step`() throws {
     var history = try historyWithTwoRuns()
     history.seek(3)
     try history.perform(.crash(r2))

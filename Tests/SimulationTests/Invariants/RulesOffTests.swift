@@ -23,7 +23,7 @@ import Testing
   }
 
   @Test(arguments: protocolRulePairs)
-  func `any optional rule can be disabled and re-enabled during a run without a trap`(
+  func `disabling and re-enabling any optional rule during a run does not crash the program`(
     replicationProtocol: ReplicationProtocol, rule: Rule
   ) throws {
     // Some rules are off by default in VR and Multi-Paxos, which do not sign messages.

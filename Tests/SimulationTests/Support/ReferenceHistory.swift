@@ -192,8 +192,8 @@ struct ReferenceHistory {
 
   // MARK: Navigation targets
 
-  /// Scans all events, and returns every step of the current branch that has the kind of event that
-  /// `target` describes.
+  /// Returns every step of the current branch with an event that matches `target`, by scanning all
+  /// events.
   func steps(matching target: NavigationTarget) -> [Int] {
     var seenEventKeys: Set<[String]> = []
     return (0..<currentNodeIndices.count).filter { stepMatches(target, at: $0, &seenEventKeys) }

@@ -1,5 +1,6 @@
-/// Starting a view with MACs, where VIEW-CHANGEs carry unproven claims instead of certificates
-/// (TOCS 2002, §4.5).
+/// Starts a new view when MACs are in use (TOCS 2002, §4.5).
+///
+/// A VIEW-CHANGE then carries its sender's unproven claims about its log instead of certificates.
 extension Replica {
   func decision(on viewChanges: [ViewChange]) -> ClaimDecision {
     ClaimDecision(
@@ -40,8 +41,9 @@ extension Replica {
     multicastNewView(usableViewChanges, selection, &effects)
   }
 
-  /// Checks the sets V and O of a NEW-VIEW with MACs, and buffers the message until each
-  /// VIEW-CHANGE in V is authenticated.
+  /// Checks the sets V and O of a NEW-VIEW when MACs are in use.
+  ///
+  /// The message is buffered until each VIEW-CHANGE in V is authenticated.
   mutating func receiveWithClaims(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult {
     if let result = checkViewChanges(in: newView) { return reject(newView, with: result, &effects) }
     switch Selection.choose(
@@ -70,11 +72,11 @@ extension Replica {
     settings.usesMACs || embeddedMessage.isAuthentic(for: id)
   }
 
-  /// Rejects an invalid NEW-VIEW with MACs, and starts the next view change at once (TOCS 2002,
-  /// §4.5).
+  /// Rejects an invalid NEW-VIEW when MACs are in use (TOCS 2002, §4.5).
   ///
-  /// Only a NEW-VIEW for the awaited view has that effect. Otherwise the primary of a later view
-  /// could make the replica skip views.
+  /// If the NEW-VIEW is for the view that the replica is waiting for, the next view change starts
+  /// at once. Other NEW-VIEWs must not start one, or the primary of a later view could make the
+  /// replica skip views.
   private mutating func reject(
     _ invalidNewView: NewView, with result: RuleResult, _ effects: inout [Effect]
   )
@@ -160,7 +162,9 @@ extension Replica {
     repairState(at: startCheckpoint.sequence, startCheckpoint.digest, from: holders, &effects)
   }
 
-  /// Rejects a proposal at or below the checkpoint that the view starts from, which may be above h.
+  /// Rejects a proposal whose sequence number is at or below the view's starting checkpoint.
+  ///
+  /// That checkpoint may be above the low watermark h.
   func rejectionBelowStartingCheckpoint(_ n: SequenceNumber) -> RuleResult? {
     guard let startSequence = macState.startingCheckpoint?.sequence, n <= startSequence else {
       return nil

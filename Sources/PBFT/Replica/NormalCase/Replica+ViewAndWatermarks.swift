@@ -26,8 +26,10 @@ extension Replica {
     return checkEndOfEpoch(n)
   }
 
-  /// The primary of the view that the logged votes belong to: the current view, or the last view
-  /// entered during a view change.
+  /// The primary of the view that the logged votes belong to.
+  ///
+  /// That view is normally the current one. During a view change, it is the last view that the
+  /// replica entered.
   @inline(__always)
   var primaryOfEnteredView: ReplicaID { settings.primary(of: isActive ? view : enteredView) }
 

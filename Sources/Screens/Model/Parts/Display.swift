@@ -13,7 +13,8 @@ package struct Display: Sendable {
   /// The user's choice of whether to show details; if nil, they are shown when the screen is tall
   /// enough.
   var wantsDetails: Bool?
-  /// Whether the Cluster tab shows the diagram rather than the network when only one of them fits.
+  /// Whether the Cluster tab shows the sequence diagram rather than the network when only one of
+  /// them fits.
   var prefersDiagram: Bool = false
   var diagramAxis: MessageDiagram.Axis = .phases
   /// Whether only the focused pane is shown.
@@ -31,8 +32,8 @@ package struct Display: Sendable {
       prefersDiagram: prefersDiagram)
   }
 
-  /// Whether the large display is in use, by the user's choice or because the normal one does not
-  /// fit.
+  /// Whether the large display (fewer but bigger items) is in use, either by the user's choice or
+  /// because the normal layout does not fit.
   package var usesLargeDisplay: Bool { wantsLargeDisplay || fitsOnlyLargeDisplay }
 
   var showsDetails: Bool { wantsDetails ?? (size.rows >= 44 && !usesLargeDisplay) }

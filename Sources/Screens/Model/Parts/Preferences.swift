@@ -1,6 +1,6 @@
 package import Cells
 
-/// The user's choices, which stay when another scenario is opened.
+/// The user's preferences, which are kept when another scenario is opened.
 package struct Preferences: Sendable {
   package internal(set) var theme: Theme
   package var glyphs: Glyphs

@@ -79,8 +79,8 @@ struct LadderFilterWindow: ListWindow {
         "no sequence number has been assigned", &context)
       if let newValue { filter.sequence = newValue.value.map { SequenceNumber($0) } }
     case .view:
-      // A Multi-Paxos ballot is a round and a replica, so number the ballots consecutively across
-      // rounds.
+      // A Multi-Paxos ballot is a pair (round, replica). Map views and ballots to consecutive
+      // indices, so that the user can step through them.
       let viewsPerRound: Int =
         world.settings.protocol.hasBallots ? world.machines.count : View(0, in: 1).number
       func index(_ view: View) -> Int { view.epoch * viewsPerRound + view.numberInEpoch }

@@ -12,7 +12,7 @@ enum MessageAction: TabAction {
   case choose(Int)
   /// Switches the focus between the list of recipients and the details pane.
   case switchPane
-  /// Opens the window for altering the message to the selected recipient.
+  /// Opens the window for altering the selected recipient's copy of the message.
   case alter
 
   func perform(on tab: inout MessageTab, _ context: inout ActionContext) {
@@ -186,8 +186,8 @@ extension MessageTab {
         selection(in: context.scene).copies.first.map(context.scene.whyNotInFlight)
           ?? "no message has been sent; \(context.scene.hint(.request))")
     }
-    // Preselect the first available alteration; for a correct sender that is corruption, the last
-    // in the list.
+    // Preselect the first available alteration. If the sender is not faulty, that is `corrupt`,
+    // which comes last in the list.
     let firstAvailableIndex =
       context.world.alterations(of: envelope).firstIndex { $0.unavailableReason == nil } ?? 0
     context.request(

@@ -5,11 +5,10 @@ internal import Simulation
 
 /// Answers the `cost` command of the line-based `--plain` mode.
 extension QuorumsDrawing {
-  /// Describes the message delays, messages and cryptographic operations of the request that
-  /// `words` names, such as `alice/1`.
+  /// Describes how many message delays, messages and cryptographic operations a request needed.
   ///
-  /// If `words` is empty, each client's latest request is described. Returns nil if the name is
-  /// invalid.
+  /// `words` names the request, as in `alice/1`. If it is empty, each client's latest request is
+  /// described. Returns nil if the name is invalid.
   func costLines(_ words: [String]) -> [String]? {
     guard world.supports(.certificates) else {
       return ["the cost of a request is counted only in PBFT; `diagram` lists its messages"]

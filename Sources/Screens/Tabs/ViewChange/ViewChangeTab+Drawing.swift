@@ -85,8 +85,8 @@ struct ViewChangeDrawing: Drawing {
     let heading: [ViewChangeLine] = allocate([grid.headings[0]]) + [grid.headings[1]]
     let stages: [ViewChangeLine] = allocate(text: stageLine(table, captions, width: size.columns))
     let footer: [ViewChangeLine] = allocate([grid.footer])
-    // If the table already highlights the selected replica, the "Selected:" caption gets a row only
-    // after the important notes do.
+    // If the table already highlights the selected replica, the important notes take priority over
+    // the "Selected:" caption when rows are allocated.
     let isSelectedReplicaInTable: Bool =
       item == nil && table.reportRows.contains { $0.sender == scene.replica }
     var caption: [ViewChangeLine] =

@@ -1,13 +1,14 @@
 internal import PBFT
 
-/// The fault `thin-new-view`: sends a NEW-VIEW whose V is not a valid quorum of VIEW-CHANGEs.
+/// The fault `thin-new-view`: the primary sends a NEW-VIEW whose set V is not a valid quorum of
+/// VIEW-CHANGEs.
 struct InsufficientNewView: Adversary {
   enum Flaw: String, Hashable, Sendable, CaseIterable {
     /// V holds 2f VIEW-CHANGEs.
     case few
     /// V holds 2f + 1 VIEW-CHANGEs, but two are from the same sender.
     case twice
-    /// V holds 2f + 1 VIEW-CHANGEs, but the primary's own is for the next view.
+    /// The set V holds 2f + 1 VIEW-CHANGEs, but the primary's own VIEW-CHANGE is for the next view.
     case other
   }
 

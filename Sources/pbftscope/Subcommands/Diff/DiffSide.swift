@@ -25,7 +25,7 @@ struct DiffSide {
     let line: Int?
     /// The event as `run --plain` prints it; nil for an entry from a trace file.
     let plainText: String?
-    /// The fields, if the line had to be parsed to find its step.
+    /// The line's JSON fields; nil unless the line had to be parsed to find its step.
     var parsedFields: TraceFields?
   }
 
@@ -102,7 +102,7 @@ struct DiffSide {
     }
   }
 
-  /// The fields of one of this side's entries.
+  /// Returns the JSON fields of an entry, parsing its line if necessary.
   func fields(of entry: Entry) throws -> TraceFields {
     try entry.parsedFields ?? parse(entry.bytes, line: entry.line ?? 0)
   }

@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct `Zooming in on one pane` {
   @Test
-  func `the z key shows only the focused replica with its full state, and Esc returns`() throws {
+  func `the z key zooms in on the focused replica's full state, and Esc zooms out`() throws {
     var driver = try GoldenState.changed.driver()
     driver.press(.character("z"), .function(12))
     #expect(driver.model.display.isZoomed)

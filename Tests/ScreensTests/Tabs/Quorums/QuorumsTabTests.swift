@@ -47,7 +47,7 @@ import Testing
   }
 
   @Test(arguments: Fixture.allCases)
-  func `every vote and tally on the screen matches the quorum table`(_ fixture: Fixture) throws {
+  func `every vote and vote count on the screen matches the underlying QuorumTable`(_ fixture: Fixture) throws {
     for (columns, rows) in [(160, 45), (160, 60), (300, 100)] {
       try expectVotesMatchTable(try fixture.driver(), columns, rows)
     }
@@ -290,8 +290,9 @@ extension ScreenDriver {
     QuorumTable(model.shownSequence, in: model.world, strays: traceEvents)
   }
 
-  /// Returns whether the Quorums tab's status line for the focused replica contains the words, on a
-  /// screen wide enough not to truncate it.
+  /// Returns whether the focused replica's status line in the Quorums tab contains `words`.
+  ///
+  /// The screen is rendered wide enough that the line is not truncated.
   func quorumStatusContains(_ words: String) -> Bool {
     let rows = render(200, 60).text.split(separator: "\n").map(String.init)
     let line = rows.first { $0.hasPrefix(" now   ") } ?? ""

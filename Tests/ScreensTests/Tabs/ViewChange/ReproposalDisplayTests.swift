@@ -7,8 +7,8 @@ import Testing
 
 @testable import Screens
 
-/// The View change tab must keep explaining why O re-proposes a sequence number, whatever happens
-/// after the view has started.
+/// The View change tab must keep explaining each re-proposal in the NEW-VIEW's set O, whatever
+/// happens after the view has started.
 @Suite struct `Reasons for re-proposals on the View change tab` {
   @Test
   func `the reason for a re-proposal names the senders and view of its certificate`() throws {
