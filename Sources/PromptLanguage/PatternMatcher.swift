@@ -1,7 +1,7 @@
 internal import Language
 
-/// Matches the words and symbols of an informally typed command against the patterns of a
-/// ``Phrasing``.
+/// Matches an informally typed command against the patterns of a ``Phrasing``, which lists the
+/// accepted wordings of one command.
 struct PatternMatcher {
   /// The values that a pattern element matched, and the index in `terms` just after the match.
   typealias Match = (values: [String], end: Int)
@@ -40,8 +40,8 @@ struct PatternMatcher {
     return nil
   }
 
-  /// Finds each place where one of the phrasing's verbs occurs in the line, and returns a matcher
-  /// for the line without that verb.
+  /// Returns one matcher for each occurrence of the command's verbs in the line, with that
+  /// occurrence removed.
   private func removingVerb(of phrasing: Phrasing) -> [PatternMatcher] {
     func matcher(_ terms: [Term]) -> PatternMatcher {
       PatternMatcher(

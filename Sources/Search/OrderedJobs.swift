@@ -1,7 +1,8 @@
 internal import Dispatch
 
-/// The accumulated result of a search that is split into numbered units of work, whose outcomes are
-/// recorded in order.
+/// The accumulated result of a search.
+///
+/// The search is split into numbered units of work, and their outcomes are recorded in that order.
 protocol SearchTotals: Sendable {
   associatedtype Outcome: Sendable
 
@@ -34,7 +35,8 @@ extension SearchTotals {
   }
 }
 
-/// Hands out units of work, and puts outcomes that arrive in any order back in the order of the units.
+/// Hands out units of work to parallel jobs, and records their outcomes in the original order of
+/// the units.
 ///
 /// All state is accessed on one serial queue, so several jobs can share it.
 private final class OrderedJobs<Totals: SearchTotals>: @unchecked Sendable {

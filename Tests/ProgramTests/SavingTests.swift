@@ -75,7 +75,8 @@ extension RealProgram {
       }
       #expect(finalSteps.sorted() == [7, 11])
 
-      // A title added by hand survives saving, even though the file has no scenario lines.
+      // A title added to the file by hand survives saving, even though the file has no scenario
+      // commands.
       let textWithTitle =
         "title \"By hand\"\n" + (try String(contentsOfFile: path, encoding: .utf8))
       try textWithTitle.write(toFile: path, atomically: false, encoding: .utf8)
@@ -240,9 +241,9 @@ extension MirroredTerminal {
 }
 
 extension Model {
-  /// Checks that the program has just opened this model's session, and returns the terminal paired
-  /// with a new model of that session.
+  /// Checks that the program in the terminal has just opened this model's session.
   ///
+  /// Returns the terminal together with a new model of that session, for comparing their screens.
   /// If `arguments` is not nil, the program is first restarted with those arguments.
   fileprivate func expectOpened(
     in mirror: MirroredTerminal, _ arguments: String? = nil, message: String = "loaded: "

@@ -35,7 +35,7 @@ struct RequestExecutor: Hashable, Sendable {
   /// Handles a forged or already executed request and returns the result, or returns nil for a new
   /// request.
   ///
-  /// Only the leader answers a new request (VR Revisited §4.1). Unlike in the paper, every replica
+  /// Only the leader answers a new request (VR Revisited §4.1). Unlike in that paper, every replica
   /// answers a repeated request, because the leader may have crashed unnoticed.
   func checkFreshness(_ request: Request, in view: View, _ effects: inout [Effect]) -> RuleResult? {
     guard request.isAuthentic(for: id) || isOff(.authentic) else { return .refused(.authentic) }

@@ -64,8 +64,9 @@ public struct SentCopy: Hashable, Sendable {
   /// buffered for a higher view.
   var viewToWaitFor: View? { state.bufferingReason?.rule == .higherViewKept ? message.view : nil }
 
-  /// Whether the copy is buffered for a reason other than its view, like a waiting READ or an
-  /// unverified PRE-PREPARE.
+  /// Whether the recipient has buffered the message for a reason other than a higher view.
+  ///
+  /// Examples are a READ that must wait, and a PRE-PREPARE that cannot be verified yet.
   var awaitsSecondVerdict: Bool {
     state.bufferingReason.map { $0.rule != .higherViewKept } ?? false
   }

@@ -13,7 +13,7 @@ package struct MessageDiagram: Hashable, Sendable {
     /// The agreement on a sequence number in one view, with its requests, replies and checkpoint.
     case sequence(SequenceNumber, View)
     case viewChange(View)
-    /// A checkpoint whose sequence number has no diagram.
+    /// A checkpoint on its own, used when there is no agreement diagram for its sequence number.
     case checkpoint(SequenceNumber)
     /// A request that is sent again after it was proposed.
     ///
@@ -52,14 +52,14 @@ package struct MessageDiagram: Hashable, Sendable {
   }
 
   package enum Axis: Hashable, Sendable {
-    /// A column of equal width for each kind of message.
+    /// The horizontal axis is divided into equal columns, one for each kind of message.
     case phases
     /// The horizontal axis is simulated time, so a slower message has a longer arrow.
     case time
   }
 
   package struct Arrow: Hashable, Sendable {
-    /// The ID of the message copy in the trace.
+    /// The trace ID of the message to this recipient.
     package let id: Int
     package let message: Message
     package let from: Principal
@@ -101,7 +101,8 @@ package struct MessageDiagram: Hashable, Sendable {
   /// the prepare phase (§5.1).
   package let repliesDuringCommit: Bool
 
-  /// Whether the diagram shows a READ that has not been resent as an ordered request.
+  /// Whether the diagram shows a read-only request that the client has not resent as a regular
+  /// request.
   package var isRead: Bool { columns == [.read, .reply] }
 
   /// The index of a message's column.

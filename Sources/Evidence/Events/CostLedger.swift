@@ -1,8 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// The events from which the messages, message delays, signatures and MACs of each request are
-/// counted.
+/// A record of trace events, used to count each request's messages, message delays, signatures and
+/// MACs.
 struct CostLedger: Sendable {
   /// One trace event, reduced to the fields needed to count a request's messages and cryptographic
   /// operations.
@@ -25,7 +25,7 @@ struct CostLedger: Sendable {
     let step: Int32
     /// The event's position within its step.
     let position: Int32
-    /// The ID of the message copy.
+    /// The ID of the message, which is different for each recipient.
     let id: Int32
     let kind: Message.Kind
     let node: Principal

@@ -52,8 +52,9 @@ public struct EventArchive: Sendable {
 
   /// Adds the events of the steps in `history` that the archive has not scanned yet.
   ///
-  /// `maxIntervals` limits how many intervals between snapshots are replayed, so that the interface
-  /// can spread the work over several frames. One interval takes as long as one jump to a step.
+  /// The history is replayed in intervals, each from one snapshot to the next. `maxIntervals`
+  /// limits the intervals per call, so that the interface can spread the work over several frames.
+  /// Replaying one interval takes as long as one jump to a step.
   public mutating func follow(_ history: History, atMost maxIntervals: Int? = nil) {
     let lastCommonStep = cursor.lastCommonStep(with: history)
     while let last = traceEvents.last, last.step > lastCommonStep {

@@ -16,8 +16,9 @@ public struct MessageCostTracker: Sendable {
 
   /// Counts the messages of the steps in `history` that the tracker has not scanned yet.
   ///
-  /// `maxIntervals` limits how many intervals between snapshots are replayed, so that the interface
-  /// can spread the work over several frames. One interval takes as long as one jump to a step.
+  /// The history is replayed in intervals, each from one snapshot to the next. `maxIntervals`
+  /// limits the intervals per call, so that the interface can spread the work over several frames.
+  /// Replaying one interval takes as long as one jump to a step.
   public mutating func follow(_ history: History, atMost maxIntervals: Int? = nil) {
     ledger.forget(after: cursor.lastCommonStep(with: history))
     var cursor = cursor
@@ -48,7 +49,8 @@ public struct Cost: Hashable, Sendable {
   public private(set) var prepares = 0
   public private(set) var commits = 0
   public private(set) var replies = 0
-  /// The number of requests in the batch, which share its proposals and votes.
+  /// The number of requests in this request's batch, all of which share the same proposals and
+  /// votes.
   public internal(set) var batchSize = 1
 
   public var total: Int { reads + requests + prePrepares + prepares + commits + replies }

@@ -9,8 +9,8 @@ struct QuorumTableBuilder {
   /// The settings for the membership that is responsible for the sequence number and its
   /// checkpoint.
   private let settings: Settings
-  /// The replica whose second copy (its twin) receives the votes; nil if the recipients are the
-  /// ordinary replicas.
+  /// The ID of a replica that runs as two copies, if the table shows the votes received by its
+  /// second copy (the twin); otherwise nil.
   private let twinID: ReplicaID?
   /// The messages in flight to the recipients: votes for the sequence number or its checkpoint, and
   /// replies.
@@ -40,7 +40,8 @@ struct QuorumTableBuilder {
     }
   }
 
-  /// A rejected or lost vote, or a past reply, with its outcome.
+  /// A message and its outcome: either a vote that was rejected or lost, or a reply that is no
+  /// longer in flight.
   struct UncountedVote {
     let message: Message
     let to: Principal

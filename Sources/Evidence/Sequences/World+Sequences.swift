@@ -26,8 +26,8 @@ extension World {
     return max(min(lastFinishedSequence.next, lastSequence), SequenceNumber(1))
   }
 
-  /// A sequence number on whose request the replicas disagree, in what they executed, logged or
-  /// were sent; nil if there is none.
+  /// A sequence number for which replicas have executed, logged or been sent different requests;
+  /// nil if there is none.
   package var sequenceInConflict: SequenceNumber? {
     if let violation = gravestViolation, violation.invariant == .agreement {
       return violation.sequence

@@ -1,8 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// Explains why a client is waiting under tentative execution, reply quorums, digest replies or
-/// fast reads (section 5.1).
+/// Explains why a client is still waiting when an optimisation from §5.1 is enabled: tentative
+/// execution, reply quorums, digest replies or read-only requests.
 extension WaitAnalyser {
   /// The correct members that have executed a request tentatively.
   func tentativeExecutors(of request: Request) -> [Replica] {
@@ -54,8 +54,8 @@ extension WaitAnalyser {
       client.id, have: bestReplies?.replies.count ?? 0, need: requiredCount)
     if let reason = whyInEarlierEpoch(client, request) { return Reason(fact, [reason]) }
     var causes: [Reason] = quorumCause(rule, need: requiredCount, of: client) + mixedViewCauses
-    // Replicas that have not executed the request matter if too few others have, or if their
-    // replies are not getting through.
+    // Include the replicas that have not executed the request in the explanation in two cases: too
+    // few replicas have executed it, or the replies of those that have are not arriving.
     let needsLaggingReplicas: Bool =
       finalExecutors.count + tentativeReplicas.count < requiredCount
       || (requiredCount > quorumSizes.replies && pendingReply == nil)
@@ -91,8 +91,8 @@ extension WaitAnalyser {
     return Reason(fact, causes)
   }
 
-  /// Explains why a request has not been ordered; if its tentative execution was rolled back, the
-  /// explanation starts there.
+  /// Explains why a request has not been ordered, starting with the rollback of its tentative
+  /// execution if there was one.
   private mutating func whyNotOrdered(_ request: Request) -> Reason {
     let reason: Reason = whyNotExecuted(request)
     for replica in runningMembers where !world.isFaulty(replica.id) {
@@ -135,8 +135,9 @@ extension WaitAnalyser {
       .max { rank($0) < rank($1) }
   }
 
-  /// Returns a reply group that contains only the reply in `envelope`, which shows the quorum that
-  /// the client will need.
+  /// Returns a reply group that contains only the in-flight reply in `envelope`.
+  ///
+  /// The caller uses the group to find out how many matching replies the client will need.
   private func expectedGroup(of envelope: Envelope, at client: Client) -> Client.ReplyGroup? {
     guard case .reply(let reply) = envelope.message else { return nil }
     return client.replyGroup(of: reply, among: [reply])
@@ -160,10 +161,10 @@ extension WaitAnalyser {
     return [Reason(.mixedViews(client.id, views))]
   }
 
-  /// Returns a reason if a replica's reply differs from `bestReplies`, the matching replies closest
-  /// to a quorum.
+  /// Explains that a replica's reply does not count towards `bestReplies`, the matching replies
+  /// closest to a quorum.
   ///
-  /// The result is nil if a later reply will replace the differing one.
+  /// Returns nil if the replica has not replied, or if it will replace its reply later.
   private func mismatchedReplyReason(
     of id: ReplicaID, than bestReplies: Client.ReplyGroup?, at client: Client
   )

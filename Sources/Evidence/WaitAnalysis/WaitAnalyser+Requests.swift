@@ -178,8 +178,8 @@ extension WaitAnalyser {
     return nil
   }
 
-  /// Returns the request's sequence number in `view`, and the correct replica at which it has
-  /// reached the latest phase.
+  /// Returns the request's sequence number in `view`, and the correct replica at which the request
+  /// has progressed furthest.
   private func mostAdvancedSlot(
     of request: Request, in view: View
   ) -> (n: SequenceNumber, replica: ReplicaID)? {

@@ -130,8 +130,7 @@ extension EventFormatter {
 
   /// Returns the first of `rules` that was applied in this step.
   ///
-  /// When a timer event is being explained, `timerName` is its timer, and the result is nil unless
-  /// that is the view-change timer.
+  /// The result is always nil if `timerName` is not the view-change timer.
   private func firstAppliedRule(
     _ rules: [Rule], among stepEvents: [TraceEvent], for timerName: TimerName = .viewChange
   ) -> Rule? {

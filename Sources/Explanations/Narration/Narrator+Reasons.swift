@@ -6,7 +6,7 @@ internal import Simulation
 /// Adds context to an event's description: why a message is resent, or how it conflicts with an
 /// earlier message.
 extension Narrator {
-  /// Why a replica answers a STATUS or NEW-KEY with messages that it has sent before.
+  /// Explains why a replica resends messages in response to a STATUS or NEW-KEY message.
   func reasonForResending(in stepEvents: [TraceEvent]) -> String? {
     guard let cause = stepEvents.first?.kind,
       case .receive(_, let message, let from, _, _) = cause.unwrappingTwin

@@ -106,10 +106,10 @@ package struct Narrator {
     return message.sequence.map { "\(kind) for seq \($0.number)" } ?? kind
   }
 
-  /// Returns clauses for a step's effects on a node.
+  /// Returns sentence clauses that describe a step's effects on a node.
   ///
-  /// They say whether it joined a view change or rolled back an execution, and then give its most
-  /// important state change.
+  /// The first clauses say whether the node joined a view change or rolled back an execution. The
+  /// last gives the node's most important state change.
   private func outcomes(of stepEvents: [TraceEvent], at actor: Principal, isFaulty: Bool)
     -> [String]
   {
@@ -228,8 +228,8 @@ package struct Narrator {
       ? "quorum already reached" : "it has \(voteCount) of the \(requiredCount) needed"
   }
 
-  /// Describes how the `each` command dropped, held or released several messages in one step; nil
-  /// for any other events.
+  /// Describes a command such as `drop each`, which drops, holds or releases several messages in
+  /// one step; nil for any other events.
   private func describeBulkMessageAction(_ events: [TraceEvent]) -> [String]? {
     let outcomes: [String] = events.compactMap { event in
       switch event.kind {

@@ -39,7 +39,8 @@ package struct LinkCondition: Hashable, Sendable {
 }
 
 extension [LinkCondition] {
-  /// The most severe fault, extended to the links of all faults with the same effect.
+  /// The most severe fault, with its `links` extended to include the links of every fault that has
+  /// the same effect.
   ///
   /// The array must be sorted with the most severe fault first.
   package var mostSevere: LinkCondition? {

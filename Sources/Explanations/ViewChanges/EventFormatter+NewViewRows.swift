@@ -3,7 +3,7 @@ package import PBFT
 
 /// Explanations of what a NEW-VIEW proposes at each sequence number (§4.4).
 extension EventFormatter {
-  /// Explains why the new view proposes its request at the row's sequence number.
+  /// Explains why the NEW-VIEW proposes the request shown in this row.
   ///
   /// Returns alternative texts, from longest to shortest, so that the caller can pick one that
   /// fits.

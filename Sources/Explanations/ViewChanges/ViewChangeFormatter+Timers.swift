@@ -58,7 +58,8 @@ extension ViewChangeFormatter {
 
   private func whyNoTimer(_ replica: Replica) -> String {
     guard case .rests(let reason) = replica.timerState else { return "timer off" }
-    // The preceding progress sentence already gives the number of VIEW-CHANGEs received.
+    // Omit the number of VIEW-CHANGEs received, because the sentence displayed before this text
+    // already gives it.
     if case .fewViewChanges(_, let requirement) = reason {
       return "timer off until it has \(requirement.effectiveCount) VIEW-CHANGEs"
     }

@@ -41,8 +41,8 @@ struct BoxDrawingGlyph {
   }
 }
 
-/// The glyphs that are drawn as paths rather than text, because some fonts lack them and others
-/// give them another width.
+/// The glyphs that are drawn as SVG paths rather than text, because some fonts lack them or draw
+/// them at the wrong width.
 enum GlyphShapes {
   /// Returns the SVG path of a glyph in the cell with this top-left corner, or nil if the glyph is
   /// drawn as text.

@@ -38,7 +38,8 @@ package struct CompletionContext: Hashable, Sendable {
   package var branches: [String]
   /// The scenarios that can be opened by name, each with its title.
   package var scenarios: [Completion]
-  /// The message types that the cluster's settings add to those of its protocol.
+  /// The extra message types that the cluster's settings enable, beyond those of the basic
+  /// protocol.
   package var optionalKinds: [Message.Kind]
 
   package init(

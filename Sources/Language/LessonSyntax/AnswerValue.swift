@@ -66,8 +66,8 @@ extension AnswerValue {
   package var text: String {
     switch self {
     case .truth(let isTrue): isTrue ? "yes" : "no"
-    // Format the number as a view, so that a ballot or a view after a reconfiguration prints as
-    // `1.2`. Ordinary numbers print as usual.
+    // Use the formatting of `View`, because the number may encode a Paxos ballot or a view after a
+    // reconfiguration, which print as `1.2`. Ordinary numbers print as usual.
     case .number(let number): View(number).name
     case .replica(let replica): "\(replica)"
     case .replicas(let replicas):

@@ -59,11 +59,11 @@ extension Parser {
     }
   }
 
-  /// Parses the fields of a forged message that has no syntax of its own, as in `v1 n1 of v9
-  /// alice/1 bob/1`.
+  /// Parses the fields of a forged message in the generic syntax, as in `v1 n1 of v9 alice/1
+  /// bob/1`.
   ///
-  /// The fields are a view and then, optionally, a sequence number, the view that the entries come
-  /// from, and digests.
+  /// The message's view comes first. It may be followed by a sequence number, `of` with the view of
+  /// the message's log entries, and digests.
   private mutating func genericContent(_ kind: Message.Kind) throws(LanguageError)
     -> Forgery.Content
   {

@@ -54,7 +54,7 @@ package struct Session: Hashable, Sendable {
     /// by version 1 of the session format.
     case state(step: Int, StateHash)
     case check(EventCheck)
-    /// `checksum ~a41f09c21b7733d0`: the hash of the text before it.
+    /// `checksum ~a41f09c21b7733d0`: the hash of the text that precedes this line.
     case checksum(StateHash)
     /// A later `session` line, added when a program with a different format version or engine
     /// revision continued the file.
@@ -79,7 +79,7 @@ package struct Session: Hashable, Sendable {
   /// The line number of the heading, counted from one.
   package let headingLineNumber: Int
   package var lines: [Line] = []
-  /// The state of the checksum at the end of the file.
+  /// The running checksum after the whole file has been read.
   package internal(set) var checksum: TextChecksum = TextChecksum()
   package internal(set) var ignoredLine: IgnoredLine?
 

@@ -208,7 +208,8 @@ extension Message.Change {
   }
 }
 
-/// The new value of each field, or nil if the change applies to a different field.
+/// Accessors that each return the new value of one field, or nil if the change applies to a
+/// different field.
 extension Message.Change {
   fileprivate var view: View? { if case .view(let view) = self { view } else { nil } }
   fileprivate var sequence: SequenceNumber? {

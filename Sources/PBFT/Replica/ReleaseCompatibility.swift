@@ -40,7 +40,7 @@ package enum EarlierBehaviour: Sendable {
   /// A request that is blocked by an earlier request of its client still starts the view-change
   /// timer.
   ///
-  /// The primary may propose such a request endlessly, or never again.
+  /// The primary may then re-propose the blocked request forever, or fail to re-propose it at all.
   case waitingOnUnexecutableRequests
   /// The second copy of a twin (a Byzantine replica that runs twice) ignores healed links, changed
   /// settings and the clock.
@@ -48,7 +48,8 @@ package enum EarlierBehaviour: Sendable {
   /// A cluster of 16 replicas, the maximum, cannot be reconfigured.
   case fixedClusterOfSixteen
 
-  /// A replica that joined a view change does not double its timeout after the first expiry.
+  /// A replica that joined a view change started by others does not double its timeout when its
+  /// timer first expires.
   case noBackOffAfterJoining
   /// A replica fetches a request that it already holds.
   case fetchingHeldRequests

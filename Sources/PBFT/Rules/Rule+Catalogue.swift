@@ -33,8 +33,9 @@ extension Rule {
     definition.variantField(\.statement, in: settings.protocol, under: settings) ?? sentence
   }
 
-  /// The rule's source: a section of the OSDI '99 paper (`4.2`) or of another paper (`TOCS 4.5`),
-  /// or the kind of extension.
+  /// The rule's source: a section of the OSDI '99 paper (`4.2`) or of another paper (`TOCS 4.5`).
+  ///
+  /// For a rule that this project adds, the text names the kind of addition.
   public var section: String { definition.source.shortText }
 
   public func section(in protocol: ReplicationProtocol) -> String {

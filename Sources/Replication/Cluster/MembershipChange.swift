@@ -21,10 +21,10 @@ public struct MembershipChange: Hashable, Sendable, CustomStringConvertible {
 }
 
 extension Membership {
-  /// Returns the membership after a change: remaining replicas keep their primary order, and
-  /// joining replicas come last.
+  /// Returns the membership after a change.
   ///
-  /// The current membership still orders the sequence numbers up to `since`.
+  /// The remaining replicas keep their order in the rotation of primaries, and joining replicas
+  /// come last. The current membership still orders the sequence numbers up to `since`.
   package func applying(_ change: MembershipChange, since: SequenceNumber) -> Membership {
     Membership(
       epoch: epoch + 1, since: since,

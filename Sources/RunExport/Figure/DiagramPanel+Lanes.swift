@@ -20,9 +20,9 @@ extension DiagramPanel {
     lanes.flatMap { node in markupVersions(of: node) { lane(of: node, at: $0).marks } }
   }
 
-  /// Returns the markup that `draw` produces for the diagram's last step.
+  /// Returns the SVG that `draw` produces for the diagram's last step.
   ///
-  /// For the web page, the result has one version of the markup for each step at which the markup
+  /// When exporting a web page, returns one version of the SVG for each step at which the drawing
   /// changes.
   private func markupVersions(of node: Principal, draw: (Int) -> String) -> [String] {
     let changeSteps: [Int] =

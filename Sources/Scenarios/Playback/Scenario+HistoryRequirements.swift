@@ -6,14 +6,14 @@ internal import Simulation
 extension Scenario {
   /// Whether earlier steps must be kept while the scenario plays.
   ///
-  /// They are needed to rewind, to replay a saved session, to check an assignment, and to run other
-  /// protocols for comparison.
+  /// They are needed to rewind, to replay a saved session, to check a task set for the student, and
+  /// to run other protocols for comparison.
   package var needsHistory: Bool {
     session != nil || !otherProtocols.isEmpty
       || statements.contains { statement in
         switch statement {
         case .time(let command): command.needsPast
-        // Checking an assignment runs its solution on a copy of the history.
+        // A task for the student is checked by running its solution on a copy of the history.
         case .lesson(.freePlay), .lesson(.task): true
         default: false
         }
@@ -41,7 +41,7 @@ extension Scenario {
 }
 
 extension LessonLine {
-  /// Whether the line may refer to old sequence numbers or requests.
+  /// Whether this lesson statement may refer to old sequence numbers or requests.
   fileprivate var needsPastRecords: Bool {
     switch self {
     case .answer, .choice, .because, .point, .when, .until, .goal, .solution, .freePlay, .task: true

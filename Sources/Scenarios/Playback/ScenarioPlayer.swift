@@ -154,8 +154,8 @@ package struct ScenarioPlayer: Sendable {
 
   /// Records whether an expected condition holds.
   ///
-  /// If `isSkipped` is true, a normal run only checks that the condition is valid, and a run with
-  /// every rule enabled ignores it.
+  /// If `isSkipped` is true, the condition is only validated, not evaluated. A control run, which
+  /// has every rule enabled, omits that validation too.
   private mutating func check(
     _ condition: Condition, _ line: Scenario.Line, unless isSkipped: Bool
   ) {

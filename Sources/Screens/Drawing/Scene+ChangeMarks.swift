@@ -7,7 +7,8 @@ internal import Simulation
 /// Anything that the last step changed is underlined, which needs no colour and does not shift the
 /// layout.
 extension Scene {
-  /// Whether a value of the simulation differs from one step earlier; always false at step 0.
+  /// Returns whether the last step changed the value that the closure reads from the simulation;
+  /// always false at step 0.
   func hasChanged<Value: Equatable>(_ value: (World) -> Value) -> Bool {
     value(previousWorld) != value(world)
   }

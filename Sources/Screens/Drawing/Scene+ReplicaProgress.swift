@@ -16,8 +16,8 @@ extension Scene {
 
   /// The sequence number that the tabs focus on.
   ///
-  /// It is the first of these that exists: the sequence number that the lesson highlights, the one
-  /// in the last event's message, one with conflicting requests, or the one in progress.
+  /// In order of preference, it is the sequence number that the lesson highlights, that of the last
+  /// event's message, one with conflicting requests, or the one in progress.
   var focusedSequence: SequenceNumber {
     lessonHighlightedSequence ?? lastEventSequence ?? world.sequenceInConflict
       ?? world.sequenceInProgress
@@ -103,8 +103,9 @@ extension Scene {
     }
   }
 
-  /// Returns a label for the phase that `n` has in the replica's own log, or nil unless the replica
-  /// sent conflicting proposals for `n`.
+  /// Returns a label for the phase of `n` in an equivocating primary's own log.
+  ///
+  /// The result is nil if the replica sent no conflicting proposals for `n`.
   func equivocatorPhase(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span? {
     guard !equivocatedRequests(at: n, by: id).isEmpty else { return nil }
     let word: String = formatter.phaseWord(world.progress(of: n, at: id))

@@ -39,8 +39,8 @@ enum ClickTarget: Hashable, Sendable {
 
 /// The regions between the tab bar and the timeline; a part that is not shown has no rows.
 struct BodyLayout {
-  /// The regions below the tab, from the bottom up: lesson text, next event, description of the
-  /// last event, and watch expressions.
+  /// The regions below the tab's content, from the bottom up: lesson text, next event, description
+  /// of the last event, and watch expressions.
   let lesson, nextEvent, commentary, watchExpressions: Region
   /// The remaining region, which the tab fills and a window may cover.
   let tabArea: Region
@@ -89,8 +89,8 @@ struct BodyLayout {
       scene.display.showsDetails || scene.tab == .ladder
       || scene.tab != .network
         && (scene.cursor.focus == .messages || !scene.highlightedMessageIDs.isEmpty)
-    // Show the list for a selected message, unless the tab already shows that message, as the
-    // Network tab and the zoomed Cluster tab do.
+    // When a message is selected, show the list of messages in flight. The Network tab and the
+    // zoomed Cluster tab need no list, because they already show the message.
     let showsSelectedMessage: Bool =
       scene.cursor.focus == .messages && scene.tab != .network
       && !(scene.tab == .cluster && scene.display.isZoomed)

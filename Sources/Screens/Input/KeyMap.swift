@@ -79,8 +79,9 @@ extension KeyMap {
     rebuildLookupTables()
   }
 
-  /// Returns the bindings that have no key left because the user rebound `key`, except those that
-  /// may be unbound.
+  /// Returns the bindings that lost their last key when the user rebound `key`.
+  ///
+  /// Bindings that are allowed to have no key are left out.
   func bindingsLeftWithoutKey(of key: Key) -> [KeyBinding] {
     zip(KeyTable.table, table).filter {
       !$0.mayBeUnbound && $0.keys.contains(key) && $1.keys.isEmpty
@@ -88,7 +89,7 @@ extension KeyMap {
     .map(\.0)
   }
 
-  /// Returns an unbound letter key, preferring the same letter as `key` in the other case.
+  /// Returns an unbound letter key, preferring the upper- or lower-case counterpart of `key`.
   func freeKey(like key: Key) -> Key? {
     var letters = Array("AZEYUIOPDFGHJKXWBN")
     if case .character(let letter) = key {
@@ -102,9 +103,9 @@ extension KeyMap {
 extension KeyBinding {
   /// The binding's name in the settings file.
   ///
-  /// The name is usually `hint` with hyphens for spaces, after the tab's name if the binding
-  /// belongs to one tab. It is nil for the digits and for a tab's list navigation keys, which
-  /// cannot be rebound separately.
+  /// The name is usually `hint` with its spaces replaced by hyphens. A binding that belongs to one
+  /// tab has the tab's name as a prefix. The name is nil for the digits and for a tab's list
+  /// navigation keys, which cannot be rebound separately.
   package var name: String? {
     if let explicitSettingsName { return explicitSettingsName }
     let hyphenatedHint = hint.lowercased().replacing("/", with: " ").split(separator: " ")
@@ -184,8 +185,8 @@ extension KeyMap {
   /// The words that precede the name of a key in a sentence.
   private static let wordsBeforeKey = ["Press", "press", "(press", "then", "Then"]
 
-  /// Maps the name of each default key that has lost its action to the name of the key that
-  /// performs that action instead.
+  /// A map from a default key's name to its replacement's name, for each action that the user has
+  /// moved to another key.
   private var replacementLabels: [String: String] {
     guard !isStandard else { return [:] }
     var replacements: [String: String] = [:]

@@ -5,8 +5,8 @@ internal import Language
 extension Model {
   /// Steps through the whole lesson by simulating presses of Space.
   ///
-  /// Returns a problem for each pause whose text is cut off, and for the first pause that cannot be
-  /// reached.
+  /// Returns a problem for each pause in the lesson whose text does not fit on the screen, and for
+  /// the first pause that cannot be reached.
   package mutating func dryRunLesson() -> [(line: Int, text: String)] {
     var problems: [(line: Int, text: String)] = []
     let stopCount = lesson?.stopCount ?? 0

@@ -57,7 +57,7 @@ extension Model {
 
   /// Moves one event forward, replaying the recorded step or simulating a new one.
   ///
-  /// Returns false, with the reason as the notice, if that is not possible.
+  /// If that is not possible, shows the reason to the user and returns false.
   @discardableResult
   mutating func advance() -> Bool {
     guard history.step < history.end || world.nextEvent != nil else {

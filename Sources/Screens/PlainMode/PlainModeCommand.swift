@@ -20,6 +20,7 @@ enum PlainModeCommand: String, CaseIterable {
   case end
   case whereAmI = "where"
   case tab = "tab"
+  /// Saves a screenshot of the full-screen display as SVG and as text.
   case picture
   case open
   case brief
@@ -238,8 +239,8 @@ extension Model {
     let name: String = PlainModeCommand([firstWord])?.rawValue ?? firstWord
     let plainModeLines = plainModeHelpEntries.filter { $0.name == name }
       .map { "\($0.pattern): \($0.explanation)" }
-    // Help for a `:` prompt command applies to the plain-mode command of the same name only for the
-    // names listed here.
+    // Some `--plain` commands share their name with a command of the `:` prompt. Show the prompt
+    // command's help only for the names listed here.
     let isPlainModeOnly: Bool =
       !plainModeLines.isEmpty && !["next", "rule", "open", "help", "state", "log"].contains(name)
     let guideLines: [String] =

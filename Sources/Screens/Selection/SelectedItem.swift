@@ -3,7 +3,7 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The highlighted item that key presses act on.
+/// The highlighted item to which keyboard commands apply.
 ///
 /// Each tab decides which item is selected.
 enum SelectedItem: Hashable, Sendable {
@@ -14,9 +14,9 @@ enum SelectedItem: Hashable, Sendable {
   ///
   /// A selected vote is represented by the message that carries it.
   case copy(MessageCopy)
-  /// A message with one copy per recipient, as shown in a row of the Ladder tab.
+  /// A message with one copy per recipient, as shown in one row of the sequence diagram.
   case message([MessageCopy])
-  /// An item that no fault applies to, such as `seq 5` or `a branch`.
+  /// An item into which no fault can be injected, such as `seq 5` or `a branch`.
   case other(name: String)
 
   /// The item's name for use in a sentence, such as `R1` or `the NEW-VIEW from R1 to R3`.
@@ -30,8 +30,10 @@ enum SelectedItem: Hashable, Sendable {
     }
   }
 
-  /// The first replica that the item involves: a message's sender, otherwise its recipient, or an
-  /// end of a link.
+  /// The replica associated with the item.
+  ///
+  /// For a message, this is the sender if that is a replica, and otherwise the recipient. For a
+  /// link, it is the first end that is a replica.
   var replica: ReplicaID? {
     let endpoints: [Principal] =
       switch self {

@@ -3,7 +3,8 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The window in which the user chooses the replicas that still receive one type of message.
+/// The window for blocking one type of message, in which the user chooses the replicas that will
+/// still receive it.
 struct RecipientsWindow: ListWindow {
   let kind: Message.Kind
   let candidates: [ReplicaID]
@@ -56,10 +57,10 @@ struct RecipientsWindow: ListWindow {
       }
   }
 
-  /// Returns the only view whose messages are blocked, so that the cluster can recover in a later
-  /// view.
+  /// Returns the view in which messages are blocked.
   ///
-  /// Returns nil, which blocks all of them, for messages without a view and for Multi-Paxos.
+  /// Blocking only one view lets the cluster recover in a later view. For messages without a view,
+  /// and for Multi-Paxos, the result is nil, which blocks every message of this type.
   private func affectedView(in world: World) -> View? {
     guard kind != .request, kind != .checkpoint, !world.settings.protocol.hasBallots else {
       return nil

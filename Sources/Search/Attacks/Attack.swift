@@ -7,7 +7,7 @@ package struct Attack: Hashable, Sendable {
   package let steps: [Step]
   /// The number of faults and view changes that the attack needs.
   package let moveCount: Int
-  /// The number of the search attempt (plan) that found this attack, counted from 1.
+  /// The number, counted from 1, of the search attempt that found this attack.
   package let planNumber: Int
 
   /// One command of an attack.

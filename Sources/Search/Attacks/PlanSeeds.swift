@@ -12,8 +12,10 @@ struct PlanSeeds: Hashable, Sendable {
 
   private var seeds: [UInt64]
 
-  /// The number of views with their own seeds; later views reuse these seeds, offset by the stage
-  /// number.
+  /// The number of views that have their own seeds.
+  ///
+  /// Later views reuse these seeds, adding the view's index in the plan to get different random
+  /// numbers.
   private static let seededViewCount: Int = 4
 
   init(_ random: inout RandomSource) {

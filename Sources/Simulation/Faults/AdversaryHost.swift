@@ -12,7 +12,7 @@ protocol AdversaryHost {
     at now: Instant
   ) -> [OutgoingMessage]
 
-  /// Returns the messages that the adversary sends unprompted after a step.
+  /// Returns the extra messages that the adversary sends on its own initiative after a step.
   func unpromptedMessages(of adversary: inout any Adversary, at now: Instant) -> [AddressedMessage]
 
   /// Returns the adversary's responses to a message, which are sent in addition to the replica's
@@ -84,8 +84,8 @@ extension FaultyNodeContext: AdversaryHost {
 extension World {
   /// Returns the replica state that adversaries read.
   ///
-  /// While the effects of a replica's second copy (its twin) are being applied, this is the state
-  /// of that copy.
+  /// A Byzantine replica may run as two copies. While the second copy (the twin) is acting, its
+  /// state is returned.
   func adversaryHost(_ replica: ReplicaID) -> any AdversaryHost {
     guard usesOtherProtocol else { return activeCopy(of: replica) }
     let twin: AnyNode? = actsAsTwin ? twins[replica.index]?.anyNode : nil

@@ -2,7 +2,8 @@ package import PBFT
 
 /// Byzantine replicas that coordinate their equivocation, as the paper's adversary may (§2).
 extension World {
-  /// The plan by which a replica equivocates; nil if it does not.
+  /// Returns the plan that the replica follows to send conflicting messages; nil if the replica
+  /// does not equivocate.
   package func equivocation(of replica: ReplicaID) -> Equivocation? {
     for fault in activeFaults[replica.index] {
       if case .equivocation(let plan) = fault.behaviour { return plan }
@@ -16,8 +17,8 @@ extension World {
     return machines.filter { !isCrashed($0) && equivocation(of: $0)?.partner == primary }
   }
 
-  /// Sends the unprompted messages of a replica's adversaries, and of any replicas that collude
-  /// with it.
+  /// Sends the extra messages that a Byzantine replica generates on its own initiative, and those
+  /// of any replicas that collude with it.
   mutating func sendAdversaryMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let primary: ReplicaID = equivocation(of: replica)?.partner ?? replica
     guard equivocation(of: primary) != nil, !isCrashed(primary) else {

@@ -43,8 +43,9 @@ struct ForwardSearch: Sendable {
     stepLimit = history.step + TimeCommand.forwardSearchLimit
   }
 
-  /// Advances by at most `steps` steps, deducts them from `steps`, and returns whether a match was
-  /// found.
+  /// Advances the search, and returns whether a match was found.
+  ///
+  /// `steps` is the remaining budget, and is decremented for each step taken.
   mutating func proceed(for steps: inout Int) throws(CommandError) -> Bool {
     while history.step < stepLimit {
       guard steps > 0 else { return false }

@@ -22,7 +22,7 @@ public enum NavigationTarget: Hashable, Sendable {
   case timeout
   /// Any event occurs at this replica.
   case at(ReplicaID)
-  /// The step has a note.
+  /// The step has been annotated with the `note` command.
   case note
   /// The value of a watch expression changes.
   case change(WatchExpression)

@@ -50,7 +50,7 @@ extension TimeCommand {
 
   /// Whether the command needs a history that records earlier steps.
   ///
-  /// A forward search needs one too, in order to return if it finds nothing.
+  /// This includes a forward search, which must go back to its starting step if it finds nothing.
   public var needsPast: Bool {
     switch self {
     case .back, .backFor, .backUntil, .next, .previous, .goTo, .goToTime, .forget: true

@@ -1,6 +1,6 @@
 public import PBFT
 
-/// A value of one replica that can be watched over time.
+/// A property of one replica, such as its view, whose value the user can watch over time.
 public struct WatchExpression: Hashable, Sendable {
   public enum Quantity: Hashable, Sendable {
     /// The view that the replica is in or is changing to.

@@ -21,8 +21,8 @@ struct PreCrashStatements: Equatable, Sendable {
   private(set) var preparedVotes: [SentVote] = []
   /// With MACs, the set Q: the requests that the replica had pre-prepared within its watermarks.
   private(set) var prePreparedEntries: [Claims.Entry] = []
-  /// Whether a later digest may replace an earlier one in the set Q, because the user has disabled
-  /// the rule `pre-prepared-set`.
+  /// Whether the set Q keeps only the latest digest for each sequence number, as it does when the
+  /// rule `pre-prepared-set` is disabled.
   private var keepsLastDigestOnly: Bool = false
   /// The number of sequence numbers above the low watermark h that a MAC-authenticated VIEW-CHANGE
   /// can report on.
@@ -34,9 +34,10 @@ struct PreCrashStatements: Equatable, Sendable {
   /// The last reply to each client.
   private(set) var replies = ReplyTable()
 
-  /// Adds the votes, checkpoints and replies that a crashed replica has sent since it last started.
+  /// Records the votes, checkpoints and replies that a crashed replica has sent since it last
+  /// started.
   ///
-  /// Those from before an earlier crash are kept while a new message could still contradict them.
+  /// Records from earlier crashes are kept as long as a new message could still contradict them.
   mutating func add(_ replica: Replica) {
     view = max(view, replica.view)
     votes.removeAll { $0.view < view || $0.sequence <= replica.lowWatermark }

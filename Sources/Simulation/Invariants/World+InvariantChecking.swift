@@ -9,8 +9,8 @@ extension World {
   ) {
     recordForConditions(observation, of: owner)
     emit(.observed(owner, observation), &traceEvents)
-    // The second copy of a replica (its twin) shares the original's ID, so its events are kept from
-    // the invariant checker.
+    // The second copy of a replica (its twin) shares the original's ID, so its events are not
+    // passed to the invariant checker.
     guard records.contains(.invariants), !actsAsTwin else { return }
     switch owner {
     case .replica(let replica):
@@ -87,8 +87,8 @@ extension World {
 
   /// Returns the violations of one invariant, or all reported violations if `invariant` is nil.
   ///
-  /// For `.linearizable`, it also returns a violation that the cluster's settings keep from being
-  /// reported.
+  /// Asking for `.linearizable` returns a violation even if the cluster's settings suppress its
+  /// report.
   package func violations(of invariant: Invariant?) -> [Violation] {
     guard let invariant else { return violations }
     if invariant == .linearizable, let violation = invariantChecker.unreportedViolation {

@@ -1,6 +1,6 @@
 public import PBFT
 
-/// The past, current and pending members of the cluster (an extension of the paper).
+/// The past, current and pending members of the cluster (membership changes are not in the paper).
 extension World {
   /// Whether the settings allow reconfiguration and the replicas implement it.
   var canChangeMembers: Bool {
@@ -21,8 +21,8 @@ extension World {
       ? settings : settings(for: invariantChecker.memberHistory.members(of: view))
   }
 
-  /// Returns the settings with the membership responsible for sequence number `n`, according to the
-  /// changes executed so far.
+  /// Returns the settings for the membership that orders sequence number `n`, based on the
+  /// membership changes executed so far.
   public func settings(at n: SequenceNumber) -> Settings {
     settings(for: invariantChecker.memberHistory.members(at: n))
   }

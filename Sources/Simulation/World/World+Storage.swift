@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Writes to stable storage, and restarts from it.
+/// Methods that write to a replica's stable storage and restart the replica from it.
 extension World {
   /// Writes a record to a replica's disk, before any message that depends on the record is sent.
   mutating func write(
@@ -39,7 +39,7 @@ extension World {
 
   /// Whether the replica has lost its disk and must run the recovery protocol before it rejoins.
   ///
-  /// A further crash does not lift this requirement.
+  /// This remains true if the replica crashes again before it has recovered.
   private func mustRecover(_ replica: ReplicaID) -> Bool {
     settings.protocol.hasRecovery && !rulesOff.contains(.recoveringSilent)
       && disks[replica.index].crashTolerant?.isEmpty == true

@@ -57,8 +57,8 @@ extension QuestionGenerator {
       kind == .prepare ? slot.prepares : slot.commits
     }
     func votesNeeded(_ slot: SlotSummary) -> Int { tally(slot).need - tally(slot).have }
-    /// Whether the replica is still collecting votes for the slot: it is in the current view and
-    /// not yet executed (§4.2).
+    /// Returns whether the replica is still collecting votes for the slot, which must belong to the
+    /// current view and not be executed yet (§4.2).
     func isCollectingVotes(_ replica: Replica, _ slot: SlotSummary) -> Bool {
       replica.isActive && slot.prePrepare?.view == replica.view
         && slot.sequence > replica.lastExecuted

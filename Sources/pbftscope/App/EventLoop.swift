@@ -271,7 +271,8 @@ struct EventLoop {
 
   /// Finishes the current session's autosave journal.
   ///
-  /// Returns text to append to the next notice, which says whether the session was saved.
+  /// Returns text that says whether the session was saved, for the caller to append to its next
+  /// notice.
   private mutating func closeJournal() -> String {
     _ = journal?.record(model, isLast: true)
     if let journal { model.library.isAutosaved = journal.lastWriteError == nil }

@@ -3,8 +3,10 @@ internal import Simulation
 
 /// A benchmark that compares MACs with signatures, both using real cryptography.
 extension Bench {
-  /// Prints deliveries per second with MACs and with signatures, and their ratio, from medians of
-  /// five alternating runs.
+  /// Prints the message deliveries per second with MACs and with signatures, and the ratio of the
+  /// two rates.
+  ///
+  /// Each rate is the median of five runs, and the two kinds of run alternate.
   func measureMACs(_ name: String, _ requests: Int) {
     guard isSelected(name) else { return }
     func rate(usingMACs: Bool) -> Double {

@@ -1,11 +1,12 @@
 internal import Simulation
 internal import Teaching
 
-/// One student and the files that they handed in, of which one is graded.
+/// A student and the files that the student submitted, only one of which is graded.
 struct Student: Sendable {
   struct File: Sendable {
     let entry: ListedFile
-    /// The file's folder names and stem joined by hyphens, as in `anna-answer`.
+    /// The file's folder names and its name without the extension, joined by hyphens, as in
+    /// `anna-answer`.
     ///
     /// The label determines the student's random seed and the name of the result file.
     let label: String
@@ -21,7 +22,7 @@ struct Student: Sendable {
   }
 
   var name: String
-  /// The file or folder that the student is named after.
+  /// The file or folder from which the student's name is taken.
   let rootEntry: ListedFile
   private var files: [File] = []
   private var notes: [String] = []
@@ -44,7 +45,8 @@ struct Student: Sendable {
       hasUnreadableFolder = true
       return skip(entry, "this folder cannot be read")
     }
-    // Files come first, so that a large subfolder does not hide the answer beside it.
+    // Add files before subfolders, so that a large subfolder cannot use up the entry limit before
+    // the answer file is reached.
     for child in contents.filter({ $0.kind != .folder }) + contents.filter({ $0.kind == .folder }) {
       guard entriesLeft > 0 else {
         return notes.append("\(entry.path): only \(Self.maxEntries) files of a student are read")

@@ -2,8 +2,9 @@ internal import ArgumentParser
 internal import Cells
 internal import Screens
 
-/// The command-line options for the display and the mouse; the settings file supplies those that
-/// are not given.
+/// The command-line options for the display and the mouse.
+///
+/// An omitted option takes its value from the settings file.
 struct DisplayOptions: ParsableArguments {
   @Option(
     help: "dark, light, high-contrast or mono. Default: match the terminal's background.",

@@ -72,7 +72,7 @@ struct NotesCommand: ParsableCommand {
   }
 }
 
-/// The notes that the teacher sees for the current and the next stop (a pause in a lesson).
+/// The teacher's notes for the current pause in a lesson and for the next pause.
 struct SpeakerNotes {
   let outline: LessonOutline
   /// The zero-based index of the last pause that the lesson passed; nil before the first pause.

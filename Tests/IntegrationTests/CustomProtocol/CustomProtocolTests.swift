@@ -29,7 +29,7 @@ import Testing
 
   /// Returns a run with lost messages and with crashes followed by restarts.
   ///
-  /// These are all the faults that the test protocol in `SequencerReplica` survives.
+  /// These are the only kinds of fault that the test protocol in `SequencerReplica` tolerates.
   private static func runWithFaults(_ nodeType: any Node.Type, seed: UInt64) throws -> History {
     var history = history(seed: seed, playedBy: nodeType)
     try history.perform(.lose(LinkPattern(from: nil, to: nil), percent: 20))
@@ -152,8 +152,8 @@ import Testing
 @Suite struct `Random input with protocols other than PBFT` {
   /// Returns a model whose protocol depends on the seed.
   ///
-  /// It runs the test protocol in `SequencerReplica`, VR, Multi-Paxos, or VR, PBFT and Multi-Paxos
-  /// side by side.
+  /// There are four choices: the test protocol in `SequencerReplica`; VR; Multi-Paxos; and a
+  /// side-by-side comparison of VR, PBFT and Multi-Paxos.
   private static func model(_ seed: UInt64) throws -> Model {
     switch seed % 4 {
     case 0:

@@ -4,8 +4,8 @@ import Language
 @testable import Screens
 import Testing
 
-/// Feeds the executable files and pipes with the encodings and line endings that other programs
-/// produce.
+/// Tests the program on files and pipes that have the encodings and line endings that other
+/// programs produce.
 @Suite struct `Files from other programs` {
   private let scratch: ScratchDirectory
 

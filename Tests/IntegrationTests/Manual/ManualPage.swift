@@ -11,7 +11,7 @@ struct ManualPage: CustomStringConvertible, Sendable {
     let syntax: [String]
     /// The code spans of the last column.
     let exampleLines: [String]
-    /// The closest scenario above the table.
+    /// The text of the last scenario code block before the table.
     let precedingScenario: String
   }
 
@@ -25,7 +25,7 @@ struct ManualPage: CustomStringConvertible, Sendable {
 
   init(_ name: String) throws { try self.init(path: "\(Self.folder)/\(name).md") }
 
-  /// The README and the manual.
+  /// Returns the README and every page of the manual.
   static func all() throws -> [ManualPage] {
     try RepositoryFiles.manual().map(ManualPage.init(path:))
   }

@@ -17,8 +17,7 @@ import Testing
   static let stride = 16
   static let sampleOffset = Int(Seeds.fromEnvironment ?? 0)
 
-  /// Runs each scenario several times, each time disabling one more rule than the scenario itself
-  /// does.
+  /// Runs each scenario several times, with a different extra rule disabled in each run.
   @Test(arguments: 0..<shardCount)
   func `displayed text matches the cluster's state in any scenario with any rule disabled`(
     shard: Int
@@ -148,8 +147,9 @@ private struct ConsistencyCheck {
     return problems
   }
 
-  /// Checks that a rule described as disabled is disabled, and that the line describes no behaviour
-  /// of a disabled rule.
+  /// Checks that each rule that the line calls disabled really is disabled.
+  ///
+  /// Also checks that the line does not describe a disabled rule as taking effect.
   private func disabledRuleProblems(_ line: String) -> [String] {
     var problems: [String] = []
     for match in line.contains(" is disabled") ? line.matches(of: disabledRulePattern) : [] {

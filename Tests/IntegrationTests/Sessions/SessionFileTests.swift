@@ -249,7 +249,7 @@ import Testing
     #expect(nonNumericResult.output.contains("'many'"), "\(nonNumericResult.output)")
   }
 
-  @Test func `reaching the history limit is reported with the option that raises it`() throws {
+  @Test func `the error on reaching the history limit names the option that increases the limit`() throws {
     let scenarioPath = try scratch.file("request alice get x\nrun 1s\nrun 1s\nback\n")
     let highLimitResult = try Program.run("run \(scenarioPath) --history-limit 1000")
     #expect(highLimitResult.status == 0, "\(highLimitResult.output)")

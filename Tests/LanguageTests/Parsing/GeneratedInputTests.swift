@@ -144,7 +144,7 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `every key on every tab has an effect or a notice, in each kind of cluster`(cluster: String)
+  func `every key on every tab either does something or shows a notice, in any cluster`(cluster: String)
     throws
   {
     let initialModel = try model(cluster).0

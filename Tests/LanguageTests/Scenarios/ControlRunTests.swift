@@ -4,7 +4,7 @@ import Scenarios
 import Simulation
 import Testing
 
-@Suite struct `Running a scenario with and without its disabled rules` {
+@Suite struct `Comparing a scenario that disables rules with a run that has all rules enabled` {
   /// A scenario in which the client never rebroadcasts its request, so a silent primary goes
   /// undetected.
   private let source = """

@@ -9,7 +9,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `Searching for attacks and for the faults that an outcome needs` {
+@Suite struct `Searching for attacks, and finding which injected faults are necessary` {
   private func branchNames(_ driver: ScreenDriver) -> [String] {
     driver.model.history.branches.map(\.name)
   }
@@ -169,7 +169,7 @@ import Testing
     #expect(driver.text.containsWords("needs the only fault") && branchNames(driver).count == 2)
   }
 
-  @Test func `the 'needed' command adds no branch if the unnecessary faults come after the goal`()
+  @Test func `'needed' adds no branch if its condition holds before any unnecessary fault`()
     throws
   {
     var driver = try ScreenDriver("", "crash R3", "run 1s", "crash R2")

@@ -2,8 +2,10 @@ import PBFT
 import Simulation
 import Testing
 
-/// Disables each rule that requires a disk write before a message is sent, and checks that the same
-/// schedule is harmless with the rule enabled.
+/// Tests the rules that require a disk write before a message is sent.
+///
+/// Each schedule runs with a rule disabled, and again with the rule enabled, when it must be
+/// harmless.
 @Suite struct `State that must survive a restart` {
   /// Returns a cluster whose Byzantine primary R0 sends only the messages that the test forges.
   ///
@@ -24,8 +26,9 @@ import Testing
     }
   }
 
-  /// Completes view 1 with a VIEW-CHANGE from R0 that hides its prepared requests, then sends bob's
-  /// request to the new primary R1.
+  /// Completes the change to view 1 with a VIEW-CHANGE from R0 that hides its prepared requests.
+  ///
+  /// Then sends bob's request to the new primary R1.
   private func enterViewOne(_ testCluster: inout TestCluster) throws {
     try testCluster.forge(r0, r1, .viewChange(View(1), prepared: []))
     try testCluster.run(70)

@@ -85,7 +85,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `with MACs, the checker matches an executed request to the sent one by digest alone`(
+  func `with MACs, an executed request is compared with the client's request by digest alone`(
     signsRequests: Bool
   ) {
     var serviceChecker = checker { ($0.usesMACs, $0.signsRequests) = (true, signsRequests) }
@@ -100,7 +100,7 @@ import Testing
   }
 
   @Test(arguments: [(true, 5, true), (false, 5, false), (true, 0, false)])
-  func `a NEW-VIEW may omit a committed request only below a genuine checkpoint`(
+  func `a NEW-VIEW may omit a committed request only if a genuine checkpoint covers it`(
     isCheckpointGenuine: Bool, chosenCheckpoint: Int, isCovered: Bool
   ) {
     var checker = checker { $0.usesMACs = true }

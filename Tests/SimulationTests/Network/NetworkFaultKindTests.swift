@@ -131,7 +131,7 @@ struct ScenarioHarness {
     #expect((1...2).contains(delayedCount))
   }
 
-  @Test func `a duplicating link copies the given percentage of messages harmlessly`() throws {
+  @Test func `a link duplicates the given percentage of messages, and no invariant is violated`() throws {
     var harness = try ScenarioHarness(
       "scheme=ideal seed=3", "duplicate 50% *>*\nload 100ms\nrun 5s\nload off\nrun 2s")
     let duplicateCount = harness.traceEvents.count {
@@ -243,7 +243,7 @@ struct ScenarioHarness {
   }
 
   @Test
-  func `in a partition, a client reaches the groups that list it, or all groups if none does`()
+  func `in a partition, a client reaches only its own groups, or every group if it is in none`()
     throws
   {
     var harness = try ScenarioHarness(

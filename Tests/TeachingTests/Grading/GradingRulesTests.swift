@@ -77,7 +77,7 @@ extension Exercise {
     #expect((grade.problem?.text.contains("too high to simulate") == true) == isRefused)
   }
 
-  @Test func `the word "primary" in a submission means the primary when that line runs`() throws {
+  @Test func `"primary" in a submitted command means the replica that is primary at that point`() throws {
     let exercise = try Exercise("task \"t\"\ngoal R1 crashed\nkeep not R0 crashed")
     let lines = "fire R1 view-change\nfire R2 view-change\nrun 1s\ncrash primary"
     #expect(exercise.grade(lines).points == 2)

@@ -38,8 +38,10 @@ extension Replica {
     return true
   }
 
-  /// Counts the primary and the backups that have sent a PREPARE for this batch; f + 1 of them
-  /// include a correct replica.
+  /// Counts the replicas that vouch for this batch: the primary, plus each backup that has sent a
+  /// PREPARE for it.
+  ///
+  /// Any f + 1 of them include a correct replica.
   package func voucherCount(for batch: Batch, at n: SequenceNumber) -> Int {
     1 + (log[n]?.prepareVotes.count { $0.digest == batch.digest && $0.replica != primary } ?? 0)
   }
@@ -71,7 +73,8 @@ extension Replica {
     }
   }
 
-  /// On leaving a view, forgets the requests that may be valid at too few replicas.
+  /// Discards the requests that too few replicas may be able to authenticate, when the replica
+  /// leaves a view.
   ///
   /// A former primary would otherwise force one view change after another for a request that only
   /// it can verify. A correct client sends its request again.

@@ -54,8 +54,9 @@ extension Replica {
     return isNext
   }
 
-  /// The oldest waiting request that a correct primary could get executed, and so may start the
-  /// view-change timer (§4.4).
+  /// The oldest waiting request that a correct primary could get executed.
+  ///
+  /// Only such a request may start the view-change timer (§4.4).
   @inline(__always)
   var oldestExecutable: Request? {
     if settings.maxOutstanding == 1 { return waitingRequests.first?.request }
@@ -66,8 +67,9 @@ extension Replica {
 
   /// Whether the replica should ask for retransmissions because requests are waiting to execute.
   ///
-  /// If every waiting request lacks an earlier request from its client, the replica asks for only
-  /// three periods of the resend timer, in case other replicas have executed the earlier request.
+  /// Every waiting request may be blocked by a missing earlier request from its client. The replica
+  /// then still asks, in case other replicas have executed the missing request, but gives up after
+  /// three periods of the resend timer.
   @inline(__always)
   var waitsForRequests: Bool {
     !waitingRequests.isEmpty && (periodsWithoutProgress < 3 || !oldestExecutable.isNil)
@@ -89,10 +91,10 @@ extension Replica {
       }
   }
 
-  /// Returns whether n has already been executed, when clients may have several requests
-  /// outstanding.
+  /// Returns whether sequence number n has already been executed; always false unless clients may
+  /// have several requests outstanding.
   ///
-  /// A request that was assigned n but could not execute there then needs a new sequence number.
+  /// A request that was assigned n but was skipped during execution needs a new sequence number.
   func isSequenceConsumed(_ n: SequenceNumber) -> Bool {
     settings.maxOutstanding > 1 && n <= lastExecuted
       && !settings.usesLegacy(.waitingOnUnexecutableRequests)

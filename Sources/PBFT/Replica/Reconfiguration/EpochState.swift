@@ -17,8 +17,10 @@ struct EpochState: Hashable, Sendable {
   /// A bit mask in which bit i is set if replica i has sent a vote above the high watermark since
   /// the watermarks last moved.
   var sendersAboveWindow: UInt16 = 0
-  /// Proofs of later reconfigurations, which the replica uses to skip ahead if it has not reached
-  /// the end of its epoch when its resend timer fires.
+  /// Saved proofs of reconfigurations that this replica has not executed yet.
+  ///
+  /// If the replica is still in this epoch when its resend timer fires, it uses the proofs to skip
+  /// ahead.
   var deferredProofs: [EpochProof] = []
   /// The replicas that have been asked for reconfiguration proofs since the resend timer last
   /// fired.
@@ -95,10 +97,10 @@ extension Replica {
     @inline(__always) _modify { yield &epochState.consecutiveTimeouts }
   }
 
-  /// The new members known to hold the service state, tracked by a replica that a reconfiguration
-  /// has removed.
+  /// The new members that are known to hold the service state.
   ///
-  /// The value is nil at other replicas, and once those members form a quorum.
+  /// Only a replica that a reconfiguration has removed tracks this set. The value is nil at other
+  /// replicas, and becomes nil once the set forms a quorum.
   public internal(set) var newMembersWithState: ReplicaSet? {
     @inline(__always) get { epochState.newMembersWithState }
     @inline(__always) _modify { yield &epochState.newMembersWithState }

@@ -94,13 +94,14 @@ extension Replica {
       _ = applyEpochProofs(epochState.deferredProofs, &effects)
       if view.epoch > previousEpoch { return }
     }
-    // The VIEW-CHANGE is sent again until a NEW-VIEW for this view or a higher one has been processed.
+    // Keep resending the VIEW-CHANGE until a NEW-VIEW for this view or a higher one has been
+    // processed.
     if !isActive, let ownViewChange = viewChangeToResend {
       effects.append(.broadcast(ownViewChange))
     }
     if isActive, !isPrimary { for entry in waitingRequests { relay(entry.request, &effects) } }
     effects.append(.broadcast(.status(statusMessage)))
-    // Prefer a later checkpoint, because the sources may have discarded the checkpoint being
+    // Prefer a later checkpoint, because the other replicas may have discarded the checkpoint being
     // fetched.
     if let (n, digest) = checkpointAhead, n > transfer?.sequence ?? .zero {
       if !settings.usesLegacy(.askingOneSourceAtATime) { transfer?.attempt += 1 }

@@ -11,8 +11,9 @@ enum Lookup: Sendable {
 ///
 /// The history is scanned a few chunks at a time, so that key presses are not delayed.
 package struct Lookups: Sendable {
-  /// The number of history chunks that a scan reads after each key press or tick; two take about
-  /// half a frame to read.
+  /// The number of history chunks that a scan reads after each key press or tick.
+  ///
+  /// Reading two chunks takes about half the time of one screen frame.
   static let chunksPerInput: Int = 2
 
   /// The simulation one step earlier; nil at the first step.

@@ -3,7 +3,8 @@ internal import PBFT
 
 /// The state of playback, stepping and scrubbing through the history.
 package struct Playback: Sendable {
-  /// The stable branch ID and the step at which the simulation was opened.
+  /// The position in the history at which the simulation was opened: a branch ID (not an index) and
+  /// a step.
   let openedAt: (branch: Int, step: Int)
   /// The direction of playback; nil while paused.
   package internal(set) var direction: PlaybackDirection?
@@ -11,7 +12,7 @@ package struct Playback: Sendable {
   var animation: PlaybackAnimation?
   /// The short animation after a manual step.
   var stepAnimation: StepAnimation?
-  /// The number of routine events that the last key press skipped.
+  /// The number of routine events, such as STATUS messages, that the last key press skipped.
   var skippedEventCount: Int = 0
   /// Whether the mouse button is held on the timeline bar.
   var isScrubbing: Bool = false

@@ -4,8 +4,8 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Draws the Cluster tab in the large display: one sequence number, with each replica's request and
-/// phase for it.
+/// Draws the Cluster tab in large-display mode, which shows each replica's request and phase for a
+/// single sequence number.
 extension ClusterDrawing {
   /// The minimum size of a replica's box in the large display: a border around three lines that fit
   /// the longest phase name.
@@ -26,14 +26,14 @@ extension ClusterDrawing {
         left: region.columns >= 80 ? scene.viewPanelWidths(view)[1] : 0)
       return [scene.viewPanel(view, panel)] + replicaRowParts(table, n)
     }
-    // Give the view-number panel only as much width as the replica boxes can lose without needing
-    // another row.
+    // Choose a width for the view-number panel that does not push the replica boxes onto an extra
+    // row.
     let (panel, cardArea): (Region, Region) = body.split(
       left: scene.viewPanelWidths(view).first { rowCount(body.columns - $0) == cardRowCount } ?? 0)
     let cards: [Region] = cardArea.rows(cardRowCount).flatMap {
       $0.columns((ids.count + cardRowCount - 1) / cardRowCount)
     }
-    // All cards use the smallest card's content size, so that they are easy to compare.
+    // All replica boxes use the content size of the smallest box, so that they are easy to compare.
     let contentSize: Size = cards[cards.count - 1].inset(by: 1).size
     return [
       scene.viewPanel(view, panel),

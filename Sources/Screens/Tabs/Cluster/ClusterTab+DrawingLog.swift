@@ -60,8 +60,8 @@ extension ClusterDrawing {
         spans: line(entry, width: width),
         verdictMark: display.isZoomed ? entry.ruleResult.map(scene.resultSymbol) : nil,
         messageID: entry.messageID)
-      // Add a line with the reason for a rejected message; when zoomed, for any message that was
-      // not accepted.
+      // Add a line that says why a message was rejected. The zoomed display adds such a line for
+      // every message that was not accepted.
       guard let result = entry.ruleResult,
         result.verdict == .refused || display.isZoomed && result.verdict != .accepted
       else { return [eventLine] }
@@ -128,8 +128,8 @@ extension ClusterDrawing {
           requestText.isEmpty ? " \(n.number)" : requestText
         ]
     }
-    // When a repeated message must be shortened, omit its details and keep its sender, which tells
-    // such lines apart better.
+    // If the line for a repeated message is too long, omit the details rather than the sender,
+    // because the sender distinguishes such lines better.
     if entry.repeatCount > 1, entry.peer != nil { detailTexts.append("") }
     // Only the primary sends a valid PRE-PREPARE, so a narrow log can omit the sender.
     let isSenderImplied: Bool =

@@ -3,8 +3,9 @@ internal import Language
 internal import PBFT
 
 extension StatusGroup {
-  /// Alternative summaries of the group's message counts and senders, from longest to shortest, so
-  /// that one fits.
+  /// Texts that summarise the message counts and senders of this group of STATUS events.
+  ///
+  /// They are alternatives, from longest to shortest, so that the caller can pick one that fits.
   var summaryTexts: [String] {
     let namesText: String = (statusCount + answerCount == 0 ? timerOwners : senders).map(
       \.description

@@ -3,10 +3,10 @@ internal import Language
 package import PBFT
 internal import Simulation
 
-/// Selects the rows of the sequence diagram that the Ladder tab shows.
+/// A filter that selects which rows of the sequence diagram the Ladder tab shows.
 ///
-/// A row must match every criterion that is set, and any one value within a criterion: (PREPARE or
-/// COMMIT) and seq 2 and R3.
+/// Different criteria are combined with "and", and the values of one criterion with "or": (PREPARE
+/// or COMMIT) and seq 2 and R3.
 package struct LadderFilter: Hashable, Sendable {
   /// A category of rows that the filter can show or hide.
   package enum Kind: Hashable, Sendable {

@@ -7,7 +7,7 @@ internal import Simulation
 struct LadderLayout {
   /// The areas of the tab, from top to bottom.
   ///
-  /// The heading has no rows without a filter, and the legend none on a short screen.
+  /// The heading is empty unless a filter is active. The legend is empty on a short screen.
   let headingRegion, namesRegion, rowsRegion, legendRegion: Region
   /// The scroll bar, which shows which steps are visible.
   let scrollBar: Region

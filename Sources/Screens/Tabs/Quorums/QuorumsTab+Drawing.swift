@@ -77,8 +77,8 @@ struct QuorumsDrawing: ClickableDrawing {
     let (heading, below) = remainingRegion.split(top: 1 + viewRows)
     remainingRegion = below
     let (costArea, regionAboveCost) = remainingRegion.split(bottom: region.rows < 11 ? 0 : 1)
-    // The explanation of missing votes may take up to two rows from the table. It gets a third only
-    // if the whole table still fits.
+    // The table may shrink by up to two rows to make space for the explanation of missing votes.
+    // The explanation gets a third row only if the whole table still fits.
     let tableRows =
       content.prePrepareRows.count + content.replyRows.count
       + content.sections.reduce(0) { $0 + 1 + $1.rows.count }
@@ -281,7 +281,7 @@ struct QuorumsDrawing: ClickableDrawing {
     return requirement.compactFormula ?? "need \(requirement.effectiveCount)"
   }
 
-  /// Draws arrows on the right where some votes of a section are hidden.
+  /// Draws an arrow at the right of each table section that has hidden vote rows.
   private func drawOverflowArrows(
     _ buffer: inout CellBuffer, _ layout: QuorumsLayout, _ content: QuorumsContent
   ) {

@@ -161,8 +161,8 @@ extension QuorumsDrawing {
         firstFitting(width, tentativeTexts + [resultText] + abbreviatedTexts + [mark]),
         voteStatus.state.isCounted ? Style(.success) : Style(.fault))
     default:
-      // A reply is late if the client already had enough replies. A forged reply counts as rejected
-      // even then.
+      // A reply is shown as late if the client already had enough replies. A forged reply is shown
+      // as rejected, even if it is also late.
       let style: Style =
         switch voteStatus.state.deliveryStatus?.category {
         case .rejected: .fault

@@ -3,10 +3,10 @@ internal import PBFT
 /// The faults `invent-prepared` and `invent-pre-prepared`, which put a false entry in each
 /// VIEW-CHANGE (TOCS 2002, §4.5).
 ///
-/// The entry is for sequence number h + 1 in the view before the new one, and names a request other
-/// than the one that the replica prepared there.
+/// In a VIEW-CHANGE for view v + 1, the entry is for sequence number h + 1 in view v. Its request
+/// differs from the one that the replica really prepared.
 struct InventedClaims: Adversary {
-  /// Whether the false claim goes into both *P* and *Q*, rather than only into *Q*.
+  /// Whether the false entry goes into the prepared set *P* as well as the pre-prepared set *Q*.
   let claimsPrepared: Bool
 
   func replacement(for message: Message, from replica: Replica) -> Message? {
@@ -30,8 +30,9 @@ struct InventedClaims: Adversary {
     return .viewChange(original.withClaims(falseClaims, by: replica.signer))
   }
 
-  /// Answers a FETCH for the falsely claimed batch, which the honest replica code does not hold at
-  /// that sequence number.
+  /// Answers a FETCH for the batch named in the false VIEW-CHANGE entry.
+  ///
+  /// The honest replica code does not hold that batch at that sequence number.
   func answers(to message: Message, at replica: Replica) -> [AddressedMessage] {
     guard case .fetch(let fetch) = message, case .batch(let n, let digest) = fetch.item,
       n == replica.lowWatermark.next,

@@ -93,8 +93,8 @@ struct DiffReport {
     "\(shorterSide.name) ends at step \(shorterSide.stepCount ?? firstDifference.lastStep); \(longerSide.name) continues: \(continuation)"
   }
 
-  /// The report for two runs with the same events, of which one has extra final steps in which only
-  /// time passes.
+  /// The report for two runs that have the same events but different lengths, because one ends with
+  /// extra steps in which only time passes.
   private var trailingStepsDifference: [String]? {
     guard let steps = sideA.stepCount, let otherSteps = sideB.stepCount, steps != otherSteps else {
       return nil

@@ -3,7 +3,7 @@ internal import FileFormats
 internal import PBFT
 internal import Simulation
 
-/// The fields of one line of a trace, in their order.
+/// The JSON fields of one line of a trace file, in the order in which they appear.
 struct TraceFields {
   private let orderedFields: [(name: String, value: JSON)]
   /// The field values, keyed by the UTF-8 bytes of the field names.
@@ -21,7 +21,7 @@ struct TraceFields {
 
   subscript(name: String) -> JSON? { values[Array(name.utf8)] }
 
-  /// The value of a field that is an integer.
+  /// Returns the named field as an integer; nil if the field is missing or is not an integer.
   func number(_ name: String) -> Int? {
     if case .decimal(let number)? = self[name] { number.integer } else { nil }
   }
@@ -29,8 +29,9 @@ struct TraceFields {
   /// Returns a field's value as JSON text, without the quotation marks if the value is a string.
   func text(_ name: String) -> String? { self[name].map { Self.unquoted($0.text) } }
 
-  /// Returns the names of the fields whose values differ, in the order of `first` and then of
-  /// `second`.
+  /// Returns the names of the fields whose values differ.
+  ///
+  /// The fields of `first` are listed in order, followed by the fields that only `second` has.
   static func differingNames(_ first: TraceFields, _ second: TraceFields) -> [String] {
     let names: [String] =
       first.orderedFields.filter { second[$0.name] != $0.value }.map(\.name)

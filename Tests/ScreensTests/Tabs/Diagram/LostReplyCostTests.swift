@@ -2,14 +2,14 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `The message delays of a request whose replies are lost` {
+@Suite struct `Counting a request's latency in message delays when its replies are lost` {
   @Test func `the count of message delays includes lost replies and the retransmission`() throws {
     var driver: ScreenDriver = try ScreenDriver("", "cut *>alice", "run 700ms", "heal", "run 1s")
     driver.keys("D")
     driver.expect("7 message delays")
   }
 
-  @Test func `a request costs five message delays if an early retry arrives after its execution`()
+  @Test func `a request takes five message delays if a retry sent before execution arrives after it`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver(

@@ -49,7 +49,7 @@ extension ViewChangeTabTests {
   }
 
   @Test
-  func `the / key cycles through the requested views, and a click selects one`() throws {
+  func `the / key cycles through the view changes, and a click selects one`() throws {
     var driver = try Self.demo("rules/highest-view", stop: 3)
     #expect(driver.shows("Change to view 2") && driver.shows("1 [2]"), "\(driver.text)")
     driver.press(.character("/"))
