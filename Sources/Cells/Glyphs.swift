@@ -88,7 +88,7 @@ package struct Glyphs: Hashable, Sendable {
   /// The vertical dashed line for the lifeline of a replica or client that has a faulty link.
   package var dashedVertical: Unicode.Scalar
 
-  // MARK: Running
+  // MARK: Playback
 
   package var running: Unicode.Scalar
   package var paused: Unicode.Scalar

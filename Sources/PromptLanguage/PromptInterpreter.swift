@@ -29,8 +29,8 @@ struct PromptInterpreter {
     if let command = try? PromptCommand(parsing: line, in: context.vocabulary) {
       return .commands([command])
     }
-    // Treat a bare condition as `expect`, as the line-based `--plain` mode does. Otherwise `R0
-    // crashed` could be taken as a command to crash R0.
+    // Treat a line that is only a condition as an `expect` check, as the line-based `--plain` mode
+    // does. Otherwise `R0 crashed` could be taken as a command to crash R0.
     if let condition = try? Condition(parsing: line, in: context.vocabulary) {
       return .commands([.statement(.expect(condition))])
     }
@@ -109,9 +109,9 @@ struct PromptInterpreter {
 
 extension PromptCommand {
   /// Interprets a line that the strict parser rejected with `error`, and returns the commands that
-  /// it means.
+  /// the line means.
   ///
-  /// - Throws: An error with suggested lines, unless the line has exactly one meaning.
+  /// - Throws: An error with suggested corrections if the line is ambiguous or not understood.
   package static func interpreting(
     _ line: String, rejectedWith error: LanguageError, in context: PromptContext
   ) throws(LanguageError) -> [PromptCommand] {

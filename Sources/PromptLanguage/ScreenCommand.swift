@@ -1,8 +1,9 @@
 internal import Language
 package import PBFT
 
-/// A command for the program or its display, which does not affect the cluster and cannot appear in
-/// a file.
+/// A command that controls the program or its display.
+///
+/// It does not affect the cluster, and is not allowed in a scenario file.
 package enum ScreenCommand: Hashable, Sendable {
   /// A part of the display that is on or off.
   package enum DisplayOption: String, Sendable, CaseIterable {

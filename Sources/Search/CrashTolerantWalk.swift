@@ -123,9 +123,9 @@ extension Trial {
       isAbandoned = world.step >= Self.maxSteps || isOver()
       if isAbandoned { return }
       attempt(.run(.seconds(1)))
-      // Keep sending requests until no client is waiting, because a lagging replica notices missing
-      // entries only at the next request. The leader announces the last commit without a further
-      // request, so the load can then stop.
+      // Keep sending requests while any client is waiting, because a lagging replica notices
+      // missing entries only when another request arrives. Then stop: the leader announces the
+      // final commit by itself.
       if isLoadRunning, world.clients.allSatisfy({ $0.outstandingRequest == nil }) {
         attempt(.load(every: nil))
         isLoadRunning = false

@@ -1,4 +1,4 @@
-/// Shortens a list for as long as a test still passes, one test at a time.
+/// Finds a minimal sublist that still passes a test; the caller runs the test on each candidate.
 ///
 /// This is Zeller and Hildebrandt's delta debugging: it removes halves, then quarters, and finally
 /// single elements. No single element can be removed from the result.

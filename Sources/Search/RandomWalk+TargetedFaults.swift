@@ -1,11 +1,11 @@
 internal import PBFT
 internal import Simulation
 
-/// The part of `soak --mixed` that combines optional features and concentrates faults on one
+/// Random test runs (`soak --mixed`) that combine optional features and concentrate faults on one
 /// replica.
 ///
-/// Faults that are spread over all replicas would rarely leave a replica lagging just when its role
-/// changes.
+/// The aim is to make that replica lag just when its role changes, which evenly spread faults
+/// rarely do.
 extension RandomWalk {
   private typealias TargetedAction =
     @Sendable (_ walk: inout RandomWalk, _ target: ReplicaID) -> Void

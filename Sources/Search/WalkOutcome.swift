@@ -6,7 +6,7 @@ package import Simulation
 package struct WalkOutcome: Sendable {
   package let seed: UInt64
   package let configuration: Configuration
-  /// Whether the additional checks of `soak --mixed` applied.
+  /// Whether the run used the additional checks of the `soak --mixed` command.
   let isMixed: Bool
   /// All commands that the run performed.
   package let commands: [Command]

@@ -40,7 +40,8 @@ import Testing
   }
 
   @Test func `fingerprints distinguish values, their order and the boundaries between them`() {
-    // Within a group, all inputs have the same types, as the possible values of one field do.
+    // The inputs within each group have the same types, because they stand for different values of
+    // one field.
     let groups = [
       [
         fingerprintBits(), fingerprintBits(0), fingerprintBits(0, 0), fingerprintBits(1),

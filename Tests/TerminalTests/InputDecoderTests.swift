@@ -40,7 +40,6 @@ import Testing
     }
   }
 
-  // The bytes of the character arrive in two chunks, split at each possible position.
   @Test(arguments: ["é", "节", "😀", "R"])
   func `a UTF-8 character is decoded even if its bytes arrive in two chunks`(letter: Character) {
     let bytes = Array(String(letter).utf8)

@@ -1,7 +1,9 @@
 public import PBFT
 
-/// The leader role: ordering requests with phase 2 alone, since a promise covers all later sequence
-/// numbers (Paxos Made Simple §3).
+/// The Multi-Paxos leader's ordering of requests.
+///
+/// Each request needs only phase 2, because a phase 1 promise covers all later sequence numbers
+/// (Paxos Made Simple §3).
 extension PaxosReplica {
   var requestRejection: RuleResult? { nil }
 

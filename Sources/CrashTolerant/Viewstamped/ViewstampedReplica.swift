@@ -140,7 +140,8 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   /// Replaces the replica's signing key with another key of its own.
   public mutating func use(_ signer: Signer) { executor.signer = signer }
 
-  /// Applies new settings, commits any entries that they allow, and updates the timers.
+  /// Applies new settings, commits any log entries that can commit under those settings, and
+  /// updates the timers.
   public mutating func use(_ settings: Settings, into effects: inout [Effect]) {
     executor.settings = settings
     if isLeader { commit(&effects) }

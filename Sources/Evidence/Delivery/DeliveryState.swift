@@ -7,7 +7,9 @@ package struct DeliveryState: Hashable, Sendable {
   /// The message after any alteration; nil before the first event.
   package private(set) var message: Message?
   package private(set) var isAltered: Bool = false
-  /// The delivery status up to the message's arrival; it does not reflect `laterVerdict`.
+  /// The delivery status up to the message's arrival.
+  ///
+  /// It does not change when the recipient later processes a buffered message; see `laterVerdict`.
   package var status: DeliveryStatus = .unknown
   /// The result of processing a message that the recipient had first buffered; nil until then.
   private(set) var laterVerdict: RuleResult?
@@ -45,8 +47,8 @@ package struct DeliveryState: Hashable, Sendable {
   /// Whether the status and verdict can no longer change.
   package var isFinal: Bool { status.isFinal && bufferingReason == nil }
 
-  /// Whether the event `verdict`, in which a node processes a buffered message, refers to this
-  /// message and recipient.
+  /// Returns whether `verdict` reports that this recipient has processed this message after
+  /// buffering it.
   func isDecided(by verdict: DeliveryEvent) -> Bool {
     recipient == verdict.to && bufferingReason != nil && verdict.step >= step
       && isAtTwin == verdict.isAtTwin && message == verdict.message

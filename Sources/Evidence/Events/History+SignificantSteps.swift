@@ -25,7 +25,9 @@ extension History {
     return step
   }
 
-  /// Whether the last element of `events`, which happened at `step`, had no effect on the protocol.
+  /// Returns whether `step` had no effect on the protocol.
+  ///
+  /// `events` holds one array of trace events per step, and ends with the array for `step`.
   private func isHousekeeping(_ step: Int, _ events: ArraySlice<[TraceEvent]>) -> Bool {
     guard let stepEvents = events.last else { return false }
     guard let cause = stepEvents.first else { return skippedCommand(at: step) == nil }
@@ -42,8 +44,9 @@ extension History {
     }
   }
 
-  /// Whether a step resends a message whose previous transmission was lost, and the network does
-  /// not drop it again at once.
+  /// Returns whether a step resends a lost message.
+  ///
+  /// A resend that the network drops immediately does not count.
   private static func repairsLoss(
     _ stepEvents: [TraceEvent], after earlierSteps: ArraySlice<[TraceEvent]>
   )
@@ -63,8 +66,8 @@ extension History {
       guard let copy = AddressedContent(traceEvent.kind), resentMessages.remove(copy) != nil else {
         continue
       }
-      // After a loss at a crashed replica, count the resend only if that replica asked for it;
-      // otherwise it would be lost again.
+      // If the message was lost because its recipient had crashed, count the resend only if the
+      // recipient requested it. Otherwise the resend would be lost too.
       if case .drop(_, _, _, _, let loss) = traceEvent.kind,
         loss != .crashed || stepEvents[0].kind.messageWithID?.message.author == copy.recipient
       {

@@ -1,8 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// Computes the status of the CHECKPOINTs for the first checkpoint at or above the sequence number
-/// (§4.3).
+/// Fills in the quorum table's CHECKPOINT votes, using the first checkpoint at or above the table's
+/// sequence number (§4.3).
 extension QuorumTableBuilder {
   func fillCheckpointStatus(_ voteStatus: inout VoteStatus, at recipient: Replica) {
     if recipient.lowWatermark >= checkpoint {

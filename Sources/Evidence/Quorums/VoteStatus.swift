@@ -30,8 +30,10 @@ public struct VoteStatus: Hashable, Sendable {
 
   /// The state of a vote at its recipient.
   public enum State: Hashable, Sendable {
-    /// The vote is logged and counts this many times; more than once only if the
-    /// one-vote-per-replica rule is disabled.
+    /// The vote is logged and counts towards the quorum.
+    ///
+    /// The value is how often it counts, which exceeds 1 only if the one-vote-per-replica rule is
+    /// disabled.
     case counts(Int)
     /// The vote does not count, because its digest differs from the accepted PRE-PREPARE or the
     /// recipient's own checkpoint.
@@ -147,7 +149,7 @@ public struct ReplyRow: Hashable, Sendable {
   public let results: [String?]
   public let tally: QuorumTally
   public let isAccepted: Bool
-  /// Whether these are the answers to a READ, which has no sequence number (§5.1).
+  /// Whether the replies answer a read-only request, which has no sequence number (§5.1).
   package var isRead: Bool = false
   /// The reply of each replica, where that is known.
   package var replies: [Reply?] = []

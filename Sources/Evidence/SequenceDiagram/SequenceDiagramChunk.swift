@@ -17,7 +17,7 @@ package struct SequenceDiagramChunk: Sendable {
     let to: Principal
   }
 
-  /// The delivery events that followed the sending of each message copy, keyed by its ID.
+  /// The delivery events of each message after it was sent, keyed by message ID.
   private var deliveryEvents: [Int: [DeliveryEvent]] = [:]
   private var bufferedMessageVerdicts: [DeliveryEvent] = []
   /// The IDs of the messages that were overtaken by a later message on the same link.

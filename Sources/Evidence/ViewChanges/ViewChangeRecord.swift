@@ -69,7 +69,7 @@ package struct ViewChangeRecord: Sendable {
   /// The steps at which rules were enabled or disabled.
   private var ruleChanges: [(step: Int, rule: Rule, isOn: Bool)] = []
   private let replicaCount: Int
-  /// The delivery state of each message copy, keyed by ID.
+  /// The delivery state of each message to each recipient, keyed by message ID.
   private var deliveryStates: [Int: DeliveryState] = [:]
   /// Each replica's latest timeout or NEW-VIEW rejection, either of which can make it leave its
   /// view.
@@ -226,16 +226,16 @@ package struct ViewChangeRecord: Sendable {
     return newViews.count - 1
   }
 
-  /// Adds the VIEW-CHANGEs that never crossed the network on their own, and records that each
-  /// sender holds its own VIEW-CHANGE.
+  /// Adds the VIEW-CHANGEs that were never sent as separate messages.
   ///
-  /// The added messages are those that a Byzantine replica withheld, and those that appear only
-  /// inside a NEW-VIEW.
+  /// A Byzantine replica withheld them, or they appear only inside a NEW-VIEW. The function also
+  /// records that each sender holds its own VIEW-CHANGE.
   private mutating func addUnsentViewChanges(_ world: World) {
     for replica in world.pbftReplicas {
       guard let initiation = initiations[replica.id.index] else { continue }
-      // Add the logged VIEW-CHANGEs to those found in disk writes. Neither source is complete: the
-      // log drops a VIEW-CHANGE on entering the view, and a replica may have no disk.
+      // Combine the VIEW-CHANGEs in the replica's log with those seen in its disk writes. Neither
+      // source is complete: a replica drops its logged VIEW-CHANGE when it enters the view, and it
+      // may have no disk.
       genuineViewChanges += replica.viewChanges.filter {
         $0.replica == replica.id && $0.view == view
       }

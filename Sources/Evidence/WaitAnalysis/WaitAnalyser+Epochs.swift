@@ -39,8 +39,8 @@ extension WaitAnalyser {
     return Reason(.epochEnds(replica.id, epoch: world.members.epoch, at: lastSequence), causes)
   }
 
-  /// Explains why a node still believes in `knownMembers` and has not received the EPOCH message
-  /// that proves the next membership.
+  /// Explains why a replica or client has not received the EPOCH message that proves the membership
+  /// after `knownMembers`.
   func whyNoEpochProof(at laggingNode: Principal, in knownMembers: Membership) -> Reason {
     let fact: Reason.Fact = .epochUnknown(laggingNode, epoch: knownMembers.epoch + 1)
     let proofHolders: [ReplicaID] = world.summaries.filter {
@@ -74,11 +74,11 @@ extension WaitAnalyser {
       ])
   }
 
-  /// Explains what must happen for a lagging node to reach a replica that can prove the new
-  /// membership.
+  /// Explains what must happen for a lagging replica or client to reach a replica that can prove
+  /// the new membership.
   ///
-  /// A client must retry its request. Between two replicas, the one that knows of the other must
-  /// send a STATUS.
+  /// A client must retry its request. For two replicas, whichever knows about the other must send
+  /// it a STATUS message.
   private func nextContact(
     between laggingNode: Principal, in knownMembers: Membership, and proofHolders: [Principal]
   )

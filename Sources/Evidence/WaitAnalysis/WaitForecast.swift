@@ -1,11 +1,10 @@
 internal import PBFT
 package import Simulation
 
-/// A prediction of how a wait ends if the user does nothing, made by running a copy of the
-/// simulation.
+/// A prediction of what happens to a waiting replica or client if the user does nothing.
 ///
-/// A ``Reason`` shows which messages and timers exist, but only a run shows which of them will have
-/// an effect.
+/// The prediction comes from running a copy of the simulation. A ``Reason`` lists the pending
+/// messages and timers, but only a run shows which of them will have an effect.
 package struct WaitForecast: Sendable {
   /// The first event that makes progress towards the awaited condition.
   package private(set) var firstProgressEvent: PendingEvent?

@@ -9,9 +9,11 @@ package struct Remedies: Hashable, Sendable {
   package let isFirstSufficient: Bool
 }
 
-/// Finds the commands that end a wait, by trying them on a copy of the simulation.
+/// Finds the commands that unblock a stalled request or sequence number, by trying them on a copy
+/// of the simulation.
 extension World {
-  /// The simulated time within which a suggested command must end the wait to count as sufficient.
+  /// The simulated time within which a suggested command must achieve the goal to count as
+  /// sufficient.
   private static let trialDuration = Duration.seconds(10)
 
   /// Returns the commands that may bring sequence number `n` to the given phase at a replica.
@@ -39,11 +41,12 @@ extension World {
       return Remedies(commands: [.runUntil(goal, within: nil)], isFirstSufficient: true)
     }
     let commands = reason.remedies.filter { if case .run = $0 { false } else { true } }
-    // If the reason names one faulty link, others may be faulty too, so also try healing all links.
+    // If `reason` names one faulty link, other links may be faulty too, so also try healing all
+    // links.
     let healsOneLink = commands.contains { if case .heal(.some) = $0 { true } else { false } }
     let candidates =
       commands.prefix(6) + (healsOneLink && !commands.contains(.heal(nil)) ? [.heal(nil)] : [])
-      // The cause may be a disabled rule that the reason does not mention.
+      // The stall may be caused by a disabled rule that `reason` does not mention.
       + Rule.allCases.filter(rulesOff.contains).prefix(4).map { .rule($0, isOn: true) }
     let sufficientCommand = candidates.first { command in
       var trialWorld = scratchWorld

@@ -110,7 +110,8 @@ extension EventFormatter {
     }
   }
 
-  /// The verdict in brackets, such as ` (rejected)`; empty if the verdict is acceptance.
+  /// Returns the verdict in parentheses, such as ` (rejected)`, or an empty string if the verdict
+  /// is `accepted`.
   func verdictNote(_ result: RuleResult) -> String {
     // The rollback rule gets no note. When no rollback is needed, its verdict label would wrongly
     // suggest that the replica is waiting.

@@ -171,7 +171,8 @@ extension EventFormatter {
 
   /// The number of correct replicas that must prepare a request before it commits, as text.
   ///
-  /// The text has the form `f + 1 = 2`, or is only the number if that differs from f + 1.
+  /// The text reads like `f + 1 = 2` when the number equals f + 1, and is the bare number
+  /// otherwise.
   private var requiredPreparersText: String {
     cluster.blockingSetSize == cluster.weakQuorum
       ? "f + 1 = \(cluster.weakQuorum)" : "\(cluster.blockingSetSize)"

@@ -66,8 +66,8 @@ extension NetworkSummary {
     ]
   }
 
-  /// One phrase each for the partition, every other link fault, and every replica with its own
-  /// timeout.
+  /// Descriptions of the network's faults: one for the partition, one per other link fault, and one
+  /// per replica whose timeout is overridden.
   package var sentences: [String] {
     let partition = partitionSides.map(Self.fullList).joined(separator: " | ")
     return (partitionSides.isEmpty ? [] : ["partition \(partition)"])
@@ -181,10 +181,10 @@ extension NetworkSummary {
 
   // MARK: Names
 
-  /// Joins items into alternative lines, from longest to shortest.
+  /// Joins items into several versions of one line, from longest to shortest.
   ///
-  /// Each item is itself a list of alternative texts from longest to shortest. Items with fewer
-  /// alternatives are shortened later.
+  /// Each item lists its own alternative texts from longest to shortest. An item with fewer
+  /// alternatives keeps its longest text for more of the versions.
   private static func joinVariants(_ items: [[String]], _ separator: String) -> [String] {
     let items = items.filter { !$0.isEmpty }
     let variantCount = items.map(\.count).max() ?? 0

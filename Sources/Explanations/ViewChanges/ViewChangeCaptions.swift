@@ -99,9 +99,10 @@ package struct ViewChangeCaptions: Sendable {
       ? [] : pbftFormatter == nil ? ["normal", "view"] : ["check-", "point"]
   }
 
-  /// Returns alternative headings for the sequence-number columns.
+  /// Returns alternative texts for the heading that spans all sequence-number columns.
   ///
-  /// Set `namesSequences` if the columns' own headings are too narrow to include "seq".
+  /// Set `namesSequences` if the individual columns are too narrow to show "seq" before their
+  /// numbers.
   package func entryHeading(namesSequences: Bool) -> [String] {
     let (verb, viewTerm): (String, String) =
       switch replicationProtocol {

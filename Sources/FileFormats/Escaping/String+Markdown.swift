@@ -1,10 +1,10 @@
 internal import Language
 
 extension String {
-  /// The text as one line of Markdown, for a paragraph, heading, list item or table cell.
+  /// The text escaped as one line of Markdown, for a paragraph, heading, list item or table cell.
   ///
-  /// It covers CommonMark, and GitHub's tables, strikethrough and maths. A line break becomes
-  /// `<br>`, and other control characters are spelt out as in `\u{001B}`.
+  /// The escaping covers CommonMark, and GitHub's tables, strikethrough and maths. A line break
+  /// becomes `<br>`, and other control characters are spelt out as in `\u{001B}`.
   package var escapedForMarkdown: String {
     let blockMarkerIndex: Index? = markdownBlockMarkerIndex
     var output: String = ""

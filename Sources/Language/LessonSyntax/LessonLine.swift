@@ -21,7 +21,8 @@ package enum LessonLine: Hashable, Sendable {
   /// `ask "…"`: pauses the lesson to ask the learner a question.
   case ask(String)
   case choice(Choice)
-  /// `answer R1 lacks COMMIT 1`: the correct answer, evaluated on the cluster when it is revealed.
+  /// `answer R1 lacks COMMIT 1`: an expression that computes a question's correct answer from the
+  /// cluster's state when the answer is revealed.
   case answer(AnswerExpression)
   case because(AnswerExplanation)
   /// `reveal "…"`: pauses the lesson to show the correct answer.

@@ -100,7 +100,8 @@ extension AnswerExpression {
   package var text: String {
     switch self {
     case .whether(let condition): "whether \(condition.text)"
-    // The condition is stored with R0 as a placeholder for each replica, so drop that name.
+    // A `who` condition is stored with R0 as a placeholder for the replica being tested, so omit
+    // "R0" from the text.
     case .who(let condition): "who \(condition.text.dropFirst("R0 ".count))"
     case .watchExpression(let watchExpression): watchExpression.text
     case .primary(let view): "primary \(view.name)"

@@ -181,8 +181,9 @@ extension Parser {
     }
   }
 
-  /// Whether the next words are `not yet`, which test that a protocol rule had to wait and do not
-  /// negate a condition.
+  /// Whether the next words are `not yet`.
+  ///
+  /// These words name a protocol rule's verdict, so their `not` is not the negation operator.
   private var nextIsNotYet: Bool { nextIs("not") && secondToken?.text.lowercased() == "yet" }
 
   /// Whether the next token is a sequence number.

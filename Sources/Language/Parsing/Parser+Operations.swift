@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// The first words of all operations.
+/// The keywords with which a client operation can begin.
 let operationWords = ["put", "add", "append", "get", "delete", "members"]
 
 extension Parser {

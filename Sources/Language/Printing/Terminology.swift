@@ -1,7 +1,7 @@
 package import PBFT
 
-/// The words that one protocol uses for common concepts, such as "view" or "ballot", for use in
-/// text that all protocols share.
+/// One protocol's words for concepts that all protocols have, such as "view" in PBFT and "ballot"
+/// in Multi-Paxos.
 package struct Terminology: Sendable {
   /// The protocol's name for use in labels; nil for PBFT, which is assumed if no protocol is named.
   package let protocolLabel: String?
@@ -65,7 +65,7 @@ extension ReplicationProtocol {
     }
   }
 
-  /// The protocol's name in traces, sessions and printed settings; nil for PBFT, which these
-  /// formats assume.
+  /// The protocol's name in traces, sessions and printed settings; nil for PBFT, the default, whose
+  /// name is omitted.
   package var formatTag: String? { self == .pbft ? nil : rawValue }
 }

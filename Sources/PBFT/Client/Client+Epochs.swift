@@ -1,7 +1,9 @@
 /// How a client learns the membership after a reconfiguration (not in the paper).
 extension Client {
-  /// Returns a rejection unless the reply belongs to the membership epoch that the client knows and
-  /// comes from one of its members.
+  /// Checks that a reply is from the client's current membership epoch and from a member of that
+  /// epoch.
+  ///
+  /// Returns nil if so, and otherwise a rejection.
   mutating func checkEpoch(of reply: Reply, _ effects: inout [Effect]) -> RuleResult? {
     // In Multi-Paxos, a view's epoch field holds the ballot's round, so the check does not apply.
     if settings.protocol.toleratesOnlyCrashes || isOff(.repliesOfEpoch) { return nil }

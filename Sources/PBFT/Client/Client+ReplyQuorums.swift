@@ -45,8 +45,8 @@ extension Client {
   mutating func receiveWithOptimisations(
     _ reply: Reply, to request: Request, _ effects: inout [Effect]
   ) -> RuleResult {
-    // A read-only request keeps its timestamp when it is retried as an ordinary request, so ignore
-    // replies to the other attempt.
+    // A read-only request keeps its timestamp when it is retried as an ordinary request. Accept
+    // only the kind of reply that matches the current attempt.
     guard (reply.kind == .read) == isReading else {
       return .nothingNew(.readQuorum, Values(.timestamp, reply.timestamp.number))
     }

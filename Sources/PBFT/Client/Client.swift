@@ -23,8 +23,8 @@ public struct Client: Hashable, Sendable {
   private(set) var retryTimerToken = 0
   /// The membership after each reconfiguration whose proof the client has verified, oldest first.
   public internal(set) var memberships: [Membership] = []
-  /// The latest membership epoch whose proof the client has requested since its last
-  /// retransmission.
+  /// The highest membership epoch for which the client has asked for a proof since it last
+  /// retransmitted a request.
   var requestedEpoch = 0
   /// Whether the outstanding request was sent as a read-only request (§5.1) and has not yet been
   /// retried as an ordinary request.

@@ -43,8 +43,9 @@ extension StableProof: Fingerprintable {
 }
 
 extension ViewChange: Fingerprintable {
-  /// Combines the signature and the digest, which covers the whole content including the signers of
-  /// embedded messages.
+  /// Adds the signature and the digest to the fingerprint.
+  ///
+  /// The digest covers the whole content, including the signers of embedded messages.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(digest, signature)
   }

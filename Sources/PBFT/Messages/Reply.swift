@@ -22,9 +22,9 @@ public struct Reply: Signed {
   /// For a read-only request, the sequence number of the last write to the key, or of the last
   /// checkpoint if that is later.
   ///
-  /// Matching replies must have the same version, because a key's value can change from A to B and
-  /// back to A. If replies with the first A and the second A counted together, a later read could
-  /// still return B.
+  /// Replies match only if their versions are equal, because a value can change from A to B and
+  /// back to A. Without versions, old and new replies with A could form one quorum, and a later
+  /// read could still return B.
   public let version: SequenceNumber
 
   public init(

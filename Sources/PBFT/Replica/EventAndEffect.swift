@@ -122,7 +122,7 @@ extension [Effect] {
     append(.observed(observation()))
   }
 
-  /// Reports the result of a protocol check, in addition to the main verdict on the received
-  /// message.
+  /// Reports the result of an intermediate protocol check, separately from the final verdict on the
+  /// received message.
   mutating func report(_ result: RuleResult) { observe(.held(result)) }
 }

@@ -34,7 +34,7 @@ public struct Replica: Hashable, Sendable {
   public internal(set) var bufferedMessages: [Message] = []
   /// The last view in which the replica executed a new request.
   ///
-  /// When release 0.1 is emulated, the view-change timeout doubles for each later view.
+  /// When release 0.1 is emulated, the view-change timeout doubles with every view after this one.
   var lastExecutionView: View = View(0)
 
   /// The state transfer in progress, if any.
@@ -46,8 +46,10 @@ public struct Replica: Hashable, Sendable {
   /// The last sequence number before a pending reconfiguration takes effect, or `Int.max` if none
   /// is pending.
   var epochEnd = SequenceNumber(.max)
-  /// The replica's local clock in milliseconds, which the simulation advances only if proposals
-  /// carry clock readings.
+  /// The replica's local clock in milliseconds.
+  ///
+  /// The simulation advances this clock only if the cluster is configured to put clock readings in
+  /// proposals.
   public var clock = 0
   var resendToken: Int?
   /// The token of the primary's idle timer, or nil if the timer is not running.

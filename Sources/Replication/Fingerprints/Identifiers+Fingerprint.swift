@@ -27,13 +27,15 @@ extension Duration: Fingerprintable {
 }
 
 extension Digest: Fingerprintable {
-  /// Combines only the digest's first eight bytes, since a fingerprint holds no more.
+  /// Adds only the digest's first eight bytes to the fingerprint, which is itself only eight bytes
+  /// long.
   public func combine(into fingerprint: inout Fingerprint) { fingerprint.combine(firstWord) }
 }
 
 extension Signature: Fingerprintable {
-  /// Combines the verified signer, if any, and the MAC entries; the signature's bytes are not
-  /// stored.
+  /// Adds the verified signer, if any, and the MAC entries to the fingerprint.
+  ///
+  /// The signature's bytes are left out because they are not stored.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(Int(normalisedBits))
     if !storedAuthenticator.isEmpty { fingerprint.combine(storedAuthenticator) }

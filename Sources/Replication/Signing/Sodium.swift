@@ -8,7 +8,8 @@ struct Sodium: Sendable {
   static let shared: Sodium = Sodium()
 
   private init() {
-    // A result of 1 means that the program which uses this library has already made the call.
+    // `sodium_init()` returns 1 if the host program has already initialised libsodium, which is not
+    // an error.
     guard sodium_init() >= 0 else { fatalError("libsodium could not be initialised") }
   }
 

@@ -5,8 +5,10 @@ struct ArrowShape {
   let start: Point
   let end: Point
   let ending: ArrowEnding
-  /// Which of several conflicting requests the message is about, which selects the dash pattern; 0
-  /// for the first or only request.
+  /// The index of the message's request among conflicting requests; 0 for the first or only
+  /// request.
+  ///
+  /// The index selects the dash pattern.
   var conflictIndex: Int = 0
   /// Whether the message was altered in transit.
   var isAltered: Bool = false

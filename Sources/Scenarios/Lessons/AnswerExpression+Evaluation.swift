@@ -97,7 +97,7 @@ extension World {
 }
 
 extension AnswerValue {
-  /// Converts the value of a watch expression.
+  /// Creates a quiz answer from the value of a watch expression.
   init(_ value: WatchExpression.Value) {
     switch value {
     case .number(let number): self = .number(number)

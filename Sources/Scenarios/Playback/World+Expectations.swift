@@ -2,19 +2,19 @@ internal import Explanations
 internal import PBFT
 package import Simulation
 
-/// The rules that release 0.1 reported as rejecting a duplicate or late message; later releases
-/// report such a message as ignored.
+/// The rules whose verdict on a duplicate or late message was "rejected" in release 0.1, but is
+/// "ignored" in later releases.
 private let legacyRejectingRules: RuleSet = [
   .checkpointNew, .dataWanted, .newViewCurrent, .onePrePrepare, .oneVote, .requestFresh,
   .requestNewest, .viewChangeCurrent, .viewChangeOnce, .withinWatermarks,
 ]
 
 extension World {
-  /// Returns whether an `expect` or `control` line with this condition passes.
+  /// Returns whether a scenario's `expect` or `control` line with this condition passes.
   ///
-  /// For scenarios written for release 0.1, `refused RULE` can also pass if the rule only ignored a
-  /// duplicate or late message. `not refused RULE` is evaluated strictly, as scenarios written for
-  /// release 0.2 require.
+  /// For compatibility with release 0.1, `refused RULE` can also pass if the rule merely ignored a
+  /// duplicate or late message. For compatibility with release 0.2, `not refused RULE` counts only
+  /// real rejections.
   package func meets(expectation condition: Condition) -> Bool {
     if holds(condition) { return true }
     guard settings.protocol == .pbft else { return false }

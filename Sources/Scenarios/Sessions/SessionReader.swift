@@ -37,12 +37,12 @@ package struct SessionReader: Sendable {
   /// The replica implementation to use if the session runs a custom protocol; nil for a built-in
   /// protocol.
   private let nodeType: (any Node.Type)?
-  /// The line number before which reading of the session stops.
+  /// The number of the first session line that must not be read.
   private let endLine: Int
   private var parser = ScenarioParser(advice: LanguageError.advice)
   /// Replays the session, once it has been parsed.
   private var loader: SessionLoader?
-  /// The error to throw once the lines before it have been replayed.
+  /// An error in a session line, which is thrown only after the preceding lines have been replayed.
   private var pendingProblem: SessionProblem?
 
   /// Parses a scenario and replays its session, if any, into a history of at most `limit` steps.

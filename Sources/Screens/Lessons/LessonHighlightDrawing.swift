@@ -68,8 +68,9 @@ struct LessonHighlightDrawing: Drawing {
     }
   }
 
-  /// Highlights the first occurrence of a name on the tab; a replica's name is looked for in the
-  /// replica's own pane, if it has one.
+  /// Highlights the first occurrence of a name on the tab.
+  ///
+  /// If the name belongs to a replica that has its own pane, only that pane is searched.
   private func highlightName(_ name: String, _ buffer: inout CellBuffer, _ parts: [ScreenPart]) {
     let tabParts = parts.filter { !Self.surroundingPartNames.contains($0.name) }
     let matchingPanes = tabParts.filter { $0.name == name }

@@ -15,8 +15,8 @@ extension Model {
 
   /// Stores the simulation state of the step before the current one.
   ///
-  /// After a single step forward, that is the state in `start`. After any other move it is
-  /// recomputed by one replay.
+  /// `start` is the state before the user's last action. It is reused after a single step forward;
+  /// otherwise the previous state is recomputed by replaying the history.
   mutating func updatePreviousWorld(_ start: (moment: Moment, world: World)) {
     let step = history.step
     // If the configuration or the simulated time differs at the same step, another history has been

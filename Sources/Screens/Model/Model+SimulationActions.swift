@@ -4,7 +4,7 @@ internal import Simulation
 
 /// Handles the key presses that change the simulation.
 extension Model {
-  /// Performs a command on the simulation and shows the result as the notice.
+  /// Performs a command on the simulation and shows the outcome in an on-screen notice.
   @discardableResult
   mutating func performCommand(_ command: Command, explaining explanation: String? = nil) -> Bool {
     finish(PendingWork(command, explaining: explanation, in: history))
@@ -64,7 +64,7 @@ extension Model {
 extension World {
   /// Returns one request command per sender.
   ///
-  /// Each appends the request's running number to the key `x`.
+  /// The run's nth request appends the number n to the value of the key `x`.
   func newRequests(of senders: [ClientID]) -> [Command] {
     let requestCount: Int = clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count }
     return senders.enumerated().map {

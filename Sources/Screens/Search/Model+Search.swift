@@ -5,8 +5,8 @@ internal import Simulation
 /// Runs the commands `search` (find an attack), `needed` (find which faults matter) and `retract`
 /// (remove a past command).
 extension Model {
-  /// Begins the command; ``proceed(until:clock:)`` or ``finishSearch(clock:showProgress:output:)``
-  /// continues it.
+  /// Starts a search command, which the caller then continues with ``proceed(until:clock:)`` or
+  /// ``finishSearch(clock:showProgress:output:)``.
   mutating func beginSearch(_ command: SearchCommand) {
     do throws(CommandError) {
       if case .search = command, isExerciseUnsolved {
@@ -84,8 +84,8 @@ extension Model {
 
   /// Switches to the branch that omits the retracted command.
   ///
-  /// It keeps the current simulated time, but moves at least one step past the fork. From the end
-  /// of the old branch, it moves to the end of the new one.
+  /// The new position has the same simulated time, but is at least one step past the fork. If the
+  /// user was at the end of the old branch, the new position is the end of the new branch.
   private mutating func show(retraction summary: String, after fork: Int, on newHistory: History) {
     let (now, isAtEnd, isBeforeFork): (Instant, Bool, Bool) = (
       world.now, history.step == history.end, history.step <= fork
@@ -99,7 +99,8 @@ extension Model {
     )
   }
 
-  /// Runs the pending search to completion and prints the result, for plain mode.
+  /// Runs the pending search to completion and prints the result, for the line-based `--plain`
+  /// mode.
   package mutating func finishSearch(
     clock: () -> Duration, showProgress: (String) -> Void = { _ in }, output: (String) -> Void
   ) {

@@ -128,8 +128,8 @@ struct StateDrawing: Drawing {
       ]
   }
 
-  /// Returns lines with the number of messages that each client's latest request used, and the
-  /// number needed in the normal case.
+  /// Returns lines that compare the message count of each client's latest request with the
+  /// normal-case count.
   private func costLines(_ world: World) -> [[Span]] {
     world.latestRequests.flatMap { request -> [[Span]] in
       let cost: RequestCost = scene.lookups.costs.fullCost(of: request, upTo: world.step)

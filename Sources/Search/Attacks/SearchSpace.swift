@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// The starting states, limits and goal that all plans of one attack search share.
+/// The starting states, limits and goal shared by all candidate attacks (plans) in one search.
 struct SearchSpace: Sendable {
   let goal: Condition
   /// The simulation run in its starting state, before any attack plan has been applied.
@@ -31,7 +31,9 @@ struct SearchSpace: Sendable {
     ]
   }
 
-  /// Generates a plan from `seeds` and runs it; the returned plan includes its preparatory stages.
+  /// Generates a random attack plan from `seeds` and runs it.
+  ///
+  /// The returned plan includes the stages that set up its starting state.
   func play(_ seeds: PlanSeeds) -> (plan: Plan, run: PlanRun) {
     var random: RandomSource = seeds[.startingState]
     let startingState: StartingState = random.draw(from: startingStates)

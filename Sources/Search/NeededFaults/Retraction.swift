@@ -16,8 +16,8 @@ package struct Retraction: Sendable {
 
   /// Prepares a replay without the command at `step`.
   ///
-  /// If `step` is nil, it omits the command recorded right after the current step, or else the
-  /// latest fault.
+  /// If `step` is nil, the replay omits the command right after the current step. If there is no
+  /// command there, it omits the latest fault.
   ///
   /// - Throws: `CommandError` if the current branch has no such command.
   package init(of step: Int?, in history: History) throws(CommandError) {

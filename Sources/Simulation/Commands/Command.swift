@@ -3,7 +3,7 @@ public import PBFT
 /// An action that the user can perform on the simulation (a ``World``); each case is one line of
 /// the scenario language.
 public indirect enum Command: Hashable, Sendable {
-  // Time
+  // Commands that advance simulated time.
   /// `step`: processes the next event.
   case step
   /// `run 500ms`: processes all events that are due within the duration.
@@ -72,7 +72,8 @@ public indirect enum Command: Hashable, Sendable {
   /// `timers tie` (a gap of zero) makes them expire together.
   case spreadTimers(by: Duration)
 
-  // Links. A pattern matches all traffic on a link, or only certain messages (`COMMIT *>R2 n1..3`).
+  // Commands for network links. A pattern matches all traffic on a link, or only certain messages
+  // (`COMMIT *>R2 n1..3`).
   /// `delay R1>R2 500ms`: adds a fixed delay to the latency of the link.
   case delay(LinkPattern, by: Duration)
   /// `jitter R1>R2 50ms`: adds a random delay, up to the given duration, to each message.
@@ -157,8 +158,8 @@ public struct Equivocation: Hashable, Sendable {
   public let votes: Bool
   /// The equivocating primary that this backup colludes with, written `with R0`.
   ///
-  /// The primary and this backup both send each replica votes for the request that was proposed to
-  /// that replica.
+  /// Both tailor their votes: each recipient gets votes for whichever request the primary proposed
+  /// to it.
   public let partner: ReplicaID?
 
   public init(shares: [GroupProposal] = [], votes: Bool = false) {
@@ -187,17 +188,17 @@ public struct Forgery: Hashable, Sendable {
     case checkpoint(SequenceNumber, DigestName)
     /// `REPLY v0 alice/1 LIE`: a reply to the named request, with an arbitrary result.
     case reply(View, RequestName, result: String)
-    /// `VIEW-CHANGE v1`: by default has the replica's true checkpoint proof C and an empty prepared
-    /// set P.
+    /// `VIEW-CHANGE v1`: a VIEW-CHANGE with the replica's true checkpoint proof C and, by default,
+    /// an empty prepared set P.
     ///
     /// The option `stable n10 bogus` forges C. The option `prepared n1 v0 A` adds a prepared
-    /// certificate signed only with the forger's key. With MACs, it instead lists the batch as
-    /// prepared and pre-prepared.
+    /// certificate signed only with the forger's key. With MACs, that option instead lists the
+    /// batch as prepared and pre-prepared.
     case viewChange(View, stable: ClaimedCheckpoint? = nil, prepared: [ClaimedProof])
-    /// `NEW-VIEW v1 from R1 R2 R3`: V holds the VIEW-CHANGEs that the forger has from the listed
-    /// replicas, and is empty if none are listed.
+    /// `NEW-VIEW v1 from R1 R2 R3`: a NEW-VIEW whose set V holds the VIEW-CHANGEs that the forger
+    /// has from the listed replicas.
     ///
-    /// The `empty` option leaves O empty.
+    /// V is empty if no replicas are listed. The `empty` option leaves the set O empty.
     case newView(View, from: [ReplicaID], emptyO: Bool)
     /// `STATUS v0`: a retransmission request that claims the given view.
     case status(View)
@@ -208,11 +209,11 @@ public struct Forgery: Hashable, Sendable {
     case data(SequenceNumber, DigestName)
     /// `DATA state n5`: answers the recipient's state request with a bogus state.
     case dataState(SequenceNumber)
-    /// `EPOCH 1 R0 R1 R2 R4 from R0 R1 R2`: announces a reconfiguration to the listed members, with
-    /// a proof that claims signatures from the `from` replicas.
+    /// `EPOCH 1 R0 R1 R2 R4 from R0 R1 R2`: announces that `members` form the new membership.
     ///
-    /// Faulty replicas among those signers use the keys that they still hold. The other signatures
-    /// are made with the forger's key.
+    /// The attached proof claims to be signed by the `from` replicas. Faulty replicas among them
+    /// sign with the keys that they still hold. The other signatures are made with the forger's
+    /// key.
     case epoch(Int, members: [ReplicaID], from: [ReplicaID])
     /// `DECIDED n1 A`: claims that the replica has executed this batch.
     case decided(SequenceNumber, DigestName)

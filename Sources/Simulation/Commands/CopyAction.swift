@@ -28,11 +28,10 @@ extension World {
     }.sorted { $0.id < $1.id }
   }
 
-  /// Expands `deliver each` into single `deliver` commands; returns nil for any other command, or
-  /// if no message matches.
+  /// Expands a `deliver each` command into one `deliver` command per matching message.
   ///
-  /// Each command delivers the oldest match, so messages sent in response to these deliveries stay
-  /// in flight.
+  /// Returns nil for any other command, or if no message matches. Each command delivers the oldest
+  /// match, so messages sent in response stay in flight.
   func singleDeliveries(of command: Command) -> [Command]? {
     switch command {
     case .ifAny(let inner): return singleDeliveries(of: inner)

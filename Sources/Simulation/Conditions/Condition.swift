@@ -49,15 +49,16 @@ public indirect enum Condition: Hashable, Sendable {
   /// `R1 view = 2`, `executed <= 3 at all correct`: compares a numeric property of the replica with
   /// a constant.
   ///
-  /// The cases without an operator, such as `view 2`, mean "at least".
+  /// A condition written without an operator, such as `view 2`, means "at least".
   case measure(Measure, Relation, Int, Scope)
-  /// `R3 refused within-watermarks`: the rule has at some point given the verdict `refused`.
+  /// `R3 refused within-watermarks`: the named protocol rule has rejected something at the replica
+  /// at least once.
   case refused(Rule, Scope)
   /// `R1 not yet join`: the replica has at some point checked the rule (here `join`) and found that
   /// its condition was not met yet.
   case notYet(Rule, Scope)
-  /// `R3 nothing new one-vote`: the rule (here `one-vote`) has at some point given the verdict
-  /// `nothing new`.
+  /// `R3 nothing new one-vote`: the named protocol rule has at some point ignored something as
+  /// redundant, such as a duplicate vote.
   case nothingNew(Rule, Scope)
   /// `R1 accepted state-transfer`: the rule (here `state-transfer`) has given the verdict
   /// `accepted` at least once at the replica.

@@ -1,12 +1,14 @@
 internal import PBFT
 
-/// The priority queue of scheduled messages and timers, ordered by due time and then by ticket (a
-/// serial number assigned on scheduling).
+/// The priority queue of scheduled messages and timers.
 ///
-/// Each pending event is stored in a slot, and a heap holds keys to the slots. Removing an event
-/// out of order empties its slot; the stale key stays in the heap and is skipped. Each timer has a
-/// fixed slot and at most one valid key. Most timers are repeatedly reset to a later time. Such a
-/// timer keeps its key, which is reinserted when it reaches the top of the heap.
+/// Events are ordered by due time, and then by ticket, a serial number assigned on scheduling. Each
+/// event is stored in a slot, and a heap holds keys that refer to the slots. Removing an event
+/// early empties its slot; the stale key stays in the heap and is skipped later.
+///
+/// Each timer has a fixed slot and at most one valid key. Most timers are postponed repeatedly, so
+/// postponing leaves the heap unchanged. When the old key reaches the top of the heap, it is
+/// reinserted with the new due time.
 struct EventQueue: Sendable {
   private struct Timer: Sendable {
     /// The serial number assigned when the timer was set; zero if it is not set.
@@ -14,7 +16,7 @@ struct EventQueue: Sendable {
     /// The replica's or client's timer; nil for the timer of the periodic request load.
     var pendingTimer: PendingTimer?
     var due = 0
-    /// The timer's key in the heap; a key with ticket zero means that the heap has none.
+    /// The timer's key in the heap; `key.ticket` is zero if the timer is not in the heap.
     var key = EventQueueKey(due: 0, ticket: 0, slot: 0)
 
     var pendingEvent: PendingEvent? {
@@ -35,7 +37,7 @@ struct EventQueue: Sendable {
 
   // MARK: Messages
 
-  /// Adds a message, which is held if it has no due time.
+  /// Adds a message to the queue; a message without a due time is held back instead of scheduled.
   ///
   /// The function is inlined so that the envelope is written directly into its slot.
   @inline(__always)

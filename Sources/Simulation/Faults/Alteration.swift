@@ -24,8 +24,8 @@ public indirect enum Alteration: Hashable, Sendable {
   ///
   /// The network can do this even to a correct sender's messages.
   case corrupt
-  /// `P 1 digest B`, `O 2 drop`, `V R3 view 2`: alters one element of a set in a VIEW-CHANGE or
-  /// NEW-VIEW.
+  /// `P 1 digest B`, `O 2 drop`, `V R3 view 2`: alters one element of the set C, P, V or O in a
+  /// VIEW-CHANGE or NEW-VIEW.
   ///
   /// The element is signed again with the sender's key, even if another replica created it.
   case entry(ViewChangeSet, ViewChangeSet.Entry, Alteration)
@@ -36,7 +36,8 @@ public indirect enum Alteration: Hashable, Sendable {
       "drop", "repeat", "stale", "corrupt",
     ] + ViewChangeSet.allCases.map(\.rawValue)
 
-  /// The keywords of the alterations that apply to an element of C, P, V or O.
+  /// The keywords of the alterations that apply to one element of a set (C, P, V or O) in a
+  /// VIEW-CHANGE or NEW-VIEW.
   public static let entryKeywords = ["view", "n", "digest", "sender", "drop"]
 
   /// The message field that this alteration changes, if any.

@@ -3,8 +3,8 @@ public import PBFT
 extension FaultKind {
   /// Returns an error if the replica cannot be given this fault.
   ///
-  /// A fault that only a primary can perform is allowed on a backup, which will be the primary of a
-  /// later view; `deferralReason(for:in:)` reports that case.
+  /// A backup may be given a primary-only fault, because it will be the primary of a later view.
+  /// `deferralReason(for:in:)` explains that delay to the user.
   public func validationError(for replica: ReplicaID, in world: World) -> CommandError? {
     if let error = validationError(under: world.settings) { return error }
     if world.isCrashed(replica) {
@@ -135,8 +135,9 @@ extension FaultSpecification {
     }
   }
 
-  /// Returns an error if the fault cannot act in any of the views, because they are over or the
-  /// replica lacks the required role in them.
+  /// Returns an error if the fault cannot take effect in any of `views`.
+  ///
+  /// The views may already be over, or the replica may not have the required role in any of them.
   private func viewRangeError(_ replica: Replica, _ views: ClosedRange<View>) -> CommandError? {
     if kind == .askForView {
       guard case .view(let view) = parameter, !views.contains(view) else { return nil }
@@ -201,7 +202,7 @@ extension FaultSpecification {
 }
 
 extension Replica {
-  /// Whether this replica is the primary of a view in the range that is no earlier than
+  /// Returns whether this replica is the primary of any view in `views`, ignoring views before
   /// `primaryView`.
   fileprivate func isPrimaryOfAnyView(in views: ClosedRange<View>, from primaryView: View) -> Bool {
     firstViewAsPrimary(from: max(primaryView, views.lowerBound)).map(views.contains) ?? false

@@ -2,7 +2,7 @@ public import PBFT
 
 /// The values that watch expressions have had up to the current step, and when each value changed.
 ///
-/// Call ``follow(_:atMost:)`` before a query; it visits only the steps that it has not seen.
+/// Call ``follow(_:atMost:)`` before a query, to record the steps that are still missing.
 public struct WatchHistory: Sendable {
   /// A new value, with the step and time at which it first appeared.
   public struct Change: Hashable, Sendable {
@@ -30,10 +30,10 @@ public struct WatchHistory: Sendable {
     changes[expressionIndex].prefix { $0.step <= history.step }.reversed()
   }
 
-  /// Records the values up to the history's current step, covering at most `intervals` snapshot
-  /// intervals if that is given.
+  /// Records the values of the watch expressions up to the history's current step.
   ///
-  /// Covering one interval takes as long as one call to `History.seek`.
+  /// If given, `intervals` limits the work to that many intervals between snapshots. Each interval
+  /// takes as long as one call to `History.seek`.
   public mutating func follow(_ history: History, atMost intervals: Int? = nil) {
     guard !watchExpressions.isEmpty else { return }
     let commonStep = cursor.lastCommonStep(with: history)

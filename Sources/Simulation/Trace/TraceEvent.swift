@@ -59,7 +59,7 @@ public struct TraceEvent: Hashable, Sendable {
     case fault(Command)
     /// A replica or client reports a change in its own state.
     ///
-    /// Verdicts on arriving messages are in `receive` instead.
+    /// Whether it accepted an arriving message is recorded in the `receive` case instead.
     case observed(Principal, Observation)
     /// An invariant is violated.
     ///

@@ -3,8 +3,8 @@ internal import PBFT
 /// The facts that a simulation records about its run, for evaluating conditions and checking
 /// invariants.
 ///
-/// No later event depends on it. Copies of a simulation share it as one value, because little of it
-/// changes in a step.
+/// The record never influences later events. Little of it changes in a step, so copies of a
+/// simulation share it by copy-on-write.
 struct RunRecord: Equatable, Sendable {
   var invariantChecker: InvariantChecker
   /// The proposed digests in order of first proposal, which gives them their labels A, B and so on.
@@ -17,7 +17,7 @@ struct RunRecord: Equatable, Sendable {
   /// How often each protocol rule has given each verdict: one entry per replica, then one for all
   /// other events.
   var coverages: [Coverage]
-  /// The log of sent messages, filled only if the simulation records `.memory`.
+  /// The log of sent messages, filled only if the recording option `.memory` is on.
   var sentMessages = SentMessageLog()
   /// The last VIEW-CHANGE that each replica produced, before any adversary changed it.
   var lastViewChanges: [ViewChange?]

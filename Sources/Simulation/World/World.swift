@@ -33,7 +33,7 @@ public struct World: Sendable {
   /// How far ahead each replica's clock runs, in milliseconds; empty if the settings have no clock
   /// bound.
   private(set) var clockSkews: [Int] = []
-  /// The storage of ``runRecord``.
+  /// The copy-on-write storage behind the ``runRecord`` property.
   var sharedRunRecord: CopyOnWrite<RunRecord>
   /// For each replica, its twin if it has one: a second instance with the same identity, which
   /// models a Byzantine fault.
@@ -56,7 +56,8 @@ public struct World: Sendable {
 
     public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-    /// Every trace event is returned, and the facts that conditions need are kept.
+    /// Commands return every trace event, and the simulation keeps the data needed to evaluate a
+    /// ``Condition``.
     public static let traceEvents = Records(rawValue: 1)
     /// The invariants are evaluated at every step.
     public static let invariants = Records(rawValue: 2)
@@ -248,8 +249,8 @@ public struct World: Sendable {
 
   /// Makes every replica and client sign with `scheme`.
   ///
-  /// A replay uses simulated signatures (`.ideal`), because the outcome of every verification is
-  /// already known.
+  /// Replaying a run uses simulated signatures (`.ideal`), because the outcome of every
+  /// verification is already known.
   package mutating func use(_ scheme: Scheme) {
     var configuration = configuration
     configuration.scheme = scheme

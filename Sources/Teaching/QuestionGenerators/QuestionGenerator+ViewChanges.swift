@@ -223,8 +223,9 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// Asks whether a replica joins a view change, found by delivering VIEW-CHANGEs in a copy of the
-  /// simulation (§4.5.2).
+  /// Asks whether a replica joins a view change (§4.5.2).
+  ///
+  /// The answer is found by delivering VIEW-CHANGEs in a copy of the simulation.
   func joinViewChangeQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let activeReplicas = correctReplicas.filter {
       $0.isActive && $0.transfer == nil && $0.viewChanges.isEmpty

@@ -1,6 +1,6 @@
 /// A common false belief about PBFT.
 ///
-/// A student who picks a wrong quiz answer based on this belief is shown its `remark`.
+/// A student who picks a wrong quiz answer because of this belief is shown its `feedback`.
 package enum Misconception: Hashable, Sendable, CaseIterable {
   case primaryPrepares, preparedNeedsExtraPrepare, preparesCountAsCommits, preparedIsDecided,
     conflictChangesView

@@ -57,8 +57,8 @@ extension EventLoop {
     // Write the journal before printing, so that every answered command is saved however the
     // program ends.
     writeJournal()
-    // Ctrl-C cuts the response short, unless it was pressed while the command ran and the response
-    // has at most 100 lines.
+    // Ctrl-C normally stops the printing. If it was pressed earlier, while the command ran, a
+    // response of up to 100 lines is still printed in full.
     let printsDespiteInterrupt = model.pending.isInterruptRequested() && responseLines.count <= 100
     for line in responseLines {
       if !printsDespiteInterrupt, model.pending.isInterruptRequested() {

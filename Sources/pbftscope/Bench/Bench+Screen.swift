@@ -5,8 +5,10 @@ internal import Simulation
 
 /// Benchmarks for drawing frames, without a terminal.
 extension Bench {
-  /// Measures the milliseconds to draw each tab at 200x60 during a view change under load, early
-  /// and late in a run.
+  /// Measures the milliseconds needed to draw each tab on a 200x60 screen, during a view change
+  /// under load.
+  ///
+  /// Each tab is measured both early and late in a run.
   func measureFrames(_ name: String) throws {
     for (name, startStep) in [(name, 0), ("\(name)-late", steps)] {
       let tabs = Tab.allCases.filter { isSelected("\(name)-\($0.stableName)") }

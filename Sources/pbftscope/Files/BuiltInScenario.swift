@@ -83,8 +83,8 @@ extension String {
   }
 }
 
-/// Returns `path`, unless that file is missing and names a renamed demo whose file exists under its
-/// current name.
+/// Returns `path` or, if that file is missing because a demo was renamed, the path of the renamed
+/// file.
 func followingDemoRename(_ path: String) -> String {
   [path, RenamedDemos.currentName(for: path)].first { access($0, F_OK) == 0 } ?? path
 }

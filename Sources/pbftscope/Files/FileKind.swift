@@ -48,7 +48,8 @@ enum FileKind {
     }
   }
 
-  /// Returns the error for a file of this kind that was given where `expected` is needed.
+  /// Returns the error to report when the user passes a file of this kind instead of the `expected`
+  /// kind.
   func wrongKindError(_ path: String, expected: String) -> FileError {
     let advice =
       switch self {

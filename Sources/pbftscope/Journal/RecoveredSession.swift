@@ -3,7 +3,7 @@ internal import Scenarios
 internal import Screens
 internal import Simulation
 
-/// A journal or saved session that is to be resumed, read up to its last complete line.
+/// A session to resume, read from a saved file or an autosave journal up to the last complete line.
 struct RecoveredSession {
   let loadedRun: SessionFile.LoadedRun
   /// Warnings about a damaged last line or a replay that differs from the recording.

@@ -96,8 +96,9 @@ struct Resume: ParsableCommand {
     )
   }
 
-  /// Opens and replays the journal to resume; if the newest journal cannot be loaded, the error
-  /// suggests an older one.
+  /// Opens and replays the journal (autosave file) of the session to resume.
+  ///
+  /// If the newest journal cannot be loaded, the error suggests an older one.
   private func recover(
     _ folder: StateFolder, _ limit: Int, _ preferences: ResolvedPreferences
   ) throws(FileError) -> (JournalFile, RecoveredSession) {
@@ -124,7 +125,8 @@ struct Resume: ParsableCommand {
     }
   }
 
-  /// Opens and locks the journal to resume: the named file, or else the newest usable journal.
+  /// Opens and locks the journal (autosave file) to resume from: the named file, or else the newest
+  /// usable one.
   private func openJournal(_ folder: StateFolder) throws(FileError) -> JournalFile {
     if let file {
       let journal = try JournalFile(appendingTo: SessionFile.absolutePath(of: file))

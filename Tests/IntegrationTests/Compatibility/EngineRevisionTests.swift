@@ -5,9 +5,10 @@ import Simulation
 import Testing
 
 @Suite struct `The engine revision` {
-  /// Update the recorded hashes freely after editing a demo.
+  /// It is safe to update the recorded hashes after editing a lesson.
   ///
-  /// If they changed because the simulation did, raise `engineRevision` first.
+  /// If the hashes changed because the simulation behaves differently, raise `engineRevision`
+  /// first.
   @Test func `every lesson's event hash matches the one pinned for this engine revision`() throws {
     var text =
       "# If these change because the engine did, raise engineRevision.\nrevision \(engineRevision)\n"

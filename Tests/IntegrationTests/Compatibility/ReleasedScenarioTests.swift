@@ -20,7 +20,7 @@ import Testing
     }
   }
 
-  @Test func `an old scenario that fails because of the "reconnect" rule is told to disable it`()
+  @Test func `when the "reconnect" rule breaks an old scenario, the error suggests disabling the rule`()
     throws
   {
     let text = try RepositoryFiles.text(of: "\(folder)/resend.pbft")
@@ -52,7 +52,7 @@ import Testing
     #expect(try run(text.replacing("\nworld ", with: "\nworld compat=93a83adb ")).status == 1)
   }
 
-  @Test func `a scenario that relies on the old request fetching gets advice to add compat=0.3`()
+  @Test func `a scenario that relies on how release 0.3 fetched requests gets a compat=0.3 hint`()
     throws
   {
     let text = try RepositoryFiles.text(
@@ -62,7 +62,7 @@ import Testing
   }
 
   @Test(arguments: [("0.1", "4009fe6"), ("0.2", "07f9d94"), ("0.3", "93a83adb")])
-  func `compat accepts a version or a commit, and the trace records the commit`(
+  func `the compat setting accepts a version or Git commit, and the trace records the commit`(
     version: String, commit: String
   )
     throws
@@ -81,7 +81,7 @@ import Testing
     ("compat=0.4", "0.1, 0.2, 0.3 or off"), ("compat=0.10", "0.1, 0.2, 0.3 or off"),
     ("protocol=vr compat=0.1", "0.2, 0.3 or off"),
   ])
-  func `compat rejects an unsupported release and lists the valid ones`(
+  func `the compat setting rejects an unsupported release and lists the valid ones`(
     settings: String, expected: String
   ) throws {
     let result = try run("world \(settings)\n")
@@ -89,7 +89,7 @@ import Testing
       result.status == 2 && result.output.contains("expected \(expected)"), "\(result.output)")
   }
 
-  @Test func `an old scenario is advised to name the clients in its partition`() throws {
+  @Test func `an old scenario whose partition omits the clients gets a hint to list them`() throws {
     let result = try run(
       "partition R3 | R0 R1 R2\nrequest alice get x\nrun 1s\nexpect not alice/1 accepted\n")
     #expect(result.output.contains("in line 1, write `partition R3 alice bob | R0 R1 R2`"))
@@ -114,7 +114,7 @@ import Testing
     #expect(result.status == (shouldPass ? 0 : 1), "\(result.output)")
   }
 
-  @Test func `waiting for a duplicate to be "refused" fails and suggests "nothing new"`() throws {
+  @Test func `waiting for a "refused" verdict on a duplicate message fails and suggests "nothing new"`() throws {
     let result = try run(duplicateScenario + "run until R1 refused one-pre-prepare\n")
     #expect(result.status == 1 && result.output.contains("write `R1 nothing new one-pre-prepare`"))
   }

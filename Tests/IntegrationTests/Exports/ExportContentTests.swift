@@ -12,9 +12,9 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Checks the contents of exports.
+/// Checks the contents of exported files.
 ///
-/// `make check-exports` also runs them through the real tools for each format.
+/// Separately, `make check-exports` validates exports with third-party tools for each format.
 @Suite struct `Exported runs` {
   @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
   func `the export of a random run has one arrow per message and recipient`(seed: UInt64) throws {

@@ -5,7 +5,7 @@ import Scenarios
 import Simulation
 import Testing
 
-@Suite struct `Text in any writing system, in output files` {
+@Suite struct `Unicode text in output files` {
   static let scenarioPath = "Tests/ScreensTests/Golden/texts.pbft"
 
   /// Returns whether the text is in Unicode's composed normal form (NFC).

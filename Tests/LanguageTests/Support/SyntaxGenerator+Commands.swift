@@ -87,8 +87,8 @@ extension SyntaxGenerator {
     }
   }
 
-  /// Returns an alteration that applies both to a whole message and to an entry of the sets P, O, C
-  /// and V.
+  /// Returns a random alteration that is valid both for a whole message and for one entry of a
+  /// view-change set (P, O, C or V).
   private mutating func commonAlteration() -> Alteration {
     pick([.view(view()), .sequence(sequence()), .digest(digest()), .sender(replica()), .withheld])
   }

@@ -59,7 +59,7 @@ import Testing
       scenario == (try Scenario(parsing: "title \"Crash\"\nworld n=7 latency=5ms..9ms\nheal")))
   }
 
-  @Test func `curly quotes stay part of the value in a format 1 session file`() throws {
+  @Test func `curly quotes stay part of a request's value in an old (format 1) session file`() throws {
     let text = "session 1 \"0.1\"\nrequest alice put x “a”\u{a0}\ncrash\u{a0}R0\n"
     let entries = try Scenario(parsing: text).session?.lines.map(\.entry.text)
     #expect(entries == ["request alice put x \"“a”\u{a0}\"", "crash R0"])

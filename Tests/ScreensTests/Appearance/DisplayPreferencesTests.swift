@@ -87,7 +87,7 @@ import Testing
     }
   }
 
-  @Test func `an action whose key is reassigned can get a new key anywhere in the settings file`() {
+  @Test func `a settings file can reassign an action's key before giving that action a new key`() {
     #expect(DisplayPreferences(parsing: "key k up\nkey K state").parseErrors.isEmpty)
     #expect(DisplayPreferences(parsing: "key K state\nkey k up").parseErrors.isEmpty)
   }

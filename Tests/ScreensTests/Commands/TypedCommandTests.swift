@@ -40,7 +40,7 @@ import Testing
     #expect(driver.shows(alternative))
   }
 
-  @Test func `the run command starts playback even during the tour`() throws {
+  @Test func `the run command starts playback even during the introductory tour`() throws {
     var driver = try ScreenDriver()
     driver.command("tour")
     driver.command("run")
@@ -130,7 +130,7 @@ import Testing
     ("save lecture", .save("lecture.pbft")),
     ("lesson 6", .open("6")), ("screenshot", .screenshot),
   ])
-  func `the quit, save, lesson and screenshot commands each request their side effect`(
+  func `the quit, save, lesson and screenshot commands each return the matching UpdateEffect`(
     line: String, effect: UpdateEffect
   ) throws {
     var driver = try ScreenDriver()

@@ -36,7 +36,7 @@ import Testing
     #expect(driver.shows("you cannot watch more than 4 values"))
   }
 
-  @Test func `the values window jumps to a value's last change and adds a watch`()
+  @Test func `the values window can jump to a value's last change and add a value to the watch list`()
     throws
   {
     var driver = try GoldenState.changed.driver()
@@ -53,7 +53,7 @@ import Testing
     #expect(driver.model.history.watchExpressions == [WatchExpression(ReplicaID(2), .status)])
   }
 
-  @Test func `the ' key in the Why window shows the phase of the selected sequence number`() throws
+  @Test func `the apostrophe key in the Why window shows the selected sequence number's phase`() throws
   {
     var driver = try ScreenDriver()
     driver.command("run until alice/1 accepted")

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `The selection and its actions` {
+@Suite struct `Actions on the selected replica or message` {
   /// Returns a driver in which a NEW-VIEW is in flight to three replicas.
   ///
   /// The message to R2 is selected.
@@ -34,7 +34,7 @@ import Testing
   }
 
   @Test(arguments: [("V 2 f 3 f 0 down down", 3), ("2 down", 0), ("3 N /", 0), ("c V ) down", 1)])
-  func `the fault menu opens for the selected item's replica, and selects that replica`(
+  func `the fault menu targets and selects the replica that the selected item belongs to`(
     keys: String, replica: Int
   ) throws {
     var driver = try ScreenDriver("")
@@ -54,7 +54,7 @@ import Testing
       "\(driver.text)")
   }
 
-  @Test func `Enter lists each action with its key, and the key works in the menu`() throws {
+  @Test func `Enter opens a menu of actions, in which each listed shortcut works`() throws {
     var driver = try driverWithNewViewInFlight()
     driver.keys("enter")
     driver.expect(
@@ -86,7 +86,7 @@ import Testing
     #expect(driver.commands.suffix(2) == ["cut NEW-VIEW *>* v1", "drop each NEW-VIEW R1>* v1"])
   }
 
-  @Test func `a NEW-VIEW dropped with X is resent, but Ctrl-X also blocks retransmissions`() throws
+  @Test func `a NEW-VIEW dropped with the X key is resent, but Ctrl-X also blocks retransmissions`() throws
   {
     for (key, view) in [("X", 1), ("^x", 2)] {
       var driver = try driverWithNewViewInFlight()
@@ -96,7 +96,7 @@ import Testing
     }
   }
 
-  @Test func `the W and G keys hold and deliver a multicast for all its recipients`() throws {
+  @Test func `the W key holds, and the G key delivers, every copy of a multicast message`() throws {
     var driver = try driverWithNewViewInFlight()
     driver.keys("W")
     #expect(

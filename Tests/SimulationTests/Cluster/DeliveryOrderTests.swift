@@ -1,11 +1,11 @@
 import PBFT
 import Testing
 
-/// Explores every delivery order of the messages of a small cluster without timers.
+/// Explores every order of message delivery in a small cluster without timers.
 ///
-/// A state depends on which messages have been delivered and not on their order, apart from the
-/// order of votes in a log. So each set of delivered messages is visited once, and every path to it
-/// must reach the same phases.
+/// The cluster's state depends only on which messages have been delivered, except for the order of
+/// votes in a log. The explorer therefore visits each set of delivered messages once, and checks
+/// that every order of delivering that set gives the same phases.
 private struct DeliveryOrderExplorer {
   let faultyReplicas: Set<ReplicaID>
   private(set) var deliveries: [(message: Message, to: ReplicaID)] = []
@@ -153,7 +153,7 @@ extension Message {
     #expect(explorer.stateCount > 150)
   }
 
-  @Test func `a backup executes the request in every order of its incoming messages`() {
+  @Test func `a backup executes the request whatever the order in which its messages arrive`() {
     var explorer = DeliveryOrderExplorer(faultyReplicas: [r0, r1, r2])
     var state = initialState
     let batch = Batch([request(alice, "a")])

@@ -29,7 +29,8 @@ import Testing
     #expect(checkedCount > 500 || Seeds.fromEnvironment != nil)
   }
 
-  /// Checks the sentences about the next message arrivals against the state before each arrival.
+  /// Checks the sentence that describes each upcoming message arrival, using the state just before
+  /// that arrival.
   ///
   /// Returns the number of phrases checked.
   private func checkArrivalSentences(after start: World, _ seed: UInt64) -> Int {
@@ -49,7 +50,8 @@ import Testing
     return checkedCount
   }
 
-  /// Checks the sentences that explain pending requests and unreached phases.
+  /// Checks the sentences that explain why a request is still pending or a phase has not been
+  /// reached.
   ///
   /// Returns the number of phrases checked.
   private func checkWaitSentences(in world: World, _ seed: UInt64) -> Int {

@@ -43,7 +43,7 @@ import Testing
     #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
   }
 
-  @Test func `a request sent to a backup only is relayed to the primary`() throws {
+  @Test func `a request that reaches only a backup is relayed to the primary`() throws {
     var testCluster = try testCluster(.onlyTo(r2))
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))

@@ -9,8 +9,8 @@ extension Replica {
       .accepted(.claimsInWindow, Values(.low, h.number, .high, (h + settings.logSize).number)),
       &effects)
     let newPrimary: ReplicaID = settings.primary(of: viewChange.view)
-    // Acknowledge only a VIEW-CHANGE that will be kept, because other backups may need the
-    // acknowledgement repeated.
+    // Acknowledge only a VIEW-CHANGE that this replica will keep, because it may have to resend the
+    // acknowledgement to other backups.
     if newPrimary != id,
       isUpcomingView(viewChange.view) || settings.usesLegacy(.forgettingAcknowledgements)
     {
@@ -199,8 +199,8 @@ extension Replica {
       if isOn(.ownWords) { reportDetail(.accepted(.ownWords, values), &effects) }
       return nil
     }
-    // Process the primary's embedded VIEW-CHANGE: the primary will not resend it, and it may be
-    // needed to start the timer or join the view change.
+    // Process the primary's own VIEW-CHANGE from inside the NEW-VIEW, because the primary will not
+    // resend it. This replica may need that message to start its timer or to join the view change.
     if let primaryViewChange = newView.viewChanges.first(where: { $0.replica == newView.replica }) {
       _ = receive(primaryViewChange, &effects)
     }

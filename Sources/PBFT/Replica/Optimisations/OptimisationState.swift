@@ -50,10 +50,11 @@ extension Replica {
     _modify { yield &optimisationState.value }
   }
 
-  /// The batch after ``lastExecuted``, if it has been executed tentatively.
+  /// The tentative execution of the batch after ``lastExecuted``, if any.
   public var tentativeExecution: TentativeExecution? { optimisations.tentativeExecution }
 
-  /// The last tentative execution that was undone, until its sequence number is executed again.
+  /// The last tentative execution that was undone; it is kept until its sequence number is executed
+  /// again.
   public var rolledBack: TentativeExecution? { optimisations.rolledBackExecution }
 
   /// The read-only requests that the replica cannot answer yet; only the newest from each client is
@@ -119,7 +120,8 @@ extension Replica {
     trimOptimisationState()
   }
 
-  /// Executes a committed batch unless that was done tentatively, and keeps it for lagging replicas.
+  /// Executes a committed batch unless it has already executed tentatively, and keeps the batch for
+  /// forwarding to lagging replicas.
   mutating func executeWithOptimisations(
     _ batch: Batch, at n: SequenceNumber, wasForwarded: Bool, _ effects: inout [Effect]
   ) {

@@ -7,8 +7,9 @@ extension Replica {
   mutating func forwardDecisions(to status: Status, _ effects: inout [Effect]) {
     for executedBatch in optimisations.executedBatches {
       let isNewToReceiver: Bool = executedBatch.sequence > status.lastExecuted
-      // This replica executed a forwarded batch without committing it. The lagging replica may need
-      // this replica's votes for that batch, so request the missing messages.
+      // If this replica executed the batch only because others forwarded it, it may not have voted
+      // for the batch yet. The lagging replica may need those votes, so this replica asks for the
+      // messages that it missed.
       if executedBatch.wasForwarded,
         log[executedBatch.sequence]?.handledPhase ?? .committed < .committed,
         isNewToReceiver || status.missing.contains(where: { $0.sequence == executedBatch.sequence })

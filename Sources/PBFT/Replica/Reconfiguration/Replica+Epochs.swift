@@ -1,10 +1,10 @@
 /// The transition from one membership epoch to the next, which completes a reconfiguration (not in
 /// the paper).
 extension Replica {
-  /// Completes a pending reconfiguration once the current epoch's last checkpoint is stable, by
-  /// building its proof and beginning the next epoch.
+  /// Completes a pending reconfiguration once the current epoch's last checkpoint is stable.
   ///
-  /// Until then, this replica remains a full member of the current epoch.
+  /// The replica builds the proof of the reconfiguration and begins the next epoch. Until then, it
+  /// remains a full member of the current epoch.
   mutating func completeReconfiguration(_ effects: inout [Effect]) {
     if let nextMembers = pendingMembers {
       let skipsStableCheckpoint = isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
@@ -110,8 +110,8 @@ extension Replica {
       .accepted(.oldVotesVoid, Values(.n, lastSequence.number, .have, slotsAboveEnd.count)))
   }
 
-  /// Returns whether the replica has executed up to n and is not replacing that state by a
-  /// transfer.
+  /// Returns whether the replica has executed up to sequence number `n` and is not fetching a
+  /// checkpoint at or below `n`.
   func holdsState(at n: SequenceNumber) -> Bool {
     lastExecuted >= n && (transfer.map { $0.sequence > n } ?? true)
   }
@@ -136,8 +136,9 @@ extension Replica {
     if reporting.contains(.writes) { effects.append(.write(.epoch(proof))) }
   }
 
-  /// Whether the sequence numbers that remain before a pending reconfiguration must be filled with
-  /// null requests, so that it need not wait for client requests.
+  /// Whether the primary must fill the epoch's remaining sequence numbers with null requests.
+  ///
+  /// Filling them lets a pending reconfiguration take effect without waiting for client requests.
   @inline(__always)
   var isFillingEpoch: Bool {
     epochEnd.number < .max && isMember && lastAssigned < epochEnd && isOn(.fillToCheckpoint)
@@ -150,10 +151,10 @@ extension Replica {
     return .null
   }
 
-  /// Starts the view-change timer for a pending reconfiguration, so that a primary that stalls it
-  /// is replaced (not in the paper).
+  /// Starts the view-change timer while a reconfiguration is pending (not in the paper).
   ///
-  /// The timer restarts after each execution.
+  /// If the primary stalls the reconfiguration, the timeout replaces the primary. The timer
+  /// restarts after each execution.
   mutating func startReconfigurationTimer(_ effects: inout [Effect]) {
     startTimer(
       .change,

@@ -4,7 +4,8 @@
 public struct Selection: Hashable, Sendable {
   /// The reason why a digest was chosen for a sequence number.
   public enum Reason: Hashable, Sendable {
-    /// The digest has the prepared certificate with the highest view, reported by these replicas.
+    /// The digest comes from the prepared certificate with the highest view; `from` lists the
+    /// replicas that reported that certificate.
     case proof(View, from: [ReplicaID])
     /// No VIEW-CHANGE in V has a certificate for the sequence number, so it gets the null request.
     case null
@@ -156,8 +157,10 @@ extension Selection {
     case waits(Shortage)
   }
 
-  /// A shortfall that prevents a decision: too few VIEW-CHANGEs, holders of a checkpoint, or
-  /// replicas that report a sequence number as unprepared.
+  /// The reason why the new view's proposals cannot be chosen yet.
+  ///
+  /// There are too few VIEW-CHANGEs, too few replicas that hold a checkpoint, or too few that
+  /// report a sequence number as unprepared.
   public struct Shortage: Hashable, Sendable {
     /// The undecided sequence number, or nil if no starting checkpoint has been chosen yet.
     public let sequence: SequenceNumber?

@@ -25,7 +25,8 @@ struct SessionReplay: Sendable {
     /// The session recorded a hash at step `saved`, but the replay is at a different step.
     case wrongStep(saved: Int)
     case hashMismatch(ReplayReport.Difference)
-    /// The session refers to a pause in the lesson, by number, that the scenario does not have.
+    /// The session refers to the lesson's pause with this number, but the scenario has no such
+    /// pause.
     case missingStop(Int)
   }
 
@@ -41,7 +42,8 @@ struct SessionReplay: Sendable {
   /// The current line's command while it is running; nil between lines.
   private var operation: ResumableOperation?
 
-  /// The approximate time needed to hash the simulation's state, measured in simulation steps.
+  /// The approximate cost of hashing the simulation's state, as the number of simulation steps that
+  /// take equally long.
   private static let stateHashCostInSteps: Int = 100
 
   init(_ scenario: Scenario, plan: Plan, limit: Int, playedBy node: (any Node.Type)? = nil) {
@@ -69,8 +71,9 @@ struct SessionReplay: Sendable {
 
   private var toleratesDifferences: Bool { currentLine.number > plan.toleratesDifferencesAfterLine }
 
-  /// Replays the current line, or starts the next one, for at most `remainingSteps` steps, and
-  /// deducts the steps used.
+  /// Continues replaying the current session line, or starts the next line.
+  ///
+  /// The call runs at most `remainingSteps` steps, and subtracts the steps that it used.
   mutating func advance(for remainingSteps: inout Int) throws(Failure) {
     if operation == nil {
       startedLineCount += 1

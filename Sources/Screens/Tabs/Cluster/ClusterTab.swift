@@ -6,7 +6,8 @@ internal import Simulation
 
 /// The Cluster tab: every replica with its phases and its log.
 struct ClusterTab: TabDefinition {
-  /// The position of the log that the user has scrolled; nil if every log shows its newest lines.
+  /// The scroll position in a replica's log, if the user has scrolled one; nil if every log shows
+  /// its newest lines.
   var logScroll: LogScroll?
 
   static let title = "Cluster"

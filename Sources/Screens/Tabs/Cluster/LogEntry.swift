@@ -21,7 +21,8 @@ struct LogEntry {
   var isTwin: Bool = false
   /// Whether the event happened in the last step.
   var isNew: Bool = false
-  /// The run of STATUS messages and responses that this entry summarises; nil for any other event.
+  /// The consecutive STATUS messages (retransmission requests) and responses that this entry
+  /// summarises; nil for any other event.
   var statusGroup: StatusGroup?
   /// The number of repeated events that the entry represents.
   var repeatCount: Int = 1
@@ -62,8 +63,8 @@ struct LogEntry {
 
 /// A log in which repeats of an event are merged into one line.
 ///
-/// Interleaved repeats are merged too, such as the resent VIEW-CHANGEs of two replicas. An event
-/// that happened only once separates the repeats before it from those after it.
+/// Interleaved repeats are merged too, such as the resent VIEW-CHANGEs of two replicas. Repeats are
+/// never merged across an event that happened only once.
 struct FoldedLog {
   /// The merged entries, newest first.
   private(set) var entries: [LogEntry] = []

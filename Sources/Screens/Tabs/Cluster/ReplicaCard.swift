@@ -7,13 +7,13 @@ internal import Simulation
 /// The bordered box that shows one replica on the Cluster tab: its status, its sequence numbers and
 /// its log.
 struct ReplicaCard {
-  /// A line in the card's section of sequence numbers.
+  /// One line of the list of sequence numbers in the replica's box.
   struct Line {
     let spans: [Span]
     var sequence: SequenceNumber?
   }
 
-  /// The lines that describe one sequence number, in every replica's card.
+  /// The lines that each replica's box shows for one sequence number.
   struct Block {
     /// The sequence number; nil for the row that summarises everything up to the latest stable
     /// checkpoint.
@@ -29,7 +29,7 @@ struct ReplicaCard {
   let region: Region
   let statusRegion, sequencesRegion, logRegion: Region
   let lines: [Line]
-  /// The count of sequence numbers in use that do not fit on the card.
+  /// The count of sequence numbers that are in use but do not fit in the replica's box.
   let hiddenSequenceCount: Int
 }
 
@@ -47,7 +47,7 @@ extension ClusterDrawing {
       extraProgressLabels($0, width: width).map { ReplicaCard.Line(spans: [$0]) }
     }
     let extraRows: Int = extraLines.map(\.count).max() ?? 0
-    // The sequence numbers may take space from the log, but must leave it two rows: its heading and
+    // The list of sequence numbers may shrink the log, but the log keeps two rows: its heading and
     // its newest line.
     let (blocks, hiddenCount): ([ReplicaCard.Block], Int) = blocks(
       width: width,
@@ -137,12 +137,14 @@ extension ClusterDrawing {
     return Span(firstFitting(width, stateTexts.map { "\(rangeText) \($0)" }), style)
   }
 
-  /// The sequence numbers that every card shows, even where a stable checkpoint covers them.
+  /// The sequence numbers that every replica's box shows, even if they are at or below a stable
+  /// checkpoint.
   private var pinnedSequences: [SequenceNumber] {
     scene.lessonHighlightedSequences + [world.sequenceInConflict].compactMap { $0 }
   }
 
-  /// The sequence numbers that cards should show, the most important first, and how many are in use.
+  /// The sequence numbers to display, the most important first, and the total count of sequence
+  /// numbers in use.
   private var sequencesByImportance: (wanted: [SequenceNumber], count: Int) {
     let lastSequence: Int = world.lastSequence.number
     guard lastSequence > 0 else { return ([], 0) }
@@ -202,8 +204,8 @@ extension ClusterDrawing {
       let badge: Span = scene.badge(progress, padded: padded)
       return badge.columns > 0 ? [sequenceLabel, badge, " "] : [sequenceLabel]
     }
-    // If the phase was reached in an earlier view, name that view: on the next line if no votes are
-    // shown there, otherwise beside the phase.
+    // If the phase was reached in an earlier view, name that view. The name goes on the next line
+    // if no votes are shown there, and otherwise beside the phase.
     let viewNote: Span? =
       hasDetail && progress.votes == nil
       ? progress.earlierView.map { Span(formatter.phrase(in: $0), .muted) } : nil

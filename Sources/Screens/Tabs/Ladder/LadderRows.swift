@@ -22,7 +22,8 @@ struct LadderRows: Sendable {
   /// Whether some rows have yet to be loaded from the history.
   private(set) var isScanningHistory = false
   private(set) var cache = SequenceDiagramCache()
-  /// For each chunk, the last step counted and the number of rows that match the filter.
+  /// For each chunk of history steps, the last step examined and the number of rows that match the
+  /// filter.
   private var matchCountsByChunk: [Int: (last: Int, count: Int)] = [:]
   /// The filter that `matchCountsByChunk` was computed for.
   private var countedFilter = LadderFilter()
@@ -35,10 +36,9 @@ struct LadderRows: Sendable {
 
   /// The number of rows that are loaded before and after the selected one.
   static let rowsPerSide = 120
-  /// The number of chunks to compute after each key press or tick.
+  /// The number of history chunks to turn into rows after each key press or timer tick.
   ///
-  /// This many chunks, plus a jump to another step, take less than one frame at 60 frames per
-  /// second.
+  /// The limit keeps that work, together with a jump to another step, under 1/60 of a second.
   static let chunksPerInput = 3
 
   /// Loads the rows for the history's current step.
@@ -47,8 +47,8 @@ struct LadderRows: Sendable {
   mutating func update(_ history: History, inFlight: [Int: Envelope], foldsStatus: Bool) {
     collapsesStatus = foldsStatus && !filter.isActive
     let lastCommonStep = cache.synchronise(with: history)
-    // Clear a selection that lies past the fork, because the current branch may have a different
-    // row there.
+    // After a switch of history branch, clear a selection that lies beyond the steps shared by both
+    // branches. The row there may differ.
     if let position = selectedPosition, position.step > lastCommonStep { selectedPosition = nil }
     if countedFilter != filter { matchCountsByChunk = [:] }
     for chunkIndex in matchCountsByChunk.keys.sorted()
@@ -69,8 +69,10 @@ struct LadderRows: Sendable {
       farFrom: SequenceDiagramCache.chunkIndex(of: selectedPosition?.step ?? history.step))
   }
 
-  /// Returns a chunk from the cache, or computes it and decrements `chunkBudget`; returns nil if
-  /// that budget is used up.
+  /// Returns the diagram rows for one chunk of history steps.
+  ///
+  /// Computing a chunk that is not cached decrements `chunkBudget`. The result is nil if that
+  /// budget is used up.
   private mutating func chunk(
     _ chunkIndex: Int, _ history: History, _ chunkBudget: inout Int
   ) -> SequenceDiagramChunk? {
@@ -148,8 +150,8 @@ struct LadderRows: Sendable {
     collapsesStatus ? diagramRows.withStatusFolded : diagramRows
   }
 
-  /// Loads the later chunks in which the listed messages arrive or are lost, which may be long
-  /// after they were sent.
+  /// Loads the later parts of the history in which the listed messages arrive or are lost, which
+  /// may be long after they were sent.
   private mutating func loadDeliveryOutcomes(
     _ history: History, _ inFlight: [Int: Envelope], _ chunkBudget: inout Int
   ) {

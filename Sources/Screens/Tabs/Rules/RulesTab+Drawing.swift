@@ -70,8 +70,8 @@ struct RulesDrawing: ClickableDrawing {
       } + [Span(columns.titleWidth > 0 ? "  " + rule.title(under: settings) : "", style)]
   }
 
-  /// Returns two flags: whether the last step changed how often the rule accepted something, and
-  /// how often it blocked something.
+  /// Returns two flags: whether the last step changed the rule's count of acceptances, and whether
+  /// it changed the rule's count of blocked actions.
   private func countChangeFlags(_ rule: Rule) -> [Bool] {
     [
       scene.hasChanged { $0.coverage[rule].accepted },
