@@ -4,8 +4,8 @@ internal import Simulation
 
 /// Suggestions of valid commands to add to a prompt error.
 extension PromptInterpreter {
-  /// Adds suggested commands to `problem`, the error for a line whose informal wording was
-  /// recognised.
+  /// Adds suggested commands to the error for a line that was recognised as an informally worded
+  /// command.
   ///
   /// The result takes its line and column from `strictError`, which the strict parser threw.
   func addingSuggestions(to problem: LanguageError, at strictError: LanguageError) -> LanguageError
@@ -96,8 +96,8 @@ extension PromptInterpreter {
     let scalars: String.UnicodeScalarView = line.unicodeScalars
     let prefix: String = String(scalars.prefix(token.column - 1))
     let rest: Substring.UnicodeScalarView = scalars.dropFirst(token.column - 1)
-    // Try replacing just the token with the suggested word, and then everything up to the next
-    // space, since `1,5s` is several tokens.
+    // First replace only the token with the suggested word. If that fails, replace everything up to
+    // the next space, because a typo such as `1,5s` is several tokens.
     return [rest.dropFirst(token.text.unicodeScalars.count), rest.drop { $0 != " " }].lazy
       .compactMap { validatedLine(prefix + suggestedWord + String($0)) }.first.map { [$0] }
   }

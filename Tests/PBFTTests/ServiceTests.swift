@@ -26,7 +26,7 @@ import Testing
     #expect(first["x"] == "ab" && second["x"] == "ba" && first != second)
   }
 
-  @Test func `an overflowing sum resets to 0, and an overlong value keeps its suffix`() {
+  @Test func `an add that overflows gives 0, and a value that is too long keeps only its end`() {
     var store = KeyValueStore()
     _ = store.execute(.put(key: "n", value: String(Int.max)))
     #expect(store.execute(.add(key: "n", amount: 1)) == "0")

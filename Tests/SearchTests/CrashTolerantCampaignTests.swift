@@ -19,7 +19,9 @@ import Testing
       campaign.statistics.livenessFailureCount == 0 && campaign.statistics.abandonedRunCount < 4)
   }
 
-  /// The limit is 4,000 runs because the design model of these protocols found a violation for each
+  /// The test allows 4,000 runs.
+  ///
+  /// A separate model, used to design these protocol implementations, found a violation for each
   /// disabled rule within that many runs.
   @Test(arguments: [
     (Rule.recoveringSilent, ReplicationProtocol.vr), (.latestNormalView, .vr),

@@ -24,7 +24,7 @@ protocol CrashTolerantReplica {
   /// The highest sequence number in the replica's log.
   var logEnd: SequenceNumber { get }
 
-  /// Handles a message from another replica whose sender has been checked.
+  /// Handles a message from another replica, after the sender has been verified.
   mutating func process(_ message: CrashTolerantMessage, _ effects: inout [Effect]) -> RuleResult
 
   // MARK: Requests
@@ -118,7 +118,8 @@ extension CrashTolerantReplica {
     return .accepted(.requestAtPrimary, Values(.n, propose(request, &effects).number))
   }
 
-  /// Proposes, at a new leader, the waiting requests that are not yet in its log.
+  /// Proposes the waiting requests that are not yet in the log; called when this replica becomes
+  /// leader.
   mutating func proposeWaitingRequests(_ effects: inout [Effect]) {
     for request in executor.waitingRequests where !isOrdered(request) {
       _ = propose(request, &effects)

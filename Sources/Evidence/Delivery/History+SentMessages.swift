@@ -262,7 +262,7 @@ private struct DeliveryTracker {
     }
   }
 
-  /// Whether `command` may act on a copy of the tracked message.
+  /// Whether `command` may affect the delivery of the tracked message to any recipient.
   func mayBeTargeted(by command: Command) -> Bool {
     switch command {
     case .deliver(let name), .drop(let name), .duplicate(let name), .hold(let name),

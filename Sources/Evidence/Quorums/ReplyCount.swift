@@ -1,7 +1,7 @@
 package import PBFT
 
-/// The group of matching replies that is closest to a quorum at a client, with the rule that sets
-/// the quorum's size (§4.1, §5.1).
+/// A client's group of matching replies that is closest to a quorum, and the rule that decides how
+/// many replies are needed (§4.1, §5.1).
 package struct ReplyCount: Hashable, Sendable {
   package let rule: Rule
   package let replies: [Reply]

@@ -75,8 +75,8 @@ public struct Reason: Hashable, Sendable {
     case requestsUnknown(ReplicaID, SequenceNumber)
     /// A sequence number cannot execute until a lower one has.
     case waitsForLower(ReplicaID, SequenceNumber, lower: SequenceNumber)
-    /// Because of a reconfiguration, the listed replicas order this sequence number, and the
-    /// replica is not one of them.
+    /// The replica does not vote on this sequence number, because a reconfiguration has assigned it
+    /// to the listed replicas.
     case decidedByOthers(ReplicaID, SequenceNumber, epoch: Int, [ReplicaID])
     /// The next sequence number is above the high watermark H.
     case windowFull(ReplicaID, SequenceNumber, high: SequenceNumber)
@@ -124,11 +124,13 @@ public struct Reason: Hashable, Sendable {
     case fullResult(ClientID, from: ReplicaID, isWrong: Bool)
     /// The client will retry after its timeout, with the given purpose.
     case retries(ClientID, RetryPurpose)
+    /// The replica has deferred a read-only request, for the given reason.
     case readWaits(ReplicaID, ReadObstacle)
     /// Neither the READ for a replica nor its answer is in flight.
     case readLost(ReplicaID)
 
     // Tentative execution and decision forwarding
+    /// The replica has executed the sequence number only tentatively.
     case tentative(ReplicaID, SequenceNumber)
     /// The replica has undone what it executed tentatively in this view.
     case rolledBack(ReplicaID, SequenceNumber, View)
@@ -154,7 +156,8 @@ public struct Reason: Hashable, Sendable {
     // Root causes
     case message(Message.Kind, from: Principal, to: Principal, DeliveryProblem)
     case down(ReplicaID)
-    /// The replica has lost its state and is recovering it from the others (VRR 4.3).
+    /// The replica has lost its state and is recovering it from the other replicas (VR Revisited
+    /// §4.3).
     case recovering(ReplicaID)
     case misbehaves(ReplicaID, ActiveFault.Behaviour)
     case timer(Principal, TimerName, due: Instant)
@@ -180,7 +183,7 @@ public struct Reason: Hashable, Sendable {
     /// The primary is in, or is changing to, the given view.
     case elsewhere(View, isActive: Bool)
     /// The primary has lost its disk, and cannot recover because recovery needs the primary's log
-    /// (VRR 4.3).
+    /// (VR Revisited §4.3).
     case recovering
     /// The leader has stepped down, after a restart or on learning of a higher ballot (Paxos Made
     /// Simple, §2.5).

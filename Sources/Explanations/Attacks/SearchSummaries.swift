@@ -36,8 +36,8 @@ extension AttackSearch {
 }
 
 extension NeededFaults {
-  /// One sentence, without a full stop, that says how many of the faults are needed to make the
-  /// condition true.
+  /// A sentence that says how many of the injected faults are needed to make `condition` true; it
+  /// has no full stop.
   package var summary: String {
     let (neededCount, totalCount): (Int, Int) = (faults.count(where: \.isNeeded), faults.count)
     guard totalCount > 0 else {

@@ -12,7 +12,8 @@ extension DeliveryFormatter {
     package let detail: String
   }
 
-  /// A description of the message's claimed author, its actual signer and the consequence.
+  /// A description of who the message claims to be from, who actually signed it, and whether it is
+  /// therefore rejected.
   package var signatureText: SignatureText {
     let message = sentCopy.message
     let author = message.author

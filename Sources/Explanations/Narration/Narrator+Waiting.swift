@@ -194,7 +194,8 @@ extension Narrator {
     }
   }
 
-  /// Describes the wait of a replica that needs a checkpoint's state; nil for other facts.
+  /// Describes the state transfer that a replica is waiting for; nil if `fact` is not about a state
+  /// transfer.
   ///
   /// Such a replica never executes the skipped sequence numbers itself.
   private func awaitedStateTransfer(_ fact: Reason.Fact) -> DescribedCondition? {

@@ -1,8 +1,10 @@
 internal import PBFT
 internal import Simulation
 
-/// A set of links whose faults have the same outcome for the same kind of message, even if
-/// different commands injected them.
+/// A group of faulty links that affect the same kind of message in the same way, for example by
+/// losing COMMITs.
+///
+/// The faults may come from different commands.
 struct LinkFaultGroup {
   /// The group's first fault, which represents all of them.
   private let condition: LinkCondition

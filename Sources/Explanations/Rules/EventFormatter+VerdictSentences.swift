@@ -1014,8 +1014,8 @@ extension EventFormatter {
 
   /// Returns the sentences for the rule that chooses a new view's starting checkpoint.
   ///
-  /// At least f + 1 replicas must hold the checkpoint, and a quorum must not have moved past it. If
-  /// either test fails, `facts` has the count for that test.
+  /// The rule has two tests: f + 1 replicas hold the checkpoint, and a quorum of replicas have no
+  /// later stable checkpoint. If either test fails, `facts` has the count for that test.
   private func checkpointChoiceSentences(_ facts: RuleValueFormatter) -> VerdictSentences {
     let checkpoint: String = "the checkpoint at \(facts.sequenceText)"
     let holdersText: String = "\(facts.tally(.vouching, "replicas")) hold \(checkpoint)"

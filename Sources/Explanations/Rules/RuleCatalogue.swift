@@ -37,8 +37,8 @@ package enum RuleCatalogue {
     let allKinds = Message.Kind.all(in: .pbft) + Message.Kind.optimisationKinds
     let kinds = allKinds.filter { Rule.path(for: $0).contains(rule) }
     if kinds.isEmpty { return nil }
-    // REQUESTs and READs come from clients and name no replica, so some rules apply to every other
-    // kind.
+    // Some rules apply to all messages except REQUESTs and READs, because those two come from
+    // clients and name no replica.
     let replicaKinds = allKinds.filter { $0 != .request && $0 != .read }
     if kinds == allKinds { return "all messages" }
     if kinds == replicaKinds { return "all messages except REQUESTs and READs" }

@@ -13,7 +13,8 @@ extension Configuration {
     }
   }
 
-  /// The settings as the arguments of a `world` line.
+  /// The settings as text, such as `n=7 seed=3`, for the `world` line that configures a scenario's
+  /// cluster.
   package var text: String {
     func assignmentText(_ setting: Setting) -> String? {
       setting.writtenValue(in: self).map { "\(setting.keyword)=\($0)" }
@@ -67,7 +68,8 @@ extension Parser {
       try expect(sign: "=", "= after \(setting.keyword)")
       try set(setting, in: &configuration)
     }
-    // Limit the window W to the log size, unless the line sets W explicitly.
+    // Cap the proposal window (how far the primary may propose ahead of execution) at the log size,
+    // unless the line sets the window explicitly.
     if !settingTokens.contains(where: { Setting(named: $0.text) == .proposalWindow }) {
       let settings = configuration.settings
       configuration.settings.assignAhead = max(1, min(settings.assignAhead, settings.logSize))
@@ -88,8 +90,9 @@ extension Parser {
     return configuration
   }
 
-  /// Rejects a setting on this line that conflicts with another, and resets the MAC settings when
-  /// MACs are off.
+  /// Throws if a setting in `settingTokens` conflicts with another setting.
+  ///
+  /// If MACs are off, also resets the settings that apply only to MACs.
   private func reconcileOptimisations(
     in settings: inout Settings, named settingTokens: [Token]
   ) throws(LanguageError) {

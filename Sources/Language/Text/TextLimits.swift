@@ -25,6 +25,6 @@ package enum TextLimits {
   /// The limit is high because the line for a NEW-VIEW may list a replica's whole log.
   package static let maxTraceLineLength: Int = 64_000_000
 
-  /// How many `in PROTOCOL` prefixes one command may have.
+  /// The maximum number of protocol prefixes, such as `in vr`, on one command.
   static let maxProtocolPrefixes: Int = 16
 }

@@ -1,5 +1,7 @@
 extension Replica: Fingerprintable {
-  /// Combines the replica's state except its private key, which is determined by its ID.
+  /// Hashes the replica's state into the fingerprint.
+  ///
+  /// The private key is omitted, because the replica's ID determines it.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(id, settings, Int(reporting.rawValue))
     fingerprint.combine(view, isActive, enteredView)
@@ -35,8 +37,8 @@ extension Replica.WaitingRequest: Fingerprintable {
 }
 
 extension Replica.OwnCheckpoint: Fingerprintable {
-  /// Includes the snapshot, which may not match the digest after memory corruption or a Byzantine
-  /// fault.
+  /// Hashes the snapshot as well as the message, because memory corruption or a Byzantine fault can
+  /// make the snapshot disagree with the message's digest.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(message, snapshot)
   }
@@ -72,7 +74,8 @@ extension Log: Fingerprintable {
 }
 
 extension Slot: Fingerprintable {
-  /// Combines the slot's contents but not the vote tallies, which are derived from them.
+  /// Hashes the slot's contents into the fingerprint, omitting the vote counts, which are derived
+  /// from those contents.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(sequence, prePrepare, batches, batchIndex)
     fingerprint.combine(prepareVotes, commitVotes, certificate)

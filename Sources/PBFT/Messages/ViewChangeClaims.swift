@@ -3,7 +3,7 @@
 public struct Claims: Hashable, Sendable {
   /// *h*, the sequence number of the sender's last stable checkpoint.
   public let low: SequenceNumber
-  /// *C*, the sender's checkpoints from h on.
+  /// *C*, the sender's checkpoints at or above its low watermark h.
   public let checkpoints: [Entry]
   /// *P*, the batch that the sender last prepared at each sequence number.
   public let prepared: [Entry]

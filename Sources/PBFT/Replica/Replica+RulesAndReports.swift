@@ -44,7 +44,8 @@ extension Replica {
     effects.observe(.phase(phase, prePrepare.view, n, prePrepare.digest, result))
   }
 
-  /// Reports the rules that derived the NEW-VIEW's set O from V, and that the view has begun.
+  /// Reports that the replica has entered a view, along with the rules used to compute the
+  /// NEW-VIEW's set O from its set V.
   func reportViewEntered(_ newView: NewView, _ selection: Selection, _ effects: inout [Effect]) {
     if reporting.contains(.details) {
       let results: [RuleResult] =

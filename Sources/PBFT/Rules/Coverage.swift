@@ -1,5 +1,5 @@
-/// Per-rule counts of how often each protocol rule gave the verdict `accepted` and how often any
-/// other verdict.
+/// Counts how often each protocol rule gave the verdict `accepted`, and how often it gave any other
+/// verdict.
 public struct Coverage: Hashable, Sendable {
   /// Two counters per rule, ordered by the rule's raw value: accepted, then not accepted.
   private var counts = Array(repeating: Int32(0), count: 2 * Rule.allCases.count)
@@ -9,9 +9,9 @@ public struct Coverage: Hashable, Sendable {
   /// new`).
   package private(set) var rulesWithNothingNewVerdict: RuleSet = []
 
-  /// Creates coverage with all counts at zero, except that the cluster-size rule is counted once if
-  /// PBFT `settings` are given.
+  /// Creates coverage counts that start at zero.
   ///
+  /// If PBFT `settings` are given, their check against the cluster-size rule is counted at once.
   /// The settings need not be valid.
   public init(of settings: Settings? = nil) {
     if let settings, settings.protocol == .pbft {
@@ -75,8 +75,8 @@ extension RuleResult {
     case .recoveringSilent: passedEndIndex = path.startIndex
     // In a reconfigurable cluster, the epoch is checked first.
     case .sameEpoch, .oldVotesVoid: passedEndIndex = path.startIndex
-    // With MACs, the checks that the message was not forwarded and uses the current key come right
-    // after the check of the MAC itself.
+    // With MACs, two checks directly follow the MAC check: that the message was not forwarded, and
+    // that it uses the current key.
     case .ownWords where verdict == .refused, .keyCurrent where kind != .newKey:
       passedEndIndex = path.firstIndex(of: .authentic).map { $0 + 1 }
     case .requestVouched: passedEndIndex = path.firstIndex(of: .requestsAuthentic)
@@ -91,8 +91,8 @@ extension RuleResult {
     case .withinWatermarks where kind == .decided, .requestsAuthentic where kind == .decided:
       passedEndIndex = path.firstIndex(of: .decisionVouched)
     case .repliesOfEpoch: passedEndIndex = path.firstIndex(of: .replyCurrent)
-    // A message rejected because the buffer is full or already holds it has passed only the rules
-    // before `higherViewKept`.
+    // The buffer for later views rejects a message if the buffer is full or already holds that
+    // message. Such a message has passed only the rules before `higherViewKept`.
     case .bufferBound: passedEndIndex = path.firstIndex(of: .higherViewKept)
     case .oneVote where values[.n] == nil: passedEndIndex = path.firstIndex(of: .higherViewKept)
     default: passedEndIndex = path.firstIndex(of: rule)

@@ -1,8 +1,7 @@
-/// The number of votes that a protocol step needs: the paper's formula, its value in this cluster,
-/// and the value now in force.
+/// The number of votes that a protocol step needs, with the paper's formula for that number.
 ///
-/// All text that states a required number of votes uses this type, so that a formula is never shown
-/// as equal to a number that a disabled rule has changed.
+/// Disabling a rule can change the number. All displayed vote thresholds use this type, so that the
+/// formula is never shown as equal to a changed number.
 public struct VoteRequirement: Hashable, Sendable {
   /// The protocol steps that need votes, each with a value in ``Thresholds``.
   public enum Step: Hashable, Sendable, CaseIterable {

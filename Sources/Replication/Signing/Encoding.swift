@@ -14,7 +14,7 @@ public struct Encoder {
     withUnsafeBytes(of: Int64(number).bigEndian) { bytes.append(contentsOf: $0) }
   }
 
-  /// Appends each number, without a length.
+  /// Appends the numbers one after another, without the length prefix that a list gets.
   package mutating func append(each numbers: Int...) { for number in numbers { append(number) } }
 
   public mutating func append(_ text: String) {
@@ -48,7 +48,7 @@ public struct Digest: Hashable, Comparable, Sendable, CustomStringConvertible {
 
   public init(of encoder: Encoder) { self.init(of: encoder.bytes) }
 
-  /// The 32 bytes, first byte first.
+  /// The digest's 32 bytes, in standard SHA-256 order.
   public var bytes: [UInt8] {
     [firstWord, secondWord, thirdWord, fourthWord].flatMap { word in
       stride(from: 56, through: 0, by: -8).map { UInt8(truncatingIfNeeded: word >> UInt64($0)) }

@@ -1,4 +1,6 @@
-/// An Ed25519 key pair (RFC 8032): the same seed gives the same keys, and the same bytes the same signature.
+/// An Ed25519 key pair (RFC 8032).
+///
+/// Both key generation from a seed and signing are deterministic.
 struct KeyPair: Sendable {
   /// The 32-byte public key.
   let publicKey: [UInt8]

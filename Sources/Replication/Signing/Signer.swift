@@ -59,8 +59,8 @@ public struct Signer: Hashable, Sendable {
     return authenticate(as: sender, in: messageEpoch, for: client, content)
   }
 
-  /// Returns whether signatures are idealised (use no cryptography) and this signer may sign as
-  /// `sender` in `messageEpoch`.
+  /// Returns whether this signer may sign as `sender` in `messageEpoch` when signatures are only
+  /// simulated; always false with real keys.
   @inline(__always)
   private func isValidUnderIdealScheme(as sender: Principal, in messageEpoch: Int?) -> Bool {
     keys == nil && !isBroken && sender == owner && messageEpoch ?? epoch >= epoch

@@ -5,7 +5,7 @@ internal import Simulation
 
 /// One step of a run that a web page or a recording shows.
 struct Frame {
-  /// The index in `ExportPlan.parts` of the part that contains this frame.
+  /// The index in `ExportPlan.parts` of the exported range of steps that contains this frame.
   let partIndex: Int
   let moment: Moment
   /// The index of the lesson's pause at this step, if any; a step with several pauses has a frame
@@ -21,7 +21,7 @@ extension RunExporter {
     return summaries.allSatisfy(\.isEmpty) ? [] : summaries
   }
 
-  /// Returns the frames that a plan shows, without rendering them.
+  /// Returns the frames for the steps that `plan` exports, without rendering them.
   func frames(of plan: ExportPlan, hasStops: Bool) throws(ExportError) -> [Frame] {
     var frames: [Frame] = []
     let clusters: [[RecordedCluster]] =

@@ -44,9 +44,9 @@ package struct Lesson: Sendable {
     skipStopDetailLines()
   }
 
-  /// Skips scenario lines that only add detail to the preceding pause.
+  /// Skips scenario lines, such as hints and answers, that belong to the lesson's previous pause.
   ///
-  /// Otherwise the lesson would not count as over after its last pause.
+  /// If such lines remained after the last pause, the lesson would appear unfinished.
   private mutating func skipStopDetailLines() {
     while nextLineIndex > 0, nextLineIndex < scenario.lines.count,
       scenario.lines[nextLineIndex].statement.belongsToPreviousStop
@@ -89,8 +89,8 @@ package struct Lesson: Sendable {
   let stopLineIndices: [Int]
   /// The user's responses, keyed by the index of the scenario line that asks the question.
   var answers: [Int: QuestionResponse] = [:]
-  /// The user's progress on the current assignment, with the index of the pause that sets the
-  /// assignment.
+  /// The user's progress on the current exercise task, with the index of the lesson's pause at
+  /// which the task was given.
   var attempt: (stop: Int, attempt: Attempt)?
   /// The index of the pause that the user is jumping ahead to; non-nil while the lesson is being
   /// played up to that pause.
@@ -233,8 +233,8 @@ extension Model {
       let end = stop.branchEnd, history.branch != branch, history.branches.indices.contains(branch),
       history.branches[branch].end > end
     else { return }
-    // A single added step does not count as a change by the user: the `search` command adds one
-    // such step here, and puts the attack that it finds on another branch.
+    // Do not treat a single added step as a change by the user. The `search` command adds one step
+    // to this branch before it puts the attack that it finds on a new branch.
     let addedActions: [RecordedAction] = history.recordedActions(
       of: branch, after: end, upTo: history.branches[branch].end)
     let hasChanges: Bool =
@@ -269,8 +269,9 @@ extension Model {
   /// experimenting or solving an assignment.
   mutating func runToStop() -> Bool {
     guard playback.direction == nil, let lesson else { return false }
-    // While an assignment is unsolved, the user controls the cluster, so playback must not advance
-    // the lesson. Only the key for the next pause skips the assignment.
+    // While an exercise task is unsolved, the user controls the cluster, so playback must not
+    // advance the lesson. The user can skip the task only with the key that jumps to the next
+    // pause.
     if let attempt = lesson.attempt?.attempt, !attempt.isSolved { return false }
     let currentStopIndex = lesson.lastPassedStop(in: history)
     let nextStopIndex = currentStopIndex.map { $0 + 1 } ?? 0

@@ -13,7 +13,7 @@ struct OfferedAction: Hashable, Sendable {
   var hint: String?
   /// The simulation commands that the action performs; empty if it only changes the display.
   var commands: [Command] = []
-  /// The text that follows the commands in the confirmation notice.
+  /// An explanation of the action's effect, shown after its commands in the confirmation notice.
   var explanation: String?
 
   static let inspection: OfferedAction = OfferedAction(

@@ -56,10 +56,11 @@ extension Tab: CustomStringConvertible {
 
   static func typedForm(_ title: String) -> String { title.lowercased().replacing(" ", with: "-") }
 
-  /// Finds the tab whose stable name or title starts with `word`; fails if none or several match.
+  /// Finds the tab whose identifier (`stableName`) or title starts with the given text; fails if
+  /// none or several match.
   ///
-  /// Titles are tried only if no stable name matches. So `c` finds Cluster, because Compare's
-  /// stable name is `beside`.
+  /// Titles are tried only if no identifier matches. So `c` finds Cluster, because the Compare
+  /// tab's identifier is `beside`.
   package init?(stableName: String) {
     let word = stableName.lowercased()
     let nameMatches: [Tab] = Tab.allCases.filter { $0.stableName.hasPrefix(word) }

@@ -11,8 +11,9 @@ struct PlanRun: Sendable {
   /// The actions that were not skipped.
   private(set) var performedActions: [Plan.Action] = []
   private var hasReachedGoal: Bool = false
-  /// Whether a stage exceeded its event limit, which can happen under heavy load or with rules
-  /// disabled.
+  /// Whether the run was stopped because a stage of the attack plan processed too many events.
+  ///
+  /// This can happen under heavy load or with rules disabled.
   private(set) var isAbandoned: Bool = false
 
   private let goal: Condition
@@ -23,9 +24,10 @@ struct PlanRun: Sendable {
   /// The simulation step at which the run is abandoned if the plan's current stage has not ended.
   private var stepLimit: Int = .max
 
-  /// The longest wait for messages to stop arriving, in ticks of half the maximum latency.
+  /// The maximum number of ticks to wait for the network to become idle; a tick is half the maximum
+  /// latency.
   ///
-  /// It is enough for a view change and one request.
+  /// This is long enough for a view change and one request.
   private static let maxTicksUntilQuiet: Int = 24
 
   init(from world: World, goal: Condition, maxFaulty: Int) {
@@ -33,7 +35,9 @@ struct PlanRun: Sendable {
     (self.goal, self.maxFaulty, initialFaultCount) = (goal, maxFaulty, world.faultCount)
   }
 
-  /// Whether the goal holds, and a reconfiguration has not left too many faulty members.
+  /// Whether the attack has reached its goal without too many faulty members.
+  ///
+  /// The count is checked here because a reconfiguration can leave too many.
   var isSuccess: Bool { hasReachedGoal && world.faultCount <= max(faultLimit, initialFaultCount) }
 
   private var faultLimit: Int { max(maxFaulty, world.cluster.faultsTolerated) }

@@ -1,20 +1,22 @@
 internal import PBFT
 internal import Simulation
 
-/// A state from which attack plans start, and the preparatory commands that lead to it.
+/// A simulation state from which the search tries attacks, with the commands that lead to that
+/// state.
 ///
-/// The simulation's current state is always one of them. The others first let pending requests
-/// finish or new ones execute, because some attacks need an unused sequence number, an earlier
-/// reply or a checkpoint.
+/// The current state is always a starting state. Other starting states are reached by finishing
+/// pending requests or executing new ones, because some attacks need an unused sequence number, an
+/// earlier reply or a checkpoint.
 struct StartingState: Sendable {
   let preparations: Plan
-  /// The simulation run after the preparatory commands; each attack plan continues in a copy of it.
+  /// The simulation as it is after the preparatory commands; each attack plan runs in a copy of it.
   let run: PlanRun
-  /// The number of faults, repairs and view changes in the preparatory commands, which count
-  /// towards an attack's limit on moves.
+  /// The number of moves (faults, repairs and view changes) among the preparatory commands.
+  ///
+  /// These count towards the maximum number of moves in an attack.
   let moveCount: Int
   let members: [ReplicaID]
-  /// The requests that can compete for a sequence number.
+  /// The client requests that an attack can try to have ordered at the same sequence number.
   let competingRequests: [CompetingRequest]
   /// The lowest sequence number that some correct replica has not executed, and the lowest unused one.
   let openSequences: [SequenceNumber]
@@ -108,7 +110,8 @@ extension StartingState {
     }
   }
 
-  /// Returns `count` stages; in each, the first client sends a request and waits for the result.
+  /// Returns `count` stages of an attack plan; in each stage, the first client sends a request and
+  /// waits for the result.
   static func requestStages(_ count: Int, in world: World) -> [Plan.Stage] {
     let request: Plan.Action = Plan.Action(
       move: Plan.Move(id: -1, isCounted: false), tick: 0,
@@ -116,8 +119,10 @@ extension StartingState {
     return Array(repeating: Plan.Stage(actions: [request], end: .whenAnswered), count: count)
   }
 
-  /// Returns a stage that stops the load, heals the network, restarts crashed replicas and lets
-  /// pending requests finish.
+  /// Returns the stage of an attack plan that repairs the cluster.
+  ///
+  /// It stops the periodic requests, heals the network, restarts crashed replicas and lets pending
+  /// requests finish.
   private static func makeRepairStage(in world: World) -> Plan.Stage {
     var commands: [Command] = world.loadInterval == nil ? [] : [.load(every: nil)]
     if !world.networkFaults.isEmpty { commands.append(.heal(nil)) }

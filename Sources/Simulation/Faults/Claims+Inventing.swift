@@ -3,22 +3,23 @@ internal import PBFT
 /// Ways for a Byzantine replica to falsify the sets C, P and Q, which a MAC-authenticated
 /// VIEW-CHANGE reports without proof.
 extension Claims {
-  /// Returns a copy of the claims with *P* or *Q* replaced.
+  /// Returns a copy with new prepared entries (*P*) or new pre-prepared entries (*Q*).
   func with(prepared: [Entry]? = nil, prePrepared: [Entry]? = nil) -> Claims {
     Claims(
       low: low, checkpoints: checkpoints, prepared: prepared ?? self.prepared,
       prePrepared: prePrepared ?? self.prePrepared)
   }
 
-  /// A copy of the claims that keeps only the stable checkpoint, hiding all later progress.
+  /// A copy that reports only the stable checkpoint, and hides all later checkpoints and all
+  /// entries of P and Q.
   var withoutProgress: Claims {
     Claims(
       low: low, checkpoints: checkpoints.filter { $0.sequence == low }, prepared: [],
       prePrepared: [])
   }
 
-  /// Returns a copy of the claims that declares the given checkpoint stable, and drops the entries
-  /// up to it.
+  /// Returns a copy that reports checkpoint `n` as stable, and omits the entries of P and Q up to
+  /// `n`.
   func withStableCheckpoint(at n: SequenceNumber, _ digest: Digest) -> Claims {
     Claims(
       low: n, checkpoints: [Entry(n, digest)], prepared: prepared.filter { $0.sequence > n },

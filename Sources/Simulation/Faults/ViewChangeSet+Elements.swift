@@ -1,6 +1,7 @@
 public import PBFT
 
-/// An element of C, P, V or O that commands can identify and alter.
+/// An element of a VIEW-CHANGE's set C or P, or of a NEW-VIEW's set V or O, that the user can
+/// select and alter.
 protocol ViewChangeElement {
   var entryID: ViewChangeSet.Entry { get }
   var digest: Digest { get }

@@ -56,10 +56,10 @@ extension World {
     }
   }
 
-  /// Starts a twin as an exact copy of the replica, including its timers.
+  /// Starts a second instance of the replica (its twin) with the same state and timers.
   ///
-  /// Messages already in flight reach only the original. If the replica already has a twin, only
-  /// the groups change.
+  /// `groups` lists the peers of each instance. Messages already in flight reach only the original.
+  /// If the twin already exists, only its groups are updated.
   mutating func makeTwin(_ replica: ReplicaID, _ groups: [[Principal]]) {
     if twins[replica.index] != nil {
       twins[replica.index]?.groups = groups
@@ -76,7 +76,8 @@ extension World {
     }
   }
 
-  /// Stops the replica's twin, and drops the in-flight messages addressed to the twin.
+  /// Stops the replica's second instance (its twin), and drops the in-flight messages addressed to
+  /// that instance.
   mutating func endTwin(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     guard twins[replica.index] != nil else { return }
     for name in TimerName.allCases { eventQueue.cancel(twinTimerSlot(replica, name)) }
@@ -92,16 +93,16 @@ extension World {
     hasTwins = twins.contains { $0 != nil }
   }
 
-  /// Returns the event-queue slot of a twin's timer.
+  /// Returns the event-queue slot for a timer of the replica's second instance (its twin).
   ///
-  /// These slots follow the timer of the periodic load.
+  /// These slots come after the slot of the timer that generates periodic requests.
   @inline(__always)
   func twinTimerSlot(_ replica: ReplicaID, _ name: TimerName) -> Int {
     loadTimerSlot + 1 + replica.index * TimerName.count + Int(name.rawValue)
   }
 
-  /// Returns the replica's twin while the twin's effects are being applied, and otherwise the
-  /// original.
+  /// Returns the replica's second instance (its twin) while that instance is handling an event, and
+  /// otherwise the original.
   func activeCopy(of replica: ReplicaID) -> Replica {
     actsAsTwin ? twins[replica.index]?.replica ?? replicas[replica.index] : replicas[replica.index]
   }
@@ -113,14 +114,15 @@ extension World {
     return twin.connects(to, toSecondCopy: actsAsTwin)
   }
 
-  /// Returns one flag for each copy of the recipient that the sender reaches: false for the
-  /// original and true for the twin.
+  /// Returns the instances of the recipient that the sender can reach: false stands for the
+  /// original, and true for a second instance (a twin).
   func copies(of to: Principal, reachableFrom from: Principal) -> [Bool] {
     guard case .replica(let replica) = to, let twin = twins[replica.index] else { return [false] }
     return [false, true].filter { twin.connects(from, toSecondCopy: $0) }
   }
 
-  /// Delivers a message to the replica's twin, and applies the effects.
+  /// Delivers a message to the replica's second instance (its twin), and applies the resulting
+  /// effects.
   mutating func deliverToTwin(
     _ envelope: Envelope, _ replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
@@ -136,7 +138,7 @@ extension World {
     actsAsTwin = false
   }
 
-  /// Fires a timer of the replica's twin.
+  /// Fires a timer of the replica's second instance (its twin).
   mutating func fireTwin(
     _ replica: ReplicaID, _ pendingTimer: PendingTimer, _ traceEvents: inout [TraceEvent]
   ) {
@@ -145,7 +147,7 @@ extension World {
     stepTwin(.timer(pendingTimer.name, token: pendingTimer.token), at: replica, &traceEvents)
   }
 
-  /// Applies new settings to the replica's twin, if it has one.
+  /// Applies new settings to the replica's second instance (its twin), if it has one.
   mutating func updateTwin(
     of replica: ReplicaID, to newSettings: Settings, _ traceEvents: inout [TraceEvent]
   ) {
@@ -163,7 +165,8 @@ extension World {
     }
   }
 
-  /// Passes an event other than a message to the replica's twin, and applies the effects.
+  /// Passes an event other than a message to the replica's second instance (its twin), and applies
+  /// the resulting effects.
   mutating func stepTwin(_ event: Event, at replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     actsAsTwin = true
     updateTwinClock(replica)

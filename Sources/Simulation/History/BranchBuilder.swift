@@ -15,7 +15,7 @@ package struct BranchBuilder: Sendable {
   private var commandIndex: Int = 0
   private var operation: ResumableOperation?
 
-  /// The simulated time that passes when a branch must be extended by one step but has no pending
+  /// The simulated time to wait in order to add one step to a history branch that has no pending
   /// event.
   package static let idleWaitDuration: Duration = .milliseconds(1)
 
@@ -64,8 +64,9 @@ package struct BranchBuilder: Sendable {
     return true
   }
 
-  /// Attaches the notes, joining those for the same step and keeping any note that a step already
-  /// has.
+  /// Attaches each note to its step in the history.
+  ///
+  /// Notes for the same step are joined, and an existing note is kept.
   private mutating func addNotes() {
     let lastStep: Int = history.step
     let textsByStep: [Int: String] = Dictionary(

@@ -84,8 +84,8 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
     case .stableHeld, .withinWindow: `protocol`?.hasCheckpoints == true
     case .preparedUnique, .committedMeansPrepared, .committedSurvives, .restartConsistent:
       `protocol`?.hasCertificates == true
-    // In protocols without certificates, where only the leader counts votes, these three invariants
-    // replace those of the previous case.
+    // VR and Multi-Paxos have no certificates, because only the leader counts votes. They use these
+    // three invariants in place of PBFT's certificate invariants.
     case .heldOnce, .decidedMeansHeld, .decidedSurvives: `protocol`?.hasCertificates == false
     // Linearizability is reported only when optimisations such as fast reads are enabled, and only
     // PBFT has them.

@@ -12,9 +12,10 @@ struct InvariantChecker: Equatable, Sendable {
   /// The checker for ``Invariant/linearizable``; nil if old records are discarded and the settings
   /// do not require that invariant.
   var linearizabilityChecker: LinearizabilityChecker?
-  /// The first linearizability violation, if the cluster's settings do not report that invariant.
+  /// The first linearizability violation, stored here when the settings exclude that invariant from
+  /// reports.
   ///
-  /// It is kept so that the `violated linearizable` condition still works.
+  /// A scenario can still test for the violation with the condition `violated linearizable`.
   var unreportedViolation: Violation?
   /// The phases that each replica has reached, by sequence number.
   var phaseRecords: SequenceTable<VoteRecord>

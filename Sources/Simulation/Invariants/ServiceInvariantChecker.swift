@@ -141,8 +141,10 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     newViolations.append(violation)
   }
 
-  /// Stores the view of detection in a reported violation that has no view of its own, and returns
-  /// the violation.
+  /// Sets a reported violation's view to the view in which it was detected, unless the violation
+  /// concerns a specific view.
+  ///
+  /// Returns the resulting violation.
   mutating func assignView(to violation: Violation, detectedIn view: View) -> Violation {
     guard violation.takesViewOfDetection, let index = violations.lastIndex(of: violation) else {
       return violation
@@ -189,7 +191,8 @@ extension ServiceInvariantChecker {
     else {
       return newViolations
     }
-    // A request signed by a faulty client counts as requested, however it reached the replica.
+    // A request signed by a faulty client counts as sent by that client, no matter how it reached
+    // the replica.
     if !requestLogs[clientIndex].entries[position].wasSentByClient,
       needsSignatures
         ? !request.isFromClaimedSender || !isFaulty(request.client)

@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// A fault of the network that is in force, and the command that made it.
+/// An active network fault, with the command that created it.
 public struct NetworkFault: Hashable, Sendable {
   /// The command that created the fault: a link's `delay`, `jitter`, `hold`, `cut`, `lose` or
   /// `duplicate`, a `partition` or a `timeout`.

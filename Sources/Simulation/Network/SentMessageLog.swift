@@ -5,9 +5,10 @@ internal import PBFT
 struct SentMessageLog: Equatable, Sendable {
   /// The fields of a sent message that a pattern can match, packed into sixteen bytes.
   private struct Row: Equatable, Sendable {
-    /// The encoded sender.
+    /// The sender, encoded as a number.
     ///
-    /// As in `to`, the highest bit marks a twin (the second copy of a replica).
+    /// In both `from` and `to`, the highest bit marks the second copy of a replica that runs twice
+    /// (a twin).
     let from: UInt16
     let to: UInt16
     let kind: Message.Kind

@@ -1,12 +1,11 @@
 internal import PBFT
 
-/// A 64-bit key of a simulation's state that ignores the path and the time by which the state was
-/// reached.
+/// A 64-bit hash of a simulation's state that does not depend on how or when the state was reached.
 ///
-/// Two delivery orders that lead to the same state have the same key, unlike their
-/// ``World/stateHash``: the key omits message numbers, instants and random state, and treats the
-/// messages in flight as a set. States with equal keys have the same possible futures, apart from
-/// timing, so a search need visit only one of them.
+/// Unlike ``World/stateHash``, the key omits message IDs, times and random state, and treats the
+/// messages in flight as a set. So two delivery orders that lead to the same state have the same
+/// key. States with equal keys have the same possible futures, apart from timing, so a search need
+/// visit only one of them.
 public struct SearchKey: Hashable, Sendable {
   public let bits: UInt64
 }
@@ -56,7 +55,10 @@ extension World {
 }
 
 extension Envelope {
-  /// A hash of the message, its link and whether it is held, which goes into the ``SearchKey``.
+  /// A hash of the message, its link and whether it is held.
+  ///
+  /// It is part of the ``SearchKey``, by which a search recognises states that it has already
+  /// visited.
   var searchKeyBits: UInt64 {
     Fingerprint.bits {
       $0.combine(message.searchKey, from, to)

@@ -46,10 +46,11 @@ extension Exercise {
     }
   }
 
-  /// The goals, with their line numbers, that a student could reach just by letting time pass.
+  /// The exercise's goals that a student could reach just by letting time pass, with their line
+  /// numbers.
   ///
-  /// A goal that must hold throughout (`keep`) is listed only if the task has no ordinary goal,
-  /// because otherwise it earns no points by itself.
+  /// A `keep` goal, which must hold throughout, earns points by itself only if the task has no
+  /// ordinary goal. It is listed only in that case.
   package var goalsReachedByWaiting: [(line: Int, goal: LessonLine.Goal)] {
     // Goals are checked after every event, and only the clock changes in between. So the only extra
     // checks needed are at the instants in the goals' `time` conditions.

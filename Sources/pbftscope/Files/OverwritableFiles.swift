@@ -1,7 +1,9 @@
 internal import Platform
 
-/// The files that `save` may overwrite: those that the session was loaded from or saved to, if
-/// unchanged since.
+/// The files that `save` may overwrite.
+///
+/// A file qualifies if this session was loaded from it or saved to it, and the file has not changed
+/// since.
 struct OverwritableFiles {
   private struct FileVersion: Equatable {
     let inode, size, seconds, nanoseconds: Int

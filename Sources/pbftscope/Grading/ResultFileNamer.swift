@@ -14,8 +14,9 @@ struct ResultFileNamer {
   /// of a file name.
   private static let maxNameBytes: Int = 240
 
-  /// Names each result after the submitted file (`labels`), or after the student if several files
-  /// have that label.
+  /// Creates a namer that names each result after its submitted file, as given in `labels`.
+  ///
+  /// If several files have the same label, the student's name is used instead.
   init(in folder: String, labels: [String], students: [String]) {
     var labelCounts: [String: Int] = [:]
     for label in labels { labelCounts[label, default: 0] += 1 }

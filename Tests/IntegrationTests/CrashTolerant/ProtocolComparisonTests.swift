@@ -26,12 +26,15 @@ import Testing
       Issue.record("\(path): line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
     }
     #expect(player.outcomes.count >= 2)
-    // Each additional protocol that the scenario names must get a simulation of its own (a mirror).
+    // The scenario player must run a separate simulation for each additional protocol that the
+    // scenario names.
     #expect(player.comparedSimulations.count == scenario.otherProtocols.count)
   }
 
-  /// Counts the messages of one fault-free request, first until the client has its result, then
-  /// including the COMMITs sent to the followers.
+  /// Counts the messages of one request in a run without faults.
+  ///
+  /// The first count ends when the client has its result. The second also includes the COMMITs sent
+  /// to the followers.
   @Test(arguments: [
     (ReplicationProtocol.vr, 3), (.vr, 5), (.vr, 7), (.paxos, 3), (.paxos, 5), (.paxos, 7),
   ])
@@ -53,7 +56,8 @@ import Testing
     #expect(world.copiesSent == 2 * n * n - n + 1)
   }
 
-  /// Counts the messages that replace the crashed leader R0, with the same latency on all links.
+  /// Counts the messages needed to replace the crashed leader R0, when all links have the same
+  /// latency.
   @Test func `a leader change takes 7 messages in VR, 3 in Multi-Paxos and 12 in PBFT`() throws {
     func messageCount(_ replicationProtocol: ReplicationProtocol, _ kinds: [Message.Kind]) throws
       -> Int

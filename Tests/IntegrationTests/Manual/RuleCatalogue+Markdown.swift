@@ -17,7 +17,7 @@ extension RuleCatalogue {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  /// The title and the explanation of the terms that the entries use.
+  /// The catalogue's title, followed by an explanation of the terms used in the catalogue.
   private static let introduction: String = """
     # Rule catalogue
 

@@ -14,7 +14,7 @@ import Testing
     #expect(preferences.theme == Themes.light && preferences.playbackSpeed == .slow)
   }
 
-  @Test func `the manual lists every key action in the key table`() throws {
+  @Test func `the manual lists every action that has a key binding`() throws {
     let currentText = try RepositoryFiles.text(of: Self.path)
     let headingRange = try #require(currentText.range(of: Self.heading))
     let page = String(currentText[..<headingRange.upperBound]) + Self.actionList

@@ -37,7 +37,7 @@ import Testing
     #expect(ScenarioCorpus.all.failures == [])
   }
 
-  @Test func `every rule has specific, complete sentences for the outcomes of its check`() {
+  @Test func `every rule explains each outcome of its check in a sentence of its own`() {
     let examples = ScenarioCorpus.all.examples
     for rule in Rule.allCases {
       let heldBackSentences = [Verdict.kept, .refused, .notYet, .nothingNew].compactMap {
@@ -61,7 +61,7 @@ import Testing
     try expectGolden(page, at: name)
   }
 
-  @Test func `every reason for waiting occurs in some scenario`() {
+  @Test func `the scenarios cover every kind of reason why a request can be waiting`() {
     for topic in Reason.Topic.allCases where ScenarioCorpus.all.examples[topic] == nil {
       Issue.record("nobody has waited for: \(topic.sentence)")
     }

@@ -1,12 +1,12 @@
 import PBFT
 import Simulation
 
-/// Records which named values (quantities), such as a view or a vote count, each rule's checks have
-/// reported.
+/// Records which kinds of value, such as a view or a vote count, each protocol rule has reported
+/// when it was checked.
 struct ObservedQuantities: Sendable {
   private var quantities: [Rule: Set<Quantity>] = [:]
-  /// The rules that reported values they do not declare, or in the wrong order, each with an
-  /// example of those values.
+  /// The rules that reported undeclared values or reported values in the wrong order, with one
+  /// example for each rule.
   private(set) var mismatches: [Rule: Values] = [:]
 
   subscript(rule: Rule) -> Set<Quantity> { quantities[rule] ?? [] }

@@ -63,7 +63,7 @@ import Testing
   }
 
   @Test(arguments: AnswerValue.Kind.allCases.filter { $0 != .word })
-  func `an invalid answer gives an error that names the expected kind`(kind: AnswerValue.Kind) {
+  func `an invalid answer gives an error that says what kind of answer is expected`(kind: AnswerValue.Kind) {
     for typed in ["=", "perhaps", ""] {
       #expect { try AnswerValue(parsing: typed, as: kind, in: Vocabulary()) } throws: {
         "\($0)".contains(kind.expectedInputText) || kind == .rule
@@ -119,7 +119,7 @@ import Testing
     }
   }
 
-  @Test func `a failed expectation says why`() throws {
+  @Test func `a failed "expect" line in a scenario reports why its condition is false`() throws {
     var player = ScenarioPlayer(try Scenario(parsing: Self.setupLines + "expect R1 committed 1"))
     try player.play()
     #expect(player.outcomes.last?.reasons.contains { $0.contains("R1 has not committed") } == true)

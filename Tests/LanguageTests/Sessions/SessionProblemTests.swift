@@ -112,7 +112,7 @@ import Testing
     #expect(problem?.description == message)
   }
 
-  @Test func `a session with a wrong hash loads up to the last check that matched`() throws {
+  @Test func `a session with a wrong hash loads up to its last correct hash`() throws {
     let problem = try loadingError(replacingLine: 13, with: "check 9 ~0000000000000000 a")
     #expect(problem?.firstUnloadableLine == 9 && problem?.loadedPart?.history.step == 13)
     #expect(problem?.loadedPart?.history.branches.count == 1)

@@ -57,7 +57,7 @@ import Testing
     #expect(driver.model.replica == ReplicaID(3))
   }
 
-  @Test func `the Space key alone completes a lesson with questions, and Backspace retraces it`()
+  @Test func `the Space key advances through a lesson with questions, and Backspace goes back`()
     throws
   {
     var driver = try driver()
@@ -89,7 +89,7 @@ import Testing
     #expect(driver.shows("These.") && driver.shows("✓ Answer: R1 R2 R3"))
   }
 
-  @Test func `the hands command draws the audience's votes as one bar per choice`() throws {
+  @Test func `the "hands" command draws a classroom show of hands as one bar per answer`() throws {
     var driver = try driver()
     driver.press(.character(" "))
     driver.command("hands 12 3 5")
@@ -186,7 +186,7 @@ import Testing
   @Test(arguments: [
     "R1", "R1 prepared 1", "PREPARE R2>R3", "R1 timer view-change", "rule prepared",
   ])
-  func `a lesson's point command highlights its target, or names it in ASCII mode`(target: String)
+  func `a lesson's "point" command highlights an item on screen, or names it in ASCII mode`(target: String)
     throws
   {
     let source = """
@@ -212,7 +212,7 @@ import Testing
   }
 
   @Test(arguments: ["ladder", "view-change"])
-  func `the point command highlights a message on the Ladder and View change tabs`(tab: String)
+  func `a lesson's "point" command highlights a message on the Ladder and View change tabs`(tab: String)
     throws
   {
     var driver = try driver(
@@ -245,7 +245,7 @@ import Testing
   @Test(arguments: [
     (#""Take a backup down" R2 crashed"#, "Take a backup down"), ("R2 crashed", "R2 crashed"),
   ])
-  func `a goal is shown by its text, or by its condition if it has no text`(
+  func `a lesson shows a goal's description, or the goal's condition if it has no description`(
     until: String, goal: String
   ) throws {
     var driver: ScreenDriver = try driver("free \"Try it.\"\nuntil \(until)\nstop \"The end.\"")
@@ -341,7 +341,7 @@ import Testing
   }
 
   @Test(arguments: ["in pbft rule quorum off", "disable quorum"])
-  func `an exercise rejects a forbidden command written with an alias or an "in" prefix`(
+  func `an exercise rejects a forbidden command even under an alias or a protocol prefix`(
     line: String
   ) throws {
     var driver = try driver()
@@ -382,7 +382,7 @@ import Testing
         && driver.showsWhenWide("type :heal") == expectsSuggestion)
   }
 
-  @Test func `an exercise reports an exceeded command limit, and Backspace resets it`() throws {
+  @Test func `exceeding an exercise's command limit is reported, and Backspace resets the count`() throws {
     var driver = try driver()
     driver.press(.character(" "))
     for _ in 0..<3 { driver.press(.character("0"), .character("c")) }

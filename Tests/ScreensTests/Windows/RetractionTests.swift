@@ -7,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `Undoing a fault` {
-  @Test func `after rewinding, the Delete key continues without the next recorded command`()
+  @Test func `after rewinding, the Delete key skips the next recorded command`()
     throws
   {
     var driver = try ScreenDriver(
@@ -96,7 +96,7 @@ import Testing
     #expect(driver.model.world.now == now && driver.model.history.step < driver.model.history.end)
   }
 
-  @Test func `undoing with no fault, or at a wrong step, explains what can be undone`() throws {
+  @Test func `an undo that finds no fault shows a message about what can be undone`() throws {
     var driver = try ScreenDriver("", "step 3")
     driver.keys("del")
     driver.expect("there is no fault to take back on this branch")
@@ -122,7 +122,7 @@ import Testing
       "\(output)")
   }
 
-  @Test func `a lesson's own commands are not announced as the user's`() throws {
+  @Test func `the screen does not attribute a lesson's commands to the user`() throws {
     var driver = try ScreenDriver(lesson: Demo.crash.lesson)
     driver.press(.character(" "), times: 4)
     driver.press(.stepBack)

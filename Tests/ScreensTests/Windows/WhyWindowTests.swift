@@ -65,7 +65,7 @@ import Testing
   }
 
   @Test
-  func `the Why window opens on a running replica, and a digit selects a crashed one`() throws {
+  func `the Why window skips a crashed replica on opening, but a digit key can select it`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("0"), .character("c"), .character("y"))
     #expect(driver.model.world.isCrashed(ReplicaID(0)) && driver.shows("Why: progress at R1"))
@@ -116,7 +116,7 @@ import Testing
 }
 
 @Suite struct `The replica state window` {
-  @Test func `the second running copy of a replica is shown in its pane and in the state window`()
+  @Test func `when a replica runs as two copies, its pane and state window show the second copy`()
     throws
   {
     var driver = try GoldenState.request.driver()

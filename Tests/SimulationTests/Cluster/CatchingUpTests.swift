@@ -120,7 +120,7 @@ import Testing
     try testCluster.run(until: .executed(9))
   }
 
-  @Test func `a checkpoint discarded while it is fetched is replaced by a later one`() throws {
+  @Test func `a replica fetches a later checkpoint if its peers discard the one it was fetching`() throws {
     var testCluster = TestCluster(checkpointInterval: 2, logSize: 4)
     try testCluster.isolate(r3)
     for text in ["a", "b"] { try testCluster.request(alice, text) }

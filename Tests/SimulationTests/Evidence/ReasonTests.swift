@@ -7,14 +7,15 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Checks in random runs that the program can explain why each request is waiting, and that the
-/// commands which the explanation suggests (its remedies) let the request complete.
+/// Checks in random runs that the program explains why each request is waiting.
+///
+/// Also checks that the commands suggested in the explanation let the request complete.
 @Suite struct `Explaining why requests wait in random runs` {
   static let partCount = 4
   static let seedCount = 96
 
   @Test(arguments: 0..<partCount)
-  func `every pending request, and every phase not yet reached, has a stated cause`(part: Int) {
+  func `the program explains why each request is pending and each phase is not yet reached`(part: Int) {
     var reasonCount = 0
     for seed in Seeds.part(part, of: Self.partCount, outOf: Self.seedCount) {
       var walk = RandomWalk(seed: seed)

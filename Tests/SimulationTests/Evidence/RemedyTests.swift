@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: FaultyCluster.allCases)
-  func `suggested fixes for a wait have an effect with reconfiguration, VR and Multi-Paxos`(
+  func `the suggested commands also take effect with reconfiguration, VR and Multi-Paxos`(
     cluster: FaultyCluster
   ) {
     // With seed 185 two VR replicas recover at once.

@@ -123,7 +123,7 @@ import Testing
     ("private-view-change", "view = 1 and sent VIEW-CHANGE R1>* = 0"),
     ("forge-sender R2", "refused authentic and view = 1"),
   ])
-  func `each fault of a new primary is rejected or tolerated under MACs`(
+  func `with MACs, the backups reject or tolerate each kind of misbehaviour by a new primary`(
     fault: String, expectedCondition: String
   ) throws {
     try play(
@@ -182,7 +182,7 @@ import Testing
       """)
   }
 
-  @Test func `seven replicas using MACs tolerate one duplicated replica and one that lies`() throws
+  @Test func `with MACs, seven replicas tolerate two Byzantine ones, one of which runs as two copies`() throws
   {
     try play(
       "n=7 auth=macs key-refresh=1s \(Self.optimisations)",

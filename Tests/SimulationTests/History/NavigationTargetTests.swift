@@ -80,7 +80,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `the correct replicas are exactly those that do not count towards f`(part: Int) throws {
+  func `a replica is listed as correct exactly when it is not counted as faulty`(part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 8) {
       var history = try lossyHistory(seed)
       try history.perform(.silence(ReplicaID(Int(seed % 4))))

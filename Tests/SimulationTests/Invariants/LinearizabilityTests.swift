@@ -161,7 +161,7 @@ import Testing
 
   @Test
   mutating func
-    `the linearizability checker gives up only on the store key with too many orderings`()
+    `if one key has too many possible orderings, the checker still checks the other keys`()
   {
     for letter in "abcdefgh" { send(.append(key: "x", value: "\(letter)"), isFaulty: true) }
     #expect(accept(send(.get(key: "x")), "z") == nil)

@@ -124,7 +124,7 @@ import Testing
 
   @Test
   func
-    `backups commit without a primary that receives none of their messages`()
+    `backups commit even if the primary receives none of their messages`()
     throws
   {
     var testCluster = TestCluster()

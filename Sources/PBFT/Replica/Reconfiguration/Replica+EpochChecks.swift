@@ -10,8 +10,8 @@ extension Replica {
 
   /// Returns whether `sender` has the membership status required to send this message.
   private func isAllowed(_ message: Message, by sender: ReplicaID) -> Bool {
-    // A sender may vote on a sequence number only if it belongs to the membership that orders that
-    // number.
+    // A replica may vote on a sequence number only if it is a member in the epoch that contains
+    // that sequence number.
     switch message {
     case .prePrepare(let vote, _): return members(at: vote.sequence).contains(sender)
     case .prepare(let vote): return members(at: vote.sequence).contains(sender)

@@ -19,17 +19,17 @@ extension Replica {
     epochState.deferredProofs.first { $0.members.epoch == view.epoch + 1 }?.members
   }
 
-  /// Whether the replica holds the proof and the initial state of its membership epoch, and so can
-  /// pass them to others.
+  /// Whether the replica can send other replicas both the proof of its membership epoch and that
+  /// epoch's initial state.
   var canServeEpoch: Bool {
     epochProofs.count == view.epoch && holdsState(at: settings.members.since)
   }
 
-  /// Requests reconfiguration proofs from the sender of a message that belongs to a later
+  /// Asks a message's sender for reconfiguration proofs if the message belongs to a later
   /// membership epoch.
   ///
-  /// A member normally catches up by asking the members that it knows, but all of those may have
-  /// left the cluster.
+  /// A lagging replica normally asks the members that it knows, but they may all have left the
+  /// cluster.
   mutating func requestProofsIfLaterEpoch(_ message: Message, _ effects: inout [Effect]) {
     guard settings.isReconfigurable, !settings.usesLegacy(.noRecoveryAcrossEpochs),
       let messageEpoch = message.keyEpoch, messageEpoch > view.epoch, message.isAuthentic(for: id),

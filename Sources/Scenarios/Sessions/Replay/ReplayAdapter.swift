@@ -11,9 +11,9 @@ struct ReplayAdapter: Sendable {
   private(set) var skippedCommands: [ReplayReport.SkippedCommand] = []
   /// The ranges of replayed steps that the saved run did not have, in order, keyed by branch id.
   private var extraSteps: [Int: [Range<Int>]] = [:]
-  /// The branch and step at which the current line started.
+  /// The branch and step at which the replay of the session file's current line started.
   private var lineStart: Moment = Moment(branch: 0, step: 0)
-  /// The total number of steps in all branches when the current line started.
+  /// The total number of steps in all branches before the session file's current line was replayed.
   private var stepCountAtLineStart: Int = 0
 
   func stepMap(of branch: Int, in history: History) -> StepMap {
@@ -68,9 +68,10 @@ struct ReplayAdapter: Sendable {
     }
   }
 
-  /// Skips a line that the simulation rejected.
+  /// Skips a line of the session file that the simulation rejected.
   ///
-  /// Throws the rejection instead if a change in the engine cannot have caused it.
+  /// Only a rejection that a change in the simulation engine could explain is skipped; any other is
+  /// thrown.
   mutating func recover(
     from rejection: CommandError, _ line: Session.Line, in history: inout History
   ) throws(CommandError) {

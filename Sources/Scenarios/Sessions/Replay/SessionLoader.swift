@@ -127,9 +127,9 @@ struct SessionLoader: Sendable {
     if legacyPass.failedOnHashOnly != bestPass.failedOnHashOnly {
       return legacyPass.failedOnHashOnly
     }
-    // Nothing in the file shows which release wrote it. Release 0.1 is the likelier cause of a
-    // mismatch, because its hashes covered invariants that were corrected later. So assume 0.1 if
-    // the session restores a link, which that release handled differently.
+    // The file does not show which release wrote it. Assume release 0.1 if the session restores a
+    // network link, because 0.1 handled that differently. Release 0.1 is also the likelier cause of
+    // a hash mismatch, because its hashes covered invariants that were corrected later.
     return restoresLinks
   }
 

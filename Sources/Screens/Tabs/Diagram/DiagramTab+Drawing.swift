@@ -25,7 +25,8 @@ struct DiagramLayout {
     nodes = visibleNodes
     extraClientRows = max(
       visibleNodes.count { if case .client = $0 { true } else { false } } - 1, 0)
-    // With a wide name column, reserve a row for the phase below the last name.
+    // A wide name column also shows each replica's phase below its name, so reserve one more row
+    // for the last replica.
     rowSpacing = min(
       max(
         (body.rows - extraClientRows - (nameWidth > 6 ? 2 : 1))
@@ -77,8 +78,8 @@ struct DiagramDrawing: Drawing {
       let diagram: MessageDiagram = shownDiagram
       let layout: DiagramLayout = makeLayout(diagram)
       drawDiagram(&buffer, diagram, layout)
-      // Draw the request's message cost below the last timeline if a row is free there, and
-      // otherwise in the caption.
+      // Draw the request's cost (such as its message count) below the last timeline if a row is
+      // free there, and otherwise in the caption.
       let plot: Region = layout.plotRegion
       let lastTimelineY: Int = layout.nodes.compactMap(layout.y).max() ?? plot.y
       let costTexts: [String] = scene.tab == .diagram ? costSummaries(diagram) : []
@@ -97,8 +98,8 @@ struct DiagramDrawing: Drawing {
     }
   }
 
-  /// Returns alternative texts for the message cost of the diagram's first request, from longest to
-  /// shortest.
+  /// Returns alternative summaries of the message delays and messages that the diagram's first
+  /// request needed, from longest to shortest.
   ///
   /// The list is empty until the client has accepted a result.
   private func costSummaries(_ diagram: MessageDiagram) -> [String] {
@@ -198,7 +199,8 @@ struct DiagramDrawing: Drawing {
       let index = diagram.column(of: last.message),
       headings.reduce(0, { $0 + $1.span.columns + 1 }) > layout.plotRegion.columns
     {
-      // Not all headings fit, and a partial set would look complete, so name only the latest phase.
+      // The phase headings do not all fit. Show only the latest phase's heading, because a partial
+      // list could be mistaken for the full one.
       headings = [headings[index]]
     }
     var labelPlacer: LabelPlacer = LabelPlacer(layout.headingRegion, obstacles: [])
@@ -301,8 +303,9 @@ extension DiagramDrawing {
     (.lost, "lost"), (.rejected, "rejected"), (.held, "held"),
   ]
 
-  /// Whether only the selected replica's votes are drawn, because all-to-all arrows would fill the
-  /// column in a large cluster.
+  /// Whether only the selected replica's votes are drawn.
+  ///
+  /// In a large cluster, the arrows between all pairs of replicas would fill a phase's column.
   var showsOnlySelectedReplicaVotes: Bool {
     scene.machineCount > 5 && world.supports(.certificates)
   }
@@ -366,7 +369,8 @@ extension DiagramDrawing {
         marks.append((3, segment.start, Span(Scene.digestReplyMark, colour.bold)))
       }
       if status == .lost || status == .held || status == .rejected {
-        // Draw a rejection mark short of the arrowhead's cell, which accepted messages may share.
+        // Draw the rejection symbol slightly before the end of the arrow, because accepted messages
+        // may end in the same cell.
         marks.append(
           (
             4, segment.cell(at: status == .rejected ? 0.85 * extent : extent),

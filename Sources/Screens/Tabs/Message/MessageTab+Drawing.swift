@@ -30,8 +30,9 @@ struct MessageDrawing: ClickableDrawing {
     drawDetails(&buffer, layout, selectedCopy)
   }
 
-  /// Draws the details of the message to the selected recipient, below a divider that shows its ID
-  /// and that recipient.
+  /// Draws the details of the message that the selected recipient was sent.
+  ///
+  /// A divider above the details shows the message's ID and the recipient.
   private func drawDetails(_ buffer: inout CellBuffer, _ layout: MessageLayout, _ copy: SentCopy) {
     let isDetailsFocused = tab.isDetailsFocused
     buffer.drawHorizontalLine(

@@ -60,8 +60,8 @@ extension NetworkDrawing {
   /// Lays out the network in `region`, leaving the last row for the caption.
   func networkLayout(_ region: Region) -> NetworkLayout {
     var hub: ReplicaID = scene.replica
-    // A hub layout shows only the central replica's messages, so centre it on the selected
-    // message's sender or recipient.
+    // When the network is drawn around one central replica (the hub), only that replica's messages
+    // appear. So make the selected message's sender or recipient the hub.
     if let envelope = selectedMessage, ![envelope.from, envelope.to].contains(.replica(hub)),
       case .replica(let id) = min(envelope.from, envelope.to)
     {

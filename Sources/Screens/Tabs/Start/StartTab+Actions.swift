@@ -28,7 +28,7 @@ enum StartRow: Hashable {
   case file(String)
   /// A demo, identified by its index in the library.
   case demo(Int)
-  /// A common course question, with the index of the lesson that answers it.
+  /// A question that students commonly ask, with the index of the lesson that answers it.
   case topic(CourseTopic, Int)
   case setting(Setting)
   case playbackSpeed
@@ -60,8 +60,8 @@ extension StartTab {
     {
       searchTerms($0, in: scene).description
     }
-    // If a setting matches, also list the row that starts the new cluster, which the user will want
-    // next.
+    // If a setting matches the search, also list the row that starts a new cluster, because the
+    // user needs that row after changing the setting.
     let hasSetting: Bool = matches.contains { if case .setting = $0 { true } else { false } }
     return [("Matches", (matches + (hasSetting ? [.startCluster] : [])).uniqued())]
   }
@@ -128,7 +128,8 @@ extension StartTab {
       (currentSectionIndex + direction + sectionStarts.count) % sectionStarts.count]
   }
 
-  /// Returns a row for each course question, linked to the first lesson that covers it.
+  /// Returns a row for each question that students commonly ask, linked to the first lesson that
+  /// answers it.
   private func topicRows(in scene: Scene) -> [StartRow] {
     CourseTopic.allCases.compactMap { topic in
       scene.library.demos.firstIndex { $0.kind == .lesson && $0.topics.contains(topic) }

@@ -56,7 +56,7 @@ import Testing
     #expect(Set(votes.map(\.macCount)) == [n - 1])
   }
 
-  @Test func `reordering adds no message delays, but relaying and retrying do`() throws {
+  @Test func `relays and retries add to a request's count of message delays, but reordering does not`() throws {
     // R3 gets COMMITs before its PRE-PREPARE, and the client needs R3's reply.
     let reorderedDriver = try ScreenDriver(
       "replies=quorum", "cut R1>alice", "delay R0>R3 300ms", "run 900ms")
@@ -81,7 +81,7 @@ import Testing
     #expect(costCounts(try ScreenDriver("", "duplicate #1", "run 900ms")) == [5, 29, 13, 33, 0, 0])
   }
 
-  @Test func `the reported message and MAC counts of a request follow the current step`() throws {
+  @Test func `a request's message and MAC counts include only events up to the current step`() throws {
     var driver = try ScreenDriver("auth=macs", "run 900ms")
     driver.type("D")
     #expect(driver.shows("5 message delays, 29 messages, 32 MACs made, 32 checked"))

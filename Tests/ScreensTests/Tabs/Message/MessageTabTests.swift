@@ -181,7 +181,7 @@ import Testing
   }
 
   @Test
-  func `the M key opens the selected, next or last message, and Esc returns`()
+  func `the M key opens the Message tab, and Esc returns to the previous tab`()
     throws
   {
     var driver = try GoldenState.request.driver()

@@ -77,7 +77,7 @@ import Testing
     #expect(driver.press(.enter) == .open("/lectures/monday.pbft"))
   }
 
-  @Test func `with no demos, the Start tab says so and the / key starts an open command`() throws {
+  @Test func `with no demos, the Start tab says so and the / key prompts for a file to open`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("S"))
     #expect(driver.shows("No scenarios were found") && driver.shows("►n "))
@@ -171,7 +171,7 @@ import Testing
     #expect(driver.model.history.step == 2 && driver.model.tab == .cluster)
   }
 
-  @Test func `the open and world commands load a demo or file, or start a new cluster`() throws {
+  @Test func `the "open" command loads a demo or file, and the "world" command starts a new cluster`() throws {
     var driver = try ScreenDriver.onStartTab()
     driver.type(":open cra")
     #expect(driver.shows("crash") && driver.shows("The primary crashes"))

@@ -9,7 +9,7 @@ import Testing
 @Suite struct `The View change tab agrees with the simulation` {
   @Test(arguments: [4, 7])
   func
-    `each VIEW-CHANGE's recorded delivery status matches the replicas and the network`(
+    `each VIEW-CHANGE's delivery status agrees with the state of the replicas and network`(
       _ replicaCount: Int
     ) throws
   {
@@ -65,10 +65,10 @@ import Testing
       "\(comparisonCounts)")
   }
 
-  /// Checks that `record` marks a VIEW-CHANGE as counted exactly when the replica stores it.
+  /// Checks that the VIEW-CHANGEs that `record` marks as counted are those that the replica stores.
   ///
-  /// A counted message may be missing if its sender has replaced it. Returns the number of stored
-  /// VIEW-CHANGEs from other replicas.
+  /// A counted VIEW-CHANGE may be absent if the replica stores another from the same sender.
+  /// Returns the number of stored VIEW-CHANGEs from other replicas.
   private func checkStoredViewChanges(
     _ record: ViewChangeRecord, _ replica: Replica, _ comment: Comment
   ) -> Int {
@@ -116,7 +116,7 @@ import Testing
           #expect(derivation.isCorrect == (sentO == expectedO), context)
           #expect(derivation.rows.contains(where: \.isWrong) == (sentO != expectedO), context)
           if derivation.isCorrect { correctCount += 1 } else { wrongCount += 1 }
-          // Every replica that entered the view used this O.
+          // Every replica that entered the view must have used the derived set O.
           for entry in record.viewEntries.compactMap({ $0?.selection })
           where record.newViews.count == 1 {
             #expect(entry == derivation.selection, context)
@@ -200,7 +200,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `each replica's view-change progress and missing messages match its state`(
+  func `the view-change progress shown for each replica matches the replica's state`(
     _ replicaCount: Int
   )
     throws
