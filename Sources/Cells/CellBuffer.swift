@@ -42,17 +42,17 @@ package struct CellBuffer: Hashable, Sendable {
 
   /// Writes one character, or blanks if a wide character does not fit in the buffer.
   mutating func write(_ grapheme: Grapheme, _ x: Int, _ y: Int) {
-    guard let right = grapheme.secondCell else {
+    guard let rightHalfCell = grapheme.secondCell else {
       self[x, y] = grapheme.firstCell
       return
     }
     guard contains(x, y), contains(x + 1, y) else {
-      for x in x...x + 1 { self[x, y] = Cell(" ", right.style) }
+      for x in x...x + 1 { self[x, y] = Cell(" ", rightHalfCell.style) }
       return
     }
     blankStraddlingCharacters(x..<x + 2, y)
     cells[y * size.columns + x] = grapheme.firstCell
-    cells[y * size.columns + x + 1] = right
+    cells[y * size.columns + x + 1] = rightHalfCell
   }
 
   /// Blanks any wide character that straddles either end of a range of columns that is about to be

@@ -34,7 +34,7 @@ struct Grapheme {
 struct Graphemes: Sequence, IteratorProtocol {
   private let text: String
   private let style: Style
-  private var scalars: String.UnicodeScalarView.Iterator
+  private var scalarIterator: String.UnicodeScalarView.Iterator
   /// The UTF-8 offset of the next grapheme.
   private var offset = 0
   /// The scalar at `offset`; nil at the end of the text.
@@ -43,7 +43,7 @@ struct Graphemes: Sequence, IteratorProtocol {
 
   init(_ text: String, _ style: Style = .plain) {
     (self.text, self.style) = (text, style)
-    scalars = text.unicodeScalars.makeIterator()
+    scalarIterator = text.unicodeScalars.makeIterator()
     readLookahead()
   }
 
@@ -73,7 +73,7 @@ struct Graphemes: Sequence, IteratorProtocol {
   }
 
   private mutating func readLookahead() {
-    lookahead = scalars.next()
+    lookahead = scalarIterator.next()
     isLookaheadNonCombining = lookahead?.isKnownNonCombining ?? true
   }
 

@@ -8,14 +8,14 @@ package struct ZipArchive: Sendable {
   private var entryCount: Int = 0
 
   /// Version 2.0 of the format, which every reader supports.
-  private static let version: Int = 20
+  private static let formatVersion: Int = 20
   /// The flag that says that names are in UTF-8.
   private static let utf8Flag: Int = 1 << 11
   /// 1 January 1980, the earliest date of the format.
-  private static let date: Int = 1 << 5 | 1
+  private static let entryDate: Int = 1 << 5 | 1
   /// The "version made by" field, which names Unix as the creating system so that unzip tools apply
   /// `fileMode`.
-  private static let versionMadeBy: Int = 3 << 8 | version
+  private static let versionMadeBy: Int = 3 << 8 | formatVersion
   /// The Unix mode of every entry: a regular file with the permissions `rw-r--r--`.
   private static let fileMode: Int = 0o100644
 
@@ -24,7 +24,8 @@ package struct ZipArchive: Sendable {
   /// Adds a file.
   package mutating func add(_ name: String, contents: [UInt8]) {
     // The fields that the local header and the central directory share.
-    var sharedFields: [UInt8] = Self.littleEndian16(Self.version, Self.utf8Flag, 0, 0, Self.date)
+    var sharedFields: [UInt8] = Self.littleEndian16(
+      Self.formatVersion, Self.utf8Flag, 0, 0, Self.entryDate)
     sharedFields += Self.littleEndian32(Int(Self.crc32(contents)), contents.count, contents.count)
     sharedFields += Self.littleEndian16(name.utf8.count, 0)
 

@@ -70,23 +70,24 @@ extension RandomSource {
   /// members.
   mutating func reconfiguration(of world: World, around target: ReplicaID) -> MembershipChange? {
     let members: [ReplicaID] = world.members.primaryOrder
-    let leaving: [ReplicaID] =
+    let leavingReplicas: [ReplicaID] =
       switch integerBelow(10) {
       case 0..<4: Array(members.prefix { $0 != target })
       case 4..<6: members.filter { world.isFaulty($0) }
       case 6: members
       default: members.filter { _ in chance(30) }
       }
-    var nextMembers: [ReplicaID] = members.filter { !leaving.contains($0) }
-    var joining: [ReplicaID] = []
+    var nextMembers: [ReplicaID] = members.filter { !leavingReplicas.contains($0) }
+    var joiningReplicas: [ReplicaID] = []
     for machine in world.machines
     where !members.contains(machine) && (nextMembers.count < 4 || machine == target || chance(30)) {
       nextMembers.append(machine)
-      joining.append(machine)
+      joiningReplicas.append(machine)
     }
     guard nextMembers != members, let cluster = Cluster(replicaCount: nextMembers.count),
       nextMembers.count(where: { world.isFaulty($0) }) <= cluster.faultsTolerated
     else { return nil }
-    return MembershipChange(for: world.members.epoch, joining: joining, leaving: leaving)
+    return MembershipChange(
+      for: world.members.epoch, joining: joiningReplicas, leaving: leavingReplicas)
   }
 }

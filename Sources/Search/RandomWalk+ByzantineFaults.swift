@@ -108,8 +108,8 @@ extension RandomWalk {
     guard randomSource.chance(85) else { return [] }
     var groups: [[Principal]] = [[], []]
     for other in allPrincipals where other != replica {
-      let roll = randomSource.integerBelow(5)
-      if roll < 4 { groups[roll / 2].append(other) }
+      let randomDraw = randomSource.integerBelow(5)
+      if randomDraw < 4 { groups[randomDraw / 2].append(other) }
     }
     return groups.contains([]) ? [] : groups
   }

@@ -29,12 +29,12 @@ extension RandomWalk {
   ///
   /// With optimisations enabled, it can also be a `get`, or a `put` of one of two fixed values.
   mutating func randomOperation(of client: ClientID) -> Operation {
-    let append: Operation = .append(key: "x", value: "\(client.index)")
-    guard world.settings.hasOptimisations else { return append }
+    let appendOperation: Operation = .append(key: "x", value: "\(client.index)")
+    guard world.settings.hasOptimisations else { return appendOperation }
     return switch randomSource.integerBelow(10) {
     case 0..<4: .get(key: "x")
     case 4..<6: .put(key: "x", value: randomSource.element(of: ["a", "b"]))
-    default: append
+    default: appendOperation
     }
   }
 

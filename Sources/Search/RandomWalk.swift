@@ -207,17 +207,19 @@ extension RandomWalk {
       administrator.queue.isEmpty
     else { return }
     let members = world.members
-    let joining = pickUpToTwo(of: replicas.filter { !members.contains($0) })
-    let leaving = pickUpToTwo(of: members.replicas)
-    let nextMembers = members.replicas.filter { !leaving.contains($0) } + joining
-    guard !(joining + leaving).isEmpty, let cluster = Cluster(replicaCount: nextMembers.count),
+    let joiningReplicas = pickUpToTwo(of: replicas.filter { !members.contains($0) })
+    let leavingReplicas = pickUpToTwo(of: members.replicas)
+    let nextMembers = members.replicas.filter { !leavingReplicas.contains($0) } + joiningReplicas
+    guard !(joiningReplicas + leavingReplicas).isEmpty,
+      let cluster = Cluster(replicaCount: nextMembers.count),
       nextMembers.count(where: byzantineReplicas.contains) <= cluster.faultsTolerated
     else { return }
     // Occasionally request the change for the wrong epoch.
     let epoch = randomSource.chance(90) ? members.epoch : members.epoch + 1
     attempt(
       .request(
-        administrator.id, .members(MembershipChange(for: epoch, joining: joining, leaving: leaving))
+        administrator.id,
+        .members(MembershipChange(for: epoch, joining: joiningReplicas, leaving: leavingReplicas))
       ))
   }
 

@@ -23,36 +23,38 @@ extension Trial {
     for faultyClient in world.clients where world.isFaulty(faultyClient.id) {
       attempt(.honestClient(faultyClient.id))
     }
-    var walk: RandomWalk = RandomWalk(attacking: self)
+    var attackRun: RandomWalk = RandomWalk(attacking: self)
     // First let the timers and messages left over from the fault phase take effect.
-    for _ in 0..<10 { walk.attack(for: .seconds(1)) }
-    let startTime: Instant = walk.world.now
-    let deadline: Instant = startTime + walk.trial.recoveryTimeLimit
-    let firstView: View = walk.trial.highestView
-    walk.attackViewChange()
-    walk.attempt(.request(client, .append(key: "x", value: "1")))
-    let executedAtStart: SequenceNumber = walk.trial.highestExecuted
-    while walk.world.violations.isEmpty, walk.world.step < stepLimit, !isOver(),
-      let pendingRequest = walk.world.clients[client.index].outstandingRequest
+    for _ in 0..<10 { attackRun.attack(for: .seconds(1)) }
+    let startTime: Instant = attackRun.world.now
+    let deadline: Instant = startTime + attackRun.trial.recoveryTimeLimit
+    let firstView: View = attackRun.trial.highestView
+    attackRun.attackViewChange()
+    attackRun.attempt(.request(client, .append(key: "x", value: "1")))
+    let executedAtStart: SequenceNumber = attackRun.trial.highestExecuted
+    while attackRun.world.violations.isEmpty, attackRun.world.step < stepLimit, !isOver(),
+      let pendingRequest = attackRun.world.clients[client.index].outstandingRequest
     {
-      let view: View = walk.trial.highestView
-      guard view.epoch == firstView.epoch, walk.trial.highestExecuted == executedAtStart else {
+      let view: View = attackRun.trial.highestView
+      guard view.epoch == firstView.epoch, attackRun.trial.highestExecuted == executedAtStart else {
         break
       }
-      guard view <= walk.trial.lastViewAllowed(after: firstView), walk.world.now < deadline else {
-        walk.trial.livenessFailure = LivenessFailure(
+      guard view <= attackRun.trial.lastViewAllowed(after: firstView),
+        attackRun.world.now < deadline
+      else {
+        attackRun.trial.livenessFailure = LivenessFailure(
           condition: .executed(executedAtStart.next, nil, .anyCorrect),
           message:
             "\(RequestName(pendingRequest)) has not executed from view \(firstView.name) to view \(view.name), "
-            + "while only Byzantine replicas interfere (\(walk.world))")
+            + "while only Byzantine replicas interfere (\(attackRun.world))")
         break
       }
       // Force a retry, because after many retries the client's backoff lasts for days.
-      if walk.randomSource.chance(20) { walk.attempt(.fire(.client(client), .retry)) }
-      let elapsed: Int = walk.world.now.microseconds - startTime.microseconds
-      walk.attack(for: Duration(microseconds: 200_000 + elapsed / 20))
+      if attackRun.randomSource.chance(20) { attackRun.attempt(.fire(.client(client), .retry)) }
+      let elapsedMicroseconds: Int = attackRun.world.now.microseconds - startTime.microseconds
+      attackRun.attack(for: Duration(microseconds: 200_000 + elapsedMicroseconds / 20))
     }
-    self = walk.trial
+    self = attackRun.trial
   }
 
   var highestView: View { correctReplicas.map(\.view).max() ?? View(0) }

@@ -159,8 +159,8 @@ extension Console {
   /// Returns the milliseconds until `end`, rounded up to avoid waking early, or -1 for no timeout.
   private static func milliseconds(until end: ContinuousClock.Instant?) -> Int32 {
     guard let end else { return -1 }
-    let remaining = ContinuousClock.now.duration(to: end) / .milliseconds(1)
-    return Int32(min(max(remaining.rounded(.up), 0), 1_000_000_000))
+    let remainingMilliseconds = ContinuousClock.now.duration(to: end) / .milliseconds(1)
+    return Int32(min(max(remainingMilliseconds.rounded(.up), 0), 1_000_000_000))
   }
 
   /// The maximum number of decoded inputs that one call of `wait` returns.

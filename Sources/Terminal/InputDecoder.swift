@@ -87,7 +87,7 @@ struct InputDecoder {
   mutating func feed(_ bytes: some Sequence<UInt8>) { for byte in bytes { feed(byte) } }
 
   private mutating func feed(_ byte: UInt8) {
-    if byte == Self.escape {
+    if byte == Self.escapeByte {
       if mayBeEscapeKey { queueKey(.escape) }
       if case .escape = state { replyBytes = [] }
       characterDecoder.reset()
@@ -110,7 +110,7 @@ struct InputDecoder {
     }
   }
 
-  private static let escape: UInt8 = 27
+  private static let escapeByte: UInt8 = 27
 
   /// Whether the last byte was an ESC that may be the Escape key, rather than the end of a terminal
   /// reply.

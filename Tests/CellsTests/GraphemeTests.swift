@@ -124,20 +124,21 @@ extension CellBuffer {
       #expect(buffer.inconsistency == nil)
       for length in 1...3 {
         let region = Region(x: x, y: 0, columns: length, rows: 1)
-        var filled = original
-        filled.fill(region, with: Cell("#"))
-        var restyled = original
-        restyled.restyle(region) { $0.reverse }
-        var boxed = original
-        boxed.drawBox(region, lines: Glyphs.ascii.lightLines)
-        var overwritten = original
-        overwritten[x, 0] = original[x + length, 0]
+        var filledBuffer = original
+        filledBuffer.fill(region, with: Cell("#"))
+        var restyledBuffer = original
+        restyledBuffer.restyle(region) { $0.reverse }
+        var boxedBuffer = original
+        boxedBuffer.drawBox(region, lines: Glyphs.ascii.lightLines)
+        var overwrittenBuffer = original
+        overwrittenBuffer[x, 0] = original[x + length, 0]
         for (name, result) in [
-          ("fill", filled), ("restyle", restyled), ("box", boxed), ("set", overwritten),
+          ("fill", filledBuffer), ("restyle", restyledBuffer), ("box", boxedBuffer),
+          ("set", overwrittenBuffer),
         ] {
           #expect(result.inconsistency == nil, "\(name) of \(length) at \(x): \(result.text)")
         }
-        #expect(restyled.text == original.text)
+        #expect(restyledBuffer.text == original.text)
       }
     }
   }

@@ -24,10 +24,10 @@ import Testing
       var (voteSet, expectedVotes) = (VoteSet(), [Vote]())
       for _ in 0..<30 {
         if Int.random(in: 0..<8, using: &random) == 0,
-          let removed = expectedVotes.randomElement(using: &random)
+          let removedVote = expectedVotes.randomElement(using: &random)
         {
-          voteSet.remove(removed.replica)
-          expectedVotes.removeAll { $0.replica == removed.replica }
+          voteSet.remove(removedVote.replica)
+          expectedVotes.removeAll { $0.replica == removedVote.replica }
         } else {
           let vote = randomVote(&random)
           // A replica votes twice only when a rule is disabled, so only every third seed allows

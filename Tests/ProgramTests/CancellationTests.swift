@@ -32,13 +32,16 @@ extension RealProgram {
       try mirror.terminal.type("cnq:quit")
       try mirror.terminal.press("Enter", "Escape")
       let screen = try await mirror.terminal.waitForText("stopped at step")
-      let loaded = try mirror.loadedJournal()
+      let loadedSession = try mirror.loadedJournal()
       #expect(
-        loaded.history.step == (try stepNumber(on: screen)) && loaded.history.branches.count == 1)
+        loadedSession.history.step == (try stepNumber(on: screen))
+          && loadedSession.history.branches.count == 1)
       #expect(
-        loaded.scenario.session?.nonSteppingCommands == ["request alice append x a", "load 300ms"])
+        loadedSession.scenario.session?.nonSteppingCommands == [
+          "request alice append x a", "load 300ms",
+        ])
       try mirror.terminal.press("l")
-      try await mirror.terminal.waitForText("step \(loaded.history.step + 1)/")
+      try await mirror.terminal.waitForText("step \(loadedSession.history.step + 1)/")
     }
 
     @Test func `pressing Esc cancels a search and leaves the history unchanged`() async throws {

@@ -185,8 +185,8 @@ extension RealProgram {
       let name = try #require(names.first { $0.hasSuffix(".pbft") })
       let text = try String(contentsOfFile: "\(folder)/\(name)", encoding: .utf8)
       #expect(text.hasSuffix("\n"))
-      let loaded = try SessionReader.read(text)
-      #expect((2..<30).contains(loaded.history.step))
+      let loadedSession = try SessionReader.read(text)
+      #expect((2..<30).contains(loadedSession.history.step))
     }
   }
 }
@@ -212,9 +212,10 @@ extension MirroredTerminal {
   }
 
   func kill() throws {
-    let process = try #require(try terminal.processID(of: "pbftscope"))
+    let programProcessID = try #require(try terminal.processID(of: "pbftscope"))
     try Tmux.shell(
-      "kill -KILL \(process); while kill -0 \(process) 2> /dev/null; do sleep 0.01; done")
+      "kill -KILL \(programProcessID); while kill -0 \(programProcessID) 2> /dev/null; do sleep 0.01; done"
+    )
   }
 
   /// Kills the program, resumes its session in a new process, and checks that the screen is

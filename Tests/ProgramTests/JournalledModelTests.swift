@@ -151,7 +151,7 @@ private struct JournalledModel {
   /// Saves the current session, or replaces it with a session that was saved earlier.
   private mutating func saveOrLoad() {
     guard randomInteger(below: 3) == 0, let text = savedSessions.randomElement(using: &random),
-      let loaded = try? SessionReader.read(text, limit: stepLimit)
+      let loadedSession = try? SessionReader.read(text, limit: stepLimit)
     else {
       savedSessions.append(
         SessionWriter.file(scenario, model.history, reached: reachedStops, program: "0.1"))
@@ -159,7 +159,7 @@ private struct JournalledModel {
     }
     // Bring the current journal up to date before it is replaced.
     updateJournal()
-    open(loaded, journal: text)
+    open(loadedSession, journal: text)
   }
 
   private mutating func open(_ loaded: SessionReader.LoadedSession, journal text: String) {
@@ -187,12 +187,14 @@ private struct JournalledModel {
     let savedFile = SessionWriter.file(
       scenario, model.history, reached: reachedStops, program: "0.1")
     for text in [journal, savedFile] {
-      let loaded = try SessionReader.read(text, limit: stepLimit)
-      let difference = Self.difference(model.history, loaded.history)
+      let loadedSession = try SessionReader.read(text, limit: stepLimit)
+      let difference = Self.difference(model.history, loadedSession.history)
       if let difference { throw ReplayMismatch(description: difference) }
-      if loaded.reachedStops != reachedStops { throw ReplayMismatch(description: "other stops") }
+      if loadedSession.reachedStops != reachedStops {
+        throw ReplayMismatch(description: "other stops")
+      }
       #expect(
-        SessionWriter.file(scenario, loaded.history, reached: reachedStops, program: "0.1")
+        SessionWriter.file(scenario, loadedSession.history, reached: reachedStops, program: "0.1")
           == savedFile)
     }
     if randomInteger(below: 2) == 0 {

@@ -107,8 +107,8 @@ extension RealProgram {
       for expected in ["0", "1"] {
         try mirror.type("m")
         try await mirror.waitUntilScreenMatches()
-        let actual = try mouseFlag()
-        #expect(actual == expected)
+        let actualMouseFlag = try mouseFlag()
+        #expect(actualMouseFlag == expected)
       }
     }
   }

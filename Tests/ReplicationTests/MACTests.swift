@@ -35,14 +35,15 @@ import Testing
 
   @Test func `no replica accepts MACs made with keys from a different seed`() {
     let owner = Principal.replica(replicas[0])
-    let ring = KeyRing(
+    let keyRing = KeyRing(
       of: owner, in: 0, privateKeyDirectory: KeyDirectory(seed: 2),
       publicKeyDirectory: KeyDirectory(seed: 1))
-    #expect(acceptingReplicas(for: Signer(owner: owner, keys: ring).usingMACs(for: replicas)) == [])
+    #expect(
+      acceptingReplicas(for: Signer(owner: owner, keys: keyRing).usingMACs(for: replicas)) == [])
   }
 
   @Test func `the MAC differs for every combination of sender, receiver and session key`() {
-    var tags: [[UInt8]] = []
+    var macValues: [[UInt8]] = []
     for sender in replicas.indices {
       for keyNumber in 0..<Authenticator.keyCount {
         var signer = signer(sender, .ideal)
@@ -51,10 +52,10 @@ import Testing
           of: signer.sign { content }, over: content, claiming: KeyName(signer.owner, epoch: nil),
           client: nil)
         #expect(checks.allSatisfy { $0.isValid && $0.keyNumber == keyNumber })
-        tags += checks.map(\.tag)
+        macValues += checks.map(\.tag)
       }
     }
-    #expect(Set(tags).count == 4 * 3 * Authenticator.keyCount)
+    #expect(Set(macValues).count == 4 * 3 * Authenticator.keyCount)
   }
 
   @Test func `a MAC does not verify for other bytes`() {

@@ -13,16 +13,17 @@ import Testing
     // fifth seed alters entries inside messages, and there is seldom an O to alter.
     for seed in Array(UInt64(1)...400) + stride(from: 404, to: 30_000, by: 5)
     where seed <= 400 || !alterations.contains("O") {
-      var walk = RandomWalk(seed: seed)
-      walk.injectFaults()
+      var randomRun = RandomWalk(seed: seed)
+      randomRun.injectFaults()
       if seed < 4 {
         var repeatedWalk = RandomWalk(seed: seed)
         repeatedWalk.injectFaults()
-        #expect(repeatedWalk.trial.commands == walk.trial.commands, "PBFT_SEED=\(seed)")
+        #expect(repeatedWalk.trial.commands == randomRun.trial.commands, "PBFT_SEED=\(seed)")
       }
       #expect(
-        walk.byzantineReplicas.count <= walk.world.cluster.faultsTolerated, "PBFT_SEED=\(seed)")
-      for command in walk.trial.commands {
+        randomRun.byzantineReplicas.count <= randomRun.world.cluster.faultsTolerated,
+        "PBFT_SEED=\(seed)")
+      for command in randomRun.trial.commands {
         switch command {
         case .misbehave(_, let fault): replicaFaults.insert(fault.kind)
         case .misbehaveClient(_, let fault): clientFaults.insert(fault.keyword)

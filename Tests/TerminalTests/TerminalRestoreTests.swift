@@ -74,7 +74,7 @@ extension RealTerminal {
       let terminal = try Tmux()
       try await terminal.waitForText("$")
       let modes = try terminal.modes()
-      let lineModes = try terminal.sttySettings()
+      let initialSttySettings = try terminal.sttySettings()
       // Disable core dumps, which some systems would write for each crash.
       try terminal.runProbe(prefix: "ulimit -c 0; \(prefix)")
       try await terminal.waitForText("probe 80x24")
@@ -86,7 +86,7 @@ extension RealTerminal {
       #expect(try message.isEmpty || terminal.screen().contains(message))
       try await terminal.eventually("its modes are as before", terminal.modes) { $0 == modes }
       try await terminal.eventually("its line is as before", terminal.sttySettings) {
-        $0 == lineModes
+        $0 == initialSttySettings
       }
     }
 

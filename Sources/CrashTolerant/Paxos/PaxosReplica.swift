@@ -152,10 +152,10 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     switch message.content {
     case .ask(let start): return handlePrepare(from: start, message, &effects)
     case .promise(let reportedEntries): return countPromise(reportedEntries, message, &effects)
-    case .accept(let batch, let n, let committed):
-      return accept(batch, at: n, committed, message, &effects)
+    case .accept(let batch, let n, let commitNumber):
+      return accept(batch, at: n, commitNumber, message, &effects)
     case .accepted(let n): return countAccepted(n, message, &effects)
-    case .commit(let committed): return learn(upTo: committed, message, &effects)
+    case .commit(let commitNumber): return learn(upTo: commitNumber, message, &effects)
     case .nack: return stepDown(for: message, &effects)
     case .catchUp(let start): return answerCatchUp(from: start, message, &effects)
     case .learn(let entries): return learn(entries, message, &effects)

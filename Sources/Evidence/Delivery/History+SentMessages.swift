@@ -55,8 +55,8 @@ extension History {
       // was sent earlier.
       if case .command(.alter(_, .withheld))? = traceEvents.first?.kind { return nil }
       for traceEvent in traceEvents {
-        if let outgoing = traceEvent.kind.outgoingCopy, outgoing.id == id {
-          (step, originalID) = (traceEvent.step, outgoing.of)
+        if let outgoingMessage = traceEvent.kind.outgoingCopy, outgoingMessage.id == id {
+          (step, originalID) = (traceEvent.step, outgoingMessage.of)
           self.traceEvents = traceEvents
           return
         }
@@ -155,13 +155,13 @@ private struct DeliveryTracker {
   /// The copies of a multicast are consecutive sends by one node in one step. They may differ in
   /// content if that node is faulty.
   init?(_ id: Int, _ traceEvents: [TraceEvent]) {
-    let outgoing = traceEvents.compactMap(\.kind.outgoingCopy)
-    guard let requestedCopy = outgoing.first(where: { $0.id == id }),
+    let outgoingMessages = traceEvents.compactMap(\.kind.outgoingCopy)
+    guard let requestedCopy = outgoingMessages.first(where: { $0.id == id }),
       let firstEvent = traceEvents.first
     else {
       return nil
     }
-    let senderCopies = outgoing.filter { $0.from == requestedCopy.from && $0.of == nil }
+    let senderCopies = outgoingMessages.filter { $0.from == requestedCopy.from && $0.of == nil }
     guard let index = senderCopies.firstIndex(where: { $0.id == id }) else { return nil }
     var multicastRange = index...index
     func areInSameMulticast(_ earlierIndex: Int, _ laterIndex: Int) -> Bool {

@@ -134,8 +134,9 @@ extension World {
     } else if let row {
       let phases: [Milestone] = `protocol`.map(Milestone.all) ?? [.logged]
       progress.phase = zip(phases, row.cells).filter { $0.1 == .reached }.last?.0
-      for case .tally(let have, let need) in row.cells {
-        progress.votes = VoteCount(`protocol`?.voteKind ?? .accepted, have: have, need: need)
+      for case .tally(let receivedCount, let neededCount) in row.cells {
+        progress.votes = VoteCount(
+          `protocol`?.voteKind ?? .accepted, have: receivedCount, need: neededCount)
       }
       if progress.phase == phases.first { progress.earlierView = earlierView(of: n, at: id) }
     }

@@ -61,9 +61,11 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   package func deliveryRecord(at replica: ReplicaID) -> DeliveryRecord {
     var arrival = arrivals[replica.index]
     if isSettled(arrival) { return arrival }
-    let copies = inFlightCopies[replica.index]
-    guard let firstCopy = copies.first else { return arrival }
-    let scheduledCopies = copies.compactMap { copy in copy.arrives.map { (copy.id, $0) } }
+    let pendingTransmissions = inFlightCopies[replica.index]
+    guard let firstCopy = pendingTransmissions.first else { return arrival }
+    let scheduledCopies = pendingTransmissions.compactMap { copy in
+      copy.arrives.map { (copy.id, $0) }
+    }
     if let (id, arrivalTime) = scheduledCopies.min(by: { $0.1 < $1.1 }) {
       (arrival.id, arrival.status) = (id, .onItsWay(arrives: arrivalTime))
     } else {

@@ -149,11 +149,11 @@ extension ViewChangeRecord {
   /// Whether no replica other than `id` has entered the view, because the NEW-VIEW was rejected and
   /// is not in flight any more.
   package func isAloneInView(_ id: ReplicaID, in world: World) -> Bool {
-    let others = world.settings(of: view).members.replicas.filter { $0 != id }
-    let deliveryCategories = others.flatMap { other in
+    let otherReplicas = world.settings(of: view).members.replicas.filter { $0 != id }
+    let deliveryCategories = otherReplicas.flatMap { other in
       newViews.map { $0.deliveryRecord(at: other).status.category }
     }
-    return others.allSatisfy { viewEntries[$0.index] == nil }
+    return otherReplicas.allSatisfy { viewEntries[$0.index] == nil }
       && deliveryCategories.contains(.rejected)
       && !deliveryCategories.contains(.inFlight)
   }

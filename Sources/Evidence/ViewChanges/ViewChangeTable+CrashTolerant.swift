@@ -113,8 +113,8 @@ extension ViewChangeTable.Row {
       lastNormalView = view
       setEntries(from: log) { .reported($0, nil) }
     case .startView(let log): setEntries(from: log) { .proposed($0) }
-    case .promise(let accepted):
-      for entry in accepted {
+    case .promise(let acceptedEntries):
+      for entry in acceptedEntries {
         entries[entry.sequence] = .reported(entry.batch.digest, entry.ballot)
       }
     default: return

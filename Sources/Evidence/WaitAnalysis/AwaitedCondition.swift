@@ -85,9 +85,9 @@ package enum AwaitedCondition: Hashable, Sendable {
     case .primaryOrTimeout(let primary, let view):
       return world.hasTimedOut(by: event)
         ? .done : .pending(world.backupProgress(under: primary, in: view))
-    case .viewChanges(let view, let id, let need):
+    case .viewChanges(let view, let id, let requiredCount):
       let viewChangeCount: Int = world.viewChangeCount(for: view, at: id)
-      return viewChangeCount >= need
+      return viewChangeCount >= requiredCount
         ? .done : world.status(entering: view, at: id, have: viewChangeCount)
     case .acknowledgements(let view, let viewChangeSender, let id):
       let acks: [ViewChangeAck] = world.pbft(id)?.acknowledgements ?? []
@@ -98,11 +98,11 @@ package enum AwaitedCondition: Hashable, Sendable {
     case .newView(let view, let id):
       let bufferedCount: Int = world.pbft(id)?.unconfirmedNewViews.count { $0.view == view } ?? 0
       return world.status(entering: view, at: id, have: bufferedCount)
-    case .replicasInView(let view, let need):
+    case .replicasInView(let view, let requiredCount):
       let activeCount: Int = world.members.replicas.count {
         !world.isCrashed($0) && world.isActive($0, in: view)
       }
-      return activeCount >= need ? .done : .pending(activeCount)
+      return activeCount >= requiredCount ? .done : .pending(activeCount)
     }
   }
 }
@@ -126,7 +126,7 @@ extension World {
       // A Multi-Paxos leader that steps down keeps its ballot, but stops counting votes.
       guard isLeading(id) else { return .abandoned }
       let nextPhase: NodeSummary.Cell? = logRow(at: n, of: id)?.cells.first { $0 != .reached }
-      return if case .tally(let have, _)? = nextPhase { .pending(have) } else { .done }
+      return if case .tally(let voteCount, _)? = nextPhase { .pending(voteCount) } else { .done }
     }
     guard replica.phase(of: n) < (kind == .prepare ? .prepared : .committed) else { return .done }
     let slot: Slot? = replica.log[n]

@@ -90,7 +90,11 @@ extension WaitAnalyser {
           requests.isEmpty
             ? [whyNothingRequested] : requests.flatMap { whyNotReceived($0, at: leader) }))
     }
-    guard case .tally(let have, let need)? = logRow.cells.first(where: { $0 != .reached }) else {
+    guard
+      case .tally(let voteCount, let requiredVoteCount)? = logRow.cells.first(where: {
+        $0 != .reached
+      })
+    else {
       let nextToExecute = SequenceNumber(world.lastExecuted(of: leader).number + 1)
       return nextToExecute < n
         ? Reason(
@@ -129,7 +133,7 @@ extension WaitAnalyser {
       }
     }
     return withFallbackRemedy(
-      Reason(.votes(voteKind, n, at: leader, have: have, need: need), causes))
+      Reason(.votes(voteKind, n, at: leader, have: voteCount, need: requiredVoteCount), causes))
   }
 
   /// Returns the first message kind that has `role` in the cluster's protocol.

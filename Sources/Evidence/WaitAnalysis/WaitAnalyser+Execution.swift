@@ -51,7 +51,7 @@ extension WaitAnalyser {
       world.rulesOff.contains(.decisionVouched)
       ? [ruleOffReason(.decisionVouched)]
       : replicasAhead.filter { holder in !decisions.contains { $0.replica == holder.id } }
-        .map { whyNoDecision(n, from: $0.id, at: replica) }.uniqued()
+        .map { whyDecisionIsNotForwarded(n, from: $0.id, at: replica) }.uniqued()
     let fact: Reason.Fact = .decisions(replica.id, n, have: matchingCount, need: requiredCount)
     // A replica gets no votes from replicas in another view. In that case, the missing DECIDED
     // messages are the main reason.
@@ -64,7 +64,9 @@ extension WaitAnalyser {
   /// Explains why `replica` has no DECIDED message from `holder` that reports `n` as committed.
   ///
   /// A DECIDED is sent only in answer to a STATUS message.
-  private func whyNoDecision(_ n: SequenceNumber, from holder: ReplicaID, at replica: Replica)
+  private func whyDecisionIsNotForwarded(
+    _ n: SequenceNumber, from holder: ReplicaID, at replica: Replica
+  )
     -> Reason
   {
     let (from, to): (Principal, Principal) = (.replica(holder), .replica(replica.id))

@@ -39,10 +39,11 @@ extension WaitAnalyser {
     if let problem = primaryProblem(of: primary, in: view) {
       switch problem {
       case .crashed, .misbehaves:
-        let remedy: Command =
+        let suggestedCommand: Command =
           problem == .crashed ? .restart(primary.id) : .honest(primary.id)
         return Reason(
-          .primary(primary.id, view, problem), remedy: remedy, [whyNoNewViewTimeout(for: view)])
+          .primary(primary.id, view, problem), remedy: suggestedCommand,
+          [whyNoNewViewTimeout(for: view)])
       case .elsewhere, .recovering, .steppedDown:
         if let reason = whyInEarlierEpoch(primary) {
           return Reason(reason.fact, reason.causes + [whyNoNewViewTimeout(for: view)])

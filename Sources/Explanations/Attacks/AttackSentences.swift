@@ -105,10 +105,10 @@ struct AttackSentences {
     }
     guard let sender else { return nil }
     let parts: [String] = grouped(forgedMessages, by: \.kind).map { kind, copies in
-      let targets: [String] = grouped(copies, by: \.request).map { request, copies in
+      let recipientPhrases: [String] = grouped(copies, by: \.request).map { request, copies in
         "for \(request) to \(copies.map(\.to.description).listed())"
       }
-      return "a \(kind.rawValue) \(targets.listed())"
+      return "a \(kind.rawValue) \(recipientPhrases.listed())"
     }
     let verbPhrase: String =
       forgedMessages.count < commands.count ? "withholds its own proposals and sends" : "sends"

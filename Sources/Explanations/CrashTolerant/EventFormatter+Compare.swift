@@ -35,11 +35,11 @@ extension EventFormatter {
     }
     let safetyRemark =
       world.gravestViolation.map { violation in
-        let witnesses = violation.witnesses.map {
+        let witnessTexts = violation.witnesses.map {
           "\($0.replica) \($0.digest.map(name) ?? "nothing")"
         }
         return
-          "VIOLATED \(violation.invariant.name) at seq \(violation.sequence.number): \(Self.list(witnesses))"
+          "VIOLATED \(violation.invariant.name) at seq \(violation.sequence.number): \(Self.list(witnessTexts))"
       } ?? "safe: nothing violated"
     var remarks: [(kind: ComparedColumn.Remark, text: String)] = [(.safety, safetyRemark)]
     if let inapplicableCommand {
@@ -47,7 +47,7 @@ extension EventFormatter {
         (.inapplicableCommand, "not in this cluster: \(inapplicableCommand.command.text)"))
     }
     remarks += clientRemarks.map { (.client, $0) }
-    remarks.append((.guarantee, brief(world.guarantee)))
+    remarks.append((.guarantee, faultSummaryText(world.guarantee)))
     let table: TextTable = TextTable(
       "\(world.protocolName), \(viewLabels.primaryLabel)", ["seq"] + names, rows: rows,
       remarks: remarks.map(\.text) + ["messages so far: \(world.copiesSent)"])
@@ -56,7 +56,7 @@ extension EventFormatter {
 
   /// Summarises the faults, as in `1 faulty, 1 tolerated` or `1 Byzantine, 0 tolerated: no
   /// guarantee`.
-  private func brief(_ guarantee: Guarantee) -> String {
+  private func faultSummaryText(_ guarantee: Guarantee) -> String {
     let toleratedCount = guarantee.faultsTolerated ?? 0
     let countText =
       guarantee.countsByzantineSeparately && guarantee.byzantineCount > 0

@@ -32,8 +32,8 @@ extension EventFormatter {
     case (.withhold, .message(let kind)): "withholds every \(kind.rawValue)"
     case (.censor, .client(let client)):
       "proposes the null request in place of every request from \(client)"
-    case (.slow, .time(let pause)):
-      "delays each PRE-PREPARE by \(pause.text) and sends at most one in that time"
+    case (.slow, .time(let proposalDelay)):
+      "delays each PRE-PREPARE by \(proposalDelay.text) and sends at most one in that time"
     case (.repeatVotes, .count(let count)):
       "sends each PREPARE and COMMIT \(count) times"
     case (.askForView, .view(let view)):
@@ -42,8 +42,8 @@ extension EventFormatter {
       "sends a copy of each of its messages in the name of \(impersonatedReplica), "
         + (settings.usesMACs ? "with MACs made with its own keys" : "signed with its own key")
     case (.badMAC, _): "sends invalid MACs"
-    case (.wrongVotes, let part):
-      "changes the \(part?.text ?? "digest") of each of its PREPAREs and COMMITs"
+    case (.wrongVotes, let alteredField):
+      "changes the \(alteredField?.text ?? "digest") of each of its PREPAREs and COMMITs"
     case (.bogusState, .word("checkpoint")):
       "sends CHECKPOINTs for a fabricated state and serves that state on request"
     case (.bogusState, _): "answers each FETCH for a state with a fabricated state"

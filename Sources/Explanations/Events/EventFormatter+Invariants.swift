@@ -31,11 +31,12 @@ extension EventFormatter {
       return "\(headline) at \(n.label): \(problem) (\(witnessDigests))"
     case .stableHeld:
       let digest = firstWitness?.digest.map { " \(name(of: $0))" } ?? ""
-      let holders = violation.witnesses.dropFirst().map(\.replica)
+      let otherWitnessReplicas = violation.witnesses.dropFirst().map(\.replica)
       let replica: String = firstWitness.map(\.replica.description) ?? "a replica"
       let otherHoldersClause: String =
-        holders.isEmpty
-        ? "no other correct replica took it" : "only \(Self.list(holders)) also took it"
+        otherWitnessReplicas.isEmpty
+        ? "no other correct replica took it"
+        : "only \(Self.list(otherWitnessReplicas)) also took it"
       return
         "\(headline) at \(n.label): \(replica) treats the checkpoint\(digest) as stable, but "
         + "\(otherHoldersClause) (f + 1 = \(cluster.weakQuorum) correct replicas needed)"

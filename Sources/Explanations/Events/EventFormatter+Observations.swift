@@ -45,8 +45,8 @@ extension EventFormatter {
         "\(proof.sequence) \(proof.digest.map(name(of:)) ?? "-")", "h \(low.number)",
         "H \(high.number)",
       ]
-    case .view(let view, let active, let entrance):
-      ["\(view) \(active ? "active" : "changing")"] + traceFields(entrance?.selection)
+    case .view(let view, let active, let viewEntry):
+      ["\(view) \(active ? "active" : "changing")"] + traceFields(viewEntry?.selection)
     case .accepted(let timestamp, let result, let replicas):
       [
         "\(owner)/\(timestamp.number)", "= \(quotedIfNeeded(result))",
@@ -109,9 +109,9 @@ extension EventFormatter {
         + "\(low.number) and H = \(high.number)"
     case .transferred(let n, _):
       return "\(owner) installs the state of the checkpoint at \(n.label)"
-    case .view(let view, let active, let entrance):
+    case .view(let view, let active, let viewEntry):
       return active
-        ? "\(owner) \(terms.enterViewVerb) \(label(view))\(reproposalClause(entrance?.selection))"
+        ? "\(owner) \(terms.enterViewVerb) \(label(view))\(reproposalClause(viewEntry?.selection))"
         : "\(owner) \(terms.startViewChangePhrase) \(label(view))"
     case .accepted(let timestamp, let result, let replicas):
       return
@@ -154,8 +154,8 @@ extension EventFormatter {
   /// request is prepared".
   private func reason(for phase: Phase, _ ruleResult: RuleResult) -> String {
     let sentence: String = sentence(ruleResult)
-    let endings: [String] = [", so the request is \(phase.name)", ": \(phase.name)"]
-    guard let redundantEnding = endings.first(where: { sentence.hasSuffix($0) }) else {
+    let redundantEndings: [String] = [", so the request is \(phase.name)", ": \(phase.name)"]
+    guard let redundantEnding = redundantEndings.first(where: { sentence.hasSuffix($0) }) else {
       return sentence
     }
     return String(sentence.dropLast(redundantEnding.count))

@@ -127,8 +127,8 @@ extension EventFormatter {
   private func traceWords(_ values: Values) -> [String] {
     let hasTally = values[.have] != nil && values[.need] != nil
     var words: [String] = []
-    if hasTally, let have = values[.have], let need = values[.need] {
-      words.append("\(have) of \(need)")
+    if hasTally, let voteCount = values[.have], let requiredCount = values[.need] {
+      words.append("\(voteCount) of \(requiredCount)")
     }
     for (name, number) in values.namedNumbers
     where !(hasTally && [.have, .need, .n].contains(name)) {

@@ -115,19 +115,19 @@ extension DeliveryFormatter {
   /// A description of the signatures of the embedded messages; nil if there are none.
   package var embeddedSignaturesText: SignatureText? {
     if world.settings.usesMACs, sentCopy.message.kind == .newView { return embeddedViewChangesText }
-    let embedded = Self.embeddedMessages(in: sentCopy.message)
-    guard !embedded.isEmpty else { return nil }
-    let invalidNames = embedded.filter { !$0.isAuthentic }.map(\.name)
+    let innerMessages = Self.embeddedMessages(in: sentCopy.message)
+    guard !innerMessages.isEmpty else { return nil }
+    let invalidNames = innerMessages.filter { !$0.isAuthentic }.map(\.name)
     guard invalidNames.isEmpty else {
       let list = invalidNames.joined(separator: ", ")
       return SignatureText(
         isValid: false,
         headline: "These embedded messages have invalid signatures: \(list).", detail: "")
     }
-    let count = embedded.count
+    let count = innerMessages.count
     let headline =
       count == 1
-      ? "The embedded \(embedded[0].name) has a valid signature."
+      ? "The embedded \(innerMessages[0].name) has a valid signature."
       : "All \(count) embedded messages have valid signatures."
     return SignatureText(
       isValid: true, headline: headline, detail: "")

@@ -7,17 +7,18 @@ extension EventFormatter {
       return [MessageField(.view, message.view.name)] + self.fields(of: claims)
     }
     let stableProof: StableProof = message.stable
-    let signers = stableProof.checkpoints.map(\.replica.description).joined(separator: " ")
+    let signersText = stableProof.checkpoints.map(\.replica.description).joined(separator: " ")
     var fields = [
       MessageField(.view, "\(message.view.name)"),
       MessageField(.checkpoint, "\(stableProof.sequence.number)"),
       MessageField(
-        .checkpoints, signers.isEmpty ? "none (the initial state needs no proof)" : signers),
+        .checkpoints, signersText.isEmpty ? "none (the initial state needs no proof)" : signersText),
     ]
     if message.prepared.isEmpty { fields.append(MessageField(.prepared, "nothing")) }
     for proof in message.prepared {
-      let senders = proof.prepares.map(\.replica.description).joined(separator: " ")
-      let preparesText: String = senders.isEmpty ? "no PREPAREs" : "PREPAREs from \(senders)"
+      let sendersText = proof.prepares.map(\.replica.description).joined(separator: " ")
+      let preparesText: String =
+        sendersText.isEmpty ? "no PREPAREs" : "PREPAREs from \(sendersText)"
       fields.append(
         MessageField(
           .other("P", "\(proof.sequence.label)"),

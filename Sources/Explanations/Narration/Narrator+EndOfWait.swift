@@ -13,9 +13,12 @@ extension Narrator {
     if forecast.isCompleted, let event = forecast.firstProgressEvent {
       return endings(naming: event)
     }
-    let remedy: Command? = wait.reason?.remedies.first { if case .run = $0 { false } else { true } }
-    let commandHints: [String] = suggestsCommands ? remedy.map { ["; type :\($0.text)"] } ?? [] : []
-    if case .heal? = remedy {
+    let suggestedCommand: Command? = wait.reason?.remedies.first {
+      if case .run = $0 { false } else { true }
+    }
+    let commandHints: [String] =
+      suggestsCommands ? suggestedCommand.map { ["; type :\($0.text)"] } ?? [] : []
+    if case .heal? = suggestedCommand {
       let cause: String =
         NetworkSummary(world).partitionSides.isEmpty
         ? ", blocked by a link" : ", blocked by the partition"

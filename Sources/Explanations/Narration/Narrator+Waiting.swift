@@ -52,8 +52,8 @@ extension Narrator {
   }
 
   private func descriptionVariants(_ wait: Wait) -> [String] {
-    let endings: [String] = endings(of: wait)
-    return wait.phrases.flatMap { phrase in endings.map { phrase + $0 } } + wait.phrases
+    let phraseSuffixes: [String] = endings(of: wait)
+    return wait.phrases.flatMap { phrase in phraseSuffixes.map { phrase + $0 } } + wait.phrases
   }
 
   /// A text that explains in full why each unanswered request is waiting, and then lists the
@@ -138,22 +138,25 @@ extension Narrator {
   private func awaitedCondition(_ reason: Reason, for name: RequestName) -> DescribedCondition? {
     let primaryTerm: String = formatter.terms.primary
     switch reason.fact {
-    case .votes(let kind, let n, let id, let have, let need):
-      let missingVotesText: String = missingCountPhrase(kind, have, need)
+    case .votes(let kind, let n, let id, let voteCount, let requiredCount):
+      let missingVotesText: String = missingCountPhrase(kind, voteCount, requiredCount)
       return (
         .votes(kind, n, world.viewStatus(of: id)?.view ?? View(0), at: id),
         ["\(missingVotesText) for seq \(n.number) at \(id)", "\(missingVotesText) at \(id)"]
       )
-    case .replies(let client, let have, let need):
-      return (.replies(name), ["\(missingCountPhrase(.reply, have, need)) at \(client)"])
-    case .viewChanges(let id, let view, _, let have, let need):
+    case .replies(let client, let replyCount, let requiredCount):
       return (
-        .viewChanges(view, at: id, need: need),
-        ["\(missingCountPhrase(.viewChange, have, need)) at \(id)"]
+        .replies(name), ["\(missingCountPhrase(.reply, replyCount, requiredCount)) at \(client)"]
       )
-    case .election(let kind, let view, let id, let have, let need):
+    case .viewChanges(let id, let view, _, let viewChangeCount, let requiredCount):
       return (
-        .viewChanges(view, at: id, need: need), ["\(missingCountPhrase(kind, have, need)) at \(id)"]
+        .viewChanges(view, at: id, need: requiredCount),
+        ["\(missingCountPhrase(.viewChange, viewChangeCount, requiredCount)) at \(id)"]
+      )
+    case .election(let kind, let view, let id, let voteCount, let requiredCount):
+      return (
+        .viewChanges(view, at: id, need: requiredCount),
+        ["\(missingCountPhrase(kind, voteCount, requiredCount)) at \(id)"]
       )
     case .requestMissing(let request, let id, let view):
       return (
@@ -170,9 +173,9 @@ extension Narrator {
         .primaryOrTimeout(id, view),
         ["the faulty \(primaryTerm) \(id), or a timeout", "\(id) or a timeout"]
       )
-    case .fewActive(let view, _, let need):
+    case .fewActive(let view, _, let requiredCount):
       return (
-        .replicasInView(view, need: need),
+        .replicasInView(view, need: requiredCount),
         ["more replicas to enter \(formatter.terms.view) \(view.name)"]
       )
     case .awaitsNewView(let id, let view, let sender):
@@ -185,10 +188,12 @@ extension Narrator {
     case .tentative, .rolledBack:
       return reason.causes.first { $0.fact != .split }.flatMap { awaitedCondition($0, for: name) }
     case .fullResult(let client, _, _): return (.result(name), ["the full result at \(client)"])
-    case .decisions(let id, let n, let have, let need):
+    case .decisions(let id, let n, let decisionCount, let requiredCount):
       return (
         .decisions(n, at: id),
-        ["\(missingCountPhrase(.decided, have, need)) for seq \(n.number) at \(id)"]
+        [
+          "\(missingCountPhrase(.decided, decisionCount, requiredCount)) for seq \(n.number) at \(id)"
+        ]
       )
     default: return awaitedStateTransfer(reason.fact) ?? awaitedConditionWithMACs(reason.fact)
     }
@@ -219,10 +224,12 @@ extension Narrator {
         .milestone(.prePrepared, n, at: id),
         ["a backup to vouch for seq \(n.number), whose request \(id) cannot verify"]
       )
-    case .unconfirmed(let id, let view, let author, let have, let need):
+    case .unconfirmed(let id, let view, let author, let ackCount, let requiredCount):
       return (
         .acknowledgements(view, of: author, at: id),
-        ["\(missingCountPhrase(.viewChangeAck, have, need)) for \(author)'s VIEW-CHANGE at \(id)"]
+        [
+          "\(missingCountPhrase(.viewChangeAck, ackCount, requiredCount)) for \(author)'s VIEW-CHANGE at \(id)"
+        ]
       )
     case .newViewWaits(let id, let view, let obstacle):
       let newView: AwaitedCondition = .newView(view, at: id)

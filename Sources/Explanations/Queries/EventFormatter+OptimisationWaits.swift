@@ -38,9 +38,9 @@ extension EventFormatter {
       return "after a timeout, \(client) sends the read again as an ordered request"
     case .retries(let client, .fullResult):
       return "after a timeout, \(client) asks all replicas for the full result"
-    case .retries(let client, .committedReplies(let need)):
+    case .retries(let client, .committedReplies(let requiredCount)):
       return "after a timeout, \(client) asks again, and then needs only "
-        + (need == 1 ? "1 committed reply" : "\(need) committed replies")
+        + (requiredCount == 1 ? "1 committed reply" : "\(requiredCount) committed replies")
     case .readLost(let replica): return "the READ to \(replica) or its answer is lost"
     case .readWaits(let replica, let obstacle):
       return "\(replica) holds back its answer until \(resolutionClause(of: obstacle))"
@@ -64,8 +64,8 @@ extension EventFormatter {
       "\(replica) has executed \(n.label) only tentatively, and must still commit it"
     case .rolledBack(let replica, let n, let view):
       "\(replica) has rolled back its tentative execution of \(n.label) from view \(view.name)"
-    case .decisions(let replica, let n, let have, let need):
-      "others have executed \(n.label), and \(replica) has \(have) of the \(need) DECIDED messages "
+    case .decisions(let replica, let n, let currentCount, let requiredCount):
+      "others have executed \(n.label), and \(replica) has \(currentCount) of the \(requiredCount) DECIDED messages "
         + "that would let it follow"
     default: nil
     }
@@ -83,18 +83,20 @@ extension EventFormatter {
       return "\(author)'s \(kind.rawValue) cannot count at \(receiver), because \(causeText)"
     case .invalidRequestMACs(let request, let replicas):
       return "\(request) has an invalid MAC for \(Self.list(replicas))"
-    case .unverifiedRequest(let replica, let n, let have, let need):
+    case .unverifiedRequest(let replica, let n, let currentCount, let requiredCount):
       return "\(replica) cannot verify the request in the PRE-PREPARE for \(n.label), and "
-        + vouchingClause(backupCount: have - 1, missingCount: max(need - have, 1))
+        + vouchingClause(
+          backupCount: currentCount - 1, missingCount: max(requiredCount - currentCount, 1))
     case .newViewWaits(let primary, let view, let obstacle):
       return "\(primary), the primary of view \(view.name), \(verbPhrase(obstacle))"
         + countsSuffix(obstacle)
-    case .acknowledgements(let author, let primary, let have, let need):
-      return "\(primary) has \(have) of \(need) required VIEW-CHANGE-ACK\(need == 1 ? "" : "s") "
+    case .acknowledgements(let author, let primary, let currentCount, let requiredCount):
+      return
+        "\(primary) has \(currentCount) of \(requiredCount) required VIEW-CHANGE-ACK\(requiredCount == 1 ? "" : "s") "
         + "for \(author)'s VIEW-CHANGE"
-    case .unconfirmed(let replica, let view, let author, let have, let need):
+    case .unconfirmed(let replica, let view, let author, let currentCount, let requiredCount):
       return "\(replica) cannot verify \(author)'s VIEW-CHANGE in the NEW-VIEW for view "
-        + "\(view.name), and has \(have) of \(need) required VIEW-CHANGE-ACK\(need == 1 ? "" : "s") "
+        + "\(view.name), and has \(currentCount) of \(requiredCount) required VIEW-CHANGE-ACK\(requiredCount == 1 ? "" : "s") "
         + "for it"
     default: return nil
     }
@@ -119,8 +121,8 @@ extension EventFormatter {
   /// name.
   func verbPhrase(_ obstacle: NewViewObstacle) -> String {
     switch obstacle {
-    case .acknowledgements(let have, let need):
-      "has \(have) of \(need) required acknowledged VIEW-CHANGEs"
+    case .acknowledgements(let currentCount, let requiredCount):
+      "has \(currentCount) of \(requiredCount) required acknowledged VIEW-CHANGEs"
     case .checkpoint: "cannot choose a checkpoint yet"
     case .undecided(let row, _, _): "cannot decide \(row.sequence.label) yet"
     case .missingBody(let n, let digest):
@@ -136,23 +138,24 @@ extension EventFormatter {
       return
         ": none is both held by \(requiredHolderCount) replicas and not yet passed by \(quorum)"
     case .undecided(let row, let requiredVoucherCount, let quorum):
-      var shortages: [String] = []
+      var shortageClauses: [String] = []
       for candidate in row.candidates {
         let candidateText: String =
           "\(name(of: candidate.entry.digest)) (view \(candidate.entry.view.name))"
         if candidate.vouchingReplicas.count < requiredVoucherCount {
-          shortages.append(
+          shortageClauses.append(
             "\(candidate.vouchingReplicas.count) of \(requiredVoucherCount) required replicas vouch for \(candidateText)"
           )
         }
         if candidate.nonConflictingReplicas.count < quorum {
-          shortages.append(
+          shortageClauses.append(
             "\(candidate.nonConflictingReplicas.count) of \(quorum) required replicas have no conflict with \(candidateText)"
           )
         }
       }
-      shortages.append("\(row.unpreparedReplicas.count) of \(quorum) required replicas allow null")
-      return ": " + shortages.joined(separator: "; ")
+      shortageClauses.append(
+        "\(row.unpreparedReplicas.count) of \(quorum) required replicas allow null")
+      return ": " + shortageClauses.joined(separator: "; ")
     case .acknowledgements, .missingBody: return ""
     }
   }

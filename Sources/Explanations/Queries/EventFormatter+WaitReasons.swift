@@ -21,8 +21,8 @@ extension EventFormatter {
   /// If the reason or its causes suggest commands that would help, the first command is appended.
   package func headline(_ reason: Reason) -> String {
     let factText = clauses(of: Reason(reason.fact), under: nil).map(\.text).joined()
-    let remedy = reason.remedies.first(where: Self.isWorthSuggesting)
-    return factText + (remedy.map { " (try `\($0.text)`)" } ?? "")
+    let suggestedCommand = reason.remedies.first(where: Self.isWorthSuggesting)
+    return factText + (suggestedCommand.map { " (try `\($0.text)`)" } ?? "")
   }
 
   /// Describes one reason for waiting briefly, writing `primary R0` instead of `R0, the primary of
@@ -35,10 +35,10 @@ extension EventFormatter {
       "\(terms.primary) \(primary) \(self.describe(problem))"
     case .notProposed(let primary, _, let n):
       "\(terms.primary) \(primary) has not proposed \(n.label)"
-    case .viewChanges(let replica, _, isPrimary: true, let have, let need):
-      "\(replica) has \(Self.tallyText(have, of: need, .viewChange))"
-    case .election(let kind, _, let replica, let have, let need):
-      "\(replica) has \(Self.tallyText(have, of: need, kind))"
+    case .viewChanges(let replica, _, isPrimary: true, let receivedCount, let requiredCount):
+      "\(replica) has \(Self.tallyText(receivedCount, of: requiredCount, .viewChange))"
+    case .election(let kind, _, let replica, let receivedCount, let requiredCount):
+      "\(replica) has \(Self.tallyText(receivedCount, of: requiredCount, kind))"
     case .newViewWaits(let primary, _, let obstacle): "\(primary) \(verbPhrase(obstacle))"
     default: clause(fact, under: nil)
     }
@@ -84,8 +84,8 @@ extension EventFormatter {
       return add(reason.causes[0], under: parent, depth: depth, to: &clauses)
     }
     var text = clause(reason.fact, under: parent) + sufficientVotersSuffix(reason)
-    if let remedy = reason.remedy, Self.isWorthSuggesting(remedy) {
-      text += " (try `\(remedy.text)`)"
+    if let suggestedCommand = reason.remedy, Self.isWorthSuggesting(suggestedCommand) {
+      text += " (try `\(suggestedCommand.text)`)"
     }
     // Skip a clause that has already appeared, unless this occurrence is the first that lists its
     // causes.
@@ -96,8 +96,10 @@ extension EventFormatter {
   }
 
   /// Formats a message count, as in `1 of 3 required COMMITs`.
-  private static func tallyText(_ have: Int, of need: Int, _ kind: Message.Kind) -> String {
-    "\(have) of \(need) required \(need == 1 ? kind.rawValue : kind.pluralName)"
+  private static func tallyText(_ receivedCount: Int, of requiredCount: Int, _ kind: Message.Kind)
+    -> String
+  {
+    "\(receivedCount) of \(requiredCount) required \(requiredCount == 1 ? kind.rawValue : kind.pluralName)"
   }
 
   /// Returns a suffix such as `; any 2 of R0, R1 and R3 would be enough` if only some of the
@@ -107,10 +109,10 @@ extension EventFormatter {
     var recipient: ReplicaID?
     var causes = reason.causes
     switch reason.fact {
-    case .votes(_, _, let replica, let have, let need):
-      (missingCount, recipient) = (need - have, replica)
-    case .viewChanges(_, _, _, let have, let need):
-      missingCount = need - have
+    case .votes(_, _, let replica, let receivedCount, let requiredCount):
+      (missingCount, recipient) = (requiredCount - receivedCount, replica)
+    case .viewChanges(_, _, _, let receivedCount, let requiredCount):
+      missingCount = requiredCount - receivedCount
       // Views never decrease, so a replica in a later view will not request this view.
       causes.removeAll { if case .elsewhere = $0.fact { true } else { false } }
     default: return ""
@@ -141,14 +143,14 @@ extension EventFormatter {
   }
 
   /// Whether a command is worth suggesting to the user; false for `run`, which only lets time pass.
-  private static func isWorthSuggesting(_ remedy: Command) -> Bool {
-    if case .run = remedy { false } else { true }
+  private static func isWorthSuggesting(_ suggestedCommand: Command) -> Bool {
+    if case .run = suggestedCommand { false } else { true }
   }
 
   private func clause(_ fact: Reason.Fact, under parent: Reason.Fact?) -> String {
     switch fact {
-    case .replies(let client, let have, let need):
-      "\(client) has \(Self.tallyText(have, of: need, .reply))"
+    case .replies(let client, let receivedCount, let requiredCount):
+      "\(client) has \(Self.tallyText(receivedCount, of: requiredCount, .reply))"
     case .requestMissing(let request, let primary, let view):
       "\(primaryPhrase(primary, view)) has not received \(request)"
     case .primary(let primary, let view, let problem):
@@ -175,8 +177,8 @@ extension EventFormatter {
       "epoch \(epoch) ends with the checkpoint at \(n.label), which is not yet stable at \(replica)"
     case .hasLeft(let replica, let epoch):
       "\(replica) is not a member in epoch \(epoch), so it no longer executes requests"
-    case .election(let kind, let view, let replica, let have, let need):
-      "\(primaryPhrase(replica, view)) has \(Self.tallyText(have, of: need, kind))"
+    case .election(let kind, let view, let replica, let receivedCount, let requiredCount):
+      "\(primaryPhrase(replica, view)) has \(Self.tallyText(receivedCount, of: requiredCount, kind))"
     case .split: "the link faults prevent any new request from committing"
     case .next(let due): "the next event is at \(seconds(due))"
     case .viewChanges, .notAsked, .elsewhere, .awaitsNewView, .fewActive: viewClause(fact)
@@ -186,8 +188,8 @@ extension EventFormatter {
 
   private func sequenceClause(_ fact: Reason.Fact) -> String {
     switch fact {
-    case .votes(let kind, let n, let replica, let have, let need):
-      "\(replica) has \(Self.tallyText(have, of: need, kind)) for \(n.label)"
+    case .votes(let kind, let n, let replica, let receivedCount, let requiredCount):
+      "\(replica) has \(Self.tallyText(receivedCount, of: requiredCount, kind)) for \(n.label)"
     case .notYet(let replica, let milestone, let n):
       "\(replica) has not \(milestone.name) \(n.label)"
     case .votedOtherwise(let replica, let n):
@@ -196,16 +198,16 @@ extension EventFormatter {
       "\(primaryPhrase(primary, view)) has not proposed \(n.label)"
     case .requestsUnknown(let replica, let n):
       "\(replica) has only the digest for \(n.label) and is fetching the requests"
-    case .waitsForLower(let replica, let n, let lower):
-      "\(replica) has committed \(n.label) but must execute \(lower.label) first"
+    case .waitsForLower(let replica, let n, let lowerSequence):
+      "\(replica) has committed \(n.label) but must execute \(lowerSequence.label) first"
     case .decidedByOthers(let replica, let n, let epoch, let members):
       "\(n.label) belongs to epoch \(epoch), whose members are \(EventFormatter.list(members)), not "
         + "\(replica)"
-    case .windowFull(let replica, let n, let high):
-      "\(n.label) is above \(replica)'s high watermark (H = \(high.number))"
-    case .flowControl(let primary, let n, let executed, let assignAhead):
+    case .windowFull(let replica, let n, let highWatermark):
+      "\(n.label) is above \(replica)'s high watermark (H = \(highWatermark.number))"
+    case .flowControl(let primary, let n, let lastExecutedSequence, let assignAhead):
       "\(primary) cannot propose \(n.label) yet, because its window (W = \(assignAhead)) ends at "
-        + "seq \(executed.number + assignAhead)"
+        + "seq \(lastExecutedSequence.number + assignAhead)"
     case .transfer(let replica, let n, let source, let attempt):
       "\(replica) is fetching the state at \(n.label) from \(source)"
         + (attempt == 1 || settings.usesLegacy(.askingOneSourceAtATime)
@@ -221,17 +223,17 @@ extension EventFormatter {
 
   private func viewClause(_ fact: Reason.Fact) -> String {
     switch fact {
-    case .viewChanges(let replica, let view, let isPrimary, let have, let need):
+    case .viewChanges(let replica, let view, let isPrimary, let receivedCount, let requiredCount):
       (isPrimary ? primaryPhrase(replica, view) : "\(replica)")
-        + " has \(Self.tallyText(have, of: need, .viewChange))"
+        + " has \(Self.tallyText(receivedCount, of: requiredCount, .viewChange))"
         + (isPrimary ? "" : " for view \(view.name) or later")
     case .notAsked(let replica, let view):
       "\(replica) has not started a view change to view \(view.name)"
     case .elsewhere(let replica, let view, let isActive): viewStatusClause(replica, view, isActive)
     case .awaitsNewView(let replica, let view, let primary):
       "\(replica) is waiting for \(primary)'s NEW-VIEW for view \(view.name)"
-    case .fewActive(let view, let have, let need):
-      "\(have) of \(need) required replicas \(have == 1 ? "is" : "are") active in \(terms.view) "
+    case .fewActive(let view, let activeCount, let requiredCount):
+      "\(activeCount) of \(requiredCount) required replicas \(activeCount == 1 ? "is" : "are") active in \(terms.view) "
         + "\(view.name)"
     default: ""
     }
@@ -280,7 +282,8 @@ extension EventFormatter {
     case .nothingProposed:
       "no waiting request has been proposed, and the rule timer-on-request is disabled"
     case .transfers: "a state transfer is in progress"
-    case .fewViewChanges(_, let need): "the timer starts only after \(need) VIEW-CHANGEs"
+    case .fewViewChanges(_, let requiredCount):
+      "the timer starts only after \(requiredCount) VIEW-CHANGEs"
     case .unset: "the timer expired with no effect, or has not been set since a rule was toggled"
     }
   }

@@ -82,8 +82,8 @@ extension QuorumFormatter {
         + "\(quorumNote)\(missingVotesSuffix(table.block(kind), columnIndex))\(viewChangeNote)"
     case .newView(let view):
       return "has committed \(acceptedLabel) and is waiting for the NEW-VIEW for view \(view.name)"
-    case .lowerSequence(let lower):
-      return "has committed \(n.label) but must execute \(lower.label) first (section 4.2)"
+    case .lowerSequence(let lowerSequence):
+      return "has committed \(n.label) but must execute \(lowerSequence.label) first (section 4.2)"
     }
   }
 

@@ -27,8 +27,8 @@ package struct QuorumFormatter: Sendable {
       voteStatus.digest.map {
         formatter.isMadeUp($0) ? " for \(formatter.phrase(for: $0))" : " \(requestLabel($0))"
       } ?? ""
-    let possessive = voteStatus.isOwn ? "its own" : "\(voteStatus.sender)'s"
-    let voteText = "\(possessive) \(voteStatus.kind.rawValue)\(viewText) \(n.label)\(digestText)"
+    let ownerPhrase = voteStatus.isOwn ? "its own" : "\(voteStatus.sender)'s"
+    let voteText = "\(ownerPhrase) \(voteStatus.kind.rawValue)\(viewText) \(n.label)\(digestText)"
     let id = column.replica
     let secondVoteNote =
       voteStatus.conflictingVote.map {

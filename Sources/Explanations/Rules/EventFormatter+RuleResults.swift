@@ -29,9 +29,9 @@ extension EventFormatter {
 
   /// Describes how a protocol rule decided, without citing the paper, for narrow layouts.
   package func reason(_ result: RuleResult) -> String {
-    let facts = RuleValueFormatter(values: result.values, formatter: self)
+    let valueFormatter = RuleValueFormatter(values: result.values, formatter: self)
     let rule = result.rule
-    let verdictSentences = sentences(of: rule, facts)
+    let verdictSentences = sentences(of: rule, valueFormatter)
     switch result.verdict {
     case .accepted: return verdictSentences.accepted ?? "the rule \(rule.name) is satisfied"
     case .kept: return verdictSentences.kept ?? "the rule \(rule.name) buffers the message"

@@ -19,8 +19,8 @@ extension EventFormatter {
         briefRejections: ["bad signature", "not signed"])
     case .knownSender:
       return VerdictSentences(
-        accepted: "\(facts.replica) belongs to this cluster",
-        refused: "\(facts.replica) is not a replica or client of this cluster",
+        accepted: "\(facts.replicaText) belongs to this cluster",
+        refused: "\(facts.replicaText) is not a replica or client of this cluster",
         briefRejections: ["unknown sender", "not a member"])
     case .clusterSize:
       return VerdictSentences(
@@ -32,22 +32,22 @@ extension EventFormatter {
           + "replicas, but the cluster has \(facts[.have] ?? cluster.replicaCount)"
       )
     case .quorum:
-      let tallyText = facts.tally(.quorum, "votes")
+      let tallyText = facts.voteCountText(.quorum, "votes")
       return VerdictSentences(
         accepted: "\(tallyText) form a quorum, and any two quorums share a correct replica",
         refused: "\(tallyText), so there is no quorum yet")
     case .requestFresh:
-      let lastTimestampText = facts.lastTimestamp
-      let t = facts.timestamp
+      let lastTimestampText = facts.lastTimestampText
+      let t = facts.timestampText
       let staleText =
         facts[.lastTimestamp] == nil ? "\(t) is not new" : "\(t) is not above \(lastTimestampText)"
       return VerdictSentences(
         accepted: "the request with \(t) was already executed, so the replica resends its reply",
         refused: staleText,
-        ignored: "\(facts.timestamp) is not above \(facts.lastTimestamp)",
+        ignored: "\(facts.timestampText) is not above \(facts.lastTimestampText)",
         briefRejections: ["old request"])
     case .requestNewest:
-      let t = facts.timestamp
+      let t = facts.timestampText
       let waitingRequest =
         facts[.heldTimestamp].map { "a request with timestamp \($0)" } ?? "a request"
       return VerdictSentences(
@@ -119,7 +119,7 @@ extension EventFormatter {
       return VerdictSentences(
         accepted: "the buffer has room for another message from a later view",
         refused:
-          "the receiver has buffered \(facts.countText) of \(facts.replica)'s messages for later "
+          "the receiver has buffered \(facts.countText) of \(facts.replicaText)'s messages for later "
           + "views, and \(limitText)", briefRejections: ["buffer full"])
     case .withinWatermarks:
       return VerdictSentences(
@@ -132,14 +132,15 @@ extension EventFormatter {
       let sequenceSuffix = facts[.n].map { " for seq \($0)" } ?? ""
       return VerdictSentences(
         refused:
-          "\(facts.replica) has already voted\(sequenceSuffix), and only its first vote counts",
-        ignored: "\(facts.replica) has already sent the same vote", briefRejections: ["second vote"]
+          "\(facts.replicaText) has already voted\(sequenceSuffix), and only its first vote counts",
+        ignored: "\(facts.replicaText) has already sent the same vote",
+        briefRejections: ["second vote"]
       )
     case .fromPrimary:
       let primaryText =
         RuleValueFormatter.replica(facts[.need]).map { "\($0) is" } ?? "another replica is"
       return VerdictSentences(
-        refused: "\(primaryText) the primary of \(facts.viewText), not \(facts.replica)",
+        refused: "\(primaryText) the primary of \(facts.viewText), not \(facts.replicaText)",
         briefRejections: ["not from the primary", "wrong sender"])
     case .digestMatches:
       return VerdictSentences(
@@ -167,15 +168,15 @@ extension EventFormatter {
     case .notFromPrimary:
       return VerdictSentences(
         refused:
-          "\(facts.replica) is the primary of \(facts.viewText), and only backups send PREPAREs",
+          "\(facts.replicaText) is the primary of \(facts.viewText), and only backups send PREPAREs",
         briefRejections: ["from the primary", "wrong sender"])
     case .prepareCounts:
       return VerdictSentences(
-        accepted: facts.tally(.prepares, "matching PREPAREs"),
+        accepted: facts.voteCountText(.prepares, "matching PREPAREs"),
         refused: digestMismatchSentence("PREPARE", facts))
     case .commitCounts:
       return VerdictSentences(
-        accepted: facts.tally(.quorum, "matching COMMITs"),
+        accepted: facts.voteCountText(.quorum, "matching COMMITs"),
         refused: digestMismatchSentence("COMMIT", facts))
     case .voteBeforeProposal:
       return VerdictSentences(
@@ -198,19 +199,23 @@ extension EventFormatter {
       )
     case .prepared:
       return VerdictSentences(
-        accepted: "\(facts.tally(.prepares, "matching PREPAREs")), "
+        accepted: "\(facts.voteCountText(.prepares, "matching PREPAREs")), "
           + facts.conclusionClause("the request is prepared", of: rule),
         refused:
-          "\(facts.tally(.prepares, "matching PREPAREs")), so the request is not prepared yet")
+          "\(facts.voteCountText(.prepares, "matching PREPAREs")), so the request is not prepared yet"
+      )
     case .primaryVotes:
       return VerdictSentences(
-        accepted: "\(facts.tally(.prepares, "PREPAREs")) plus the PRE-PREPARE are enough",
-        refused: "\(facts.tally(.prepares, "PREPAREs")) plus the PRE-PREPARE are not enough")
+        accepted: "\(facts.voteCountText(.prepares, "PREPAREs")) plus the PRE-PREPARE are enough",
+        refused: "\(facts.voteCountText(.prepares, "PREPAREs")) plus the PRE-PREPARE are not enough"
+      )
     case .committed:
       return VerdictSentences(
-        accepted: "a prepared certificate and \(facts.tally(.quorum, "matching COMMITs")), "
+        accepted: "a prepared certificate and \(facts.voteCountText(.quorum, "matching COMMITs")), "
           + facts.conclusionClause("the request is committed", of: rule),
-        refused: "\(facts.tally(.quorum, "matching COMMITs")), so the request is not committed yet")
+        refused:
+          "\(facts.voteCountText(.quorum, "matching COMMITs")), so the request is not committed yet"
+      )
     case .executeInOrder:
       let nextSequenceNote: String =
         facts[.executed].map { ", starting with \(SequenceNumber($0).next.label)" } ?? ""
@@ -223,9 +228,9 @@ extension EventFormatter {
         refused: waitingText)
     case .exactlyOnce:
       return VerdictSentences(
-        accepted: "\(facts.request) is executed for the first time",
+        accepted: "\(facts.requestText) is executed for the first time",
         ignored:
-          "the replica skips \(facts.request), because it has already executed that request or a "
+          "the replica skips \(facts.requestText), because it has already executed that request or a "
           + "later one from \(facts.client)")
     case .replyCurrent:
       let request = facts[.timestamp].map { "the request with timestamp \($0)" } ?? "this request"
@@ -234,20 +239,20 @@ extension EventFormatter {
         ignored: "the client already has its result", briefRejections: ["not awaited"])
     case .oneReply:
       return VerdictSentences(
-        refused: "\(facts.replica) has already replied, and only its first reply counts",
-        ignored: "\(facts.replica) has already sent the same reply",
+        refused: "\(facts.replicaText) has already replied, and only its first reply counts",
+        ignored: "\(facts.replicaText) has already sent the same reply",
         briefRejections: ["second reply"])
     case .replyQuorum:
       let quorumNote =
         facts.hasEnoughVotes ? ", \(facts.faultBoundClause); the client accepts the result" : ""
-      let tallyText = facts.tally(.replies, "matching replies")
+      let tallyText = facts.voteCountText(.replies, "matching replies")
       return VerdictSentences(
         accepted: "\(tallyText)\(quorumNote)",
         refused: "\(tallyText), so the result could still be wrong")
     case .rebroadcast:
       return VerdictSentences(
         accepted: "the client got no result in time, so it sends the request to all replicas",
-        refused: "\(facts.request) has its result, so the client does not resend it")
+        refused: "\(facts.requestText) has its result, so the client does not resend it")
     case .checkpointInterval:
       let interval: String = "the checkpoint interval (\(facts.equationText("K", .interval)))"
       return VerdictSentences(
@@ -261,16 +266,17 @@ extension EventFormatter {
         briefRejections: ["old checkpoint", "too old"])
     case .checkpointCounts:
       return VerdictSentences(
-        accepted: facts.tally(.stable, "matching CHECKPOINTs for \(facts.sequenceText)"),
+        accepted: facts.voteCountText(.stable, "matching CHECKPOINTs for \(facts.sequenceText)"),
         refused:
-          "a second CHECKPOINT from \(facts.replica) for \(facts.sequenceText) does not count",
-        ignored: "\(facts.replica) has already sent the same vote")
+          "a second CHECKPOINT from \(facts.replicaText) for \(facts.sequenceText) does not count",
+        ignored: "\(facts.replicaText) has already sent the same vote")
     case .stableCheckpoint:
       return VerdictSentences(
-        accepted: "\(facts.tally(.stable, "matching CHECKPOINTs for \(facts.sequenceText)")), "
+        accepted:
+          "\(facts.voteCountText(.stable, "matching CHECKPOINTs for \(facts.sequenceText)")), "
           + facts.conclusionClause("the checkpoint is stable", of: rule),
         refused:
-          "\(facts.tally(.stable, "matching CHECKPOINTs for \(facts.sequenceText)")), so the checkpoint is "
+          "\(facts.voteCountText(.stable, "matching CHECKPOINTs for \(facts.sequenceText)")), so the checkpoint is "
           + "not stable yet"
       )
     case .ownCheckpoint:
@@ -285,12 +291,13 @@ extension EventFormatter {
       return VerdictSentences(
         accepted:
           "the replica discards its log up to \(lastDiscardedLabel) and advances its watermarks\(highWatermarkNote)",
-        refused: "\(facts.tally(.stable, "matching CHECKPOINTs")), so the replica keeps its log")
+        refused:
+          "\(facts.voteCountText(.stable, "matching CHECKPOINTs")), so the replica keeps its log")
     case .stateTransfer:
       let lagNote = facts[.executed].map { ", having executed only up to seq \($0)" } ?? ""
       return VerdictSentences(
         accepted:
-          "\(facts.tally(.vouching, "replicas")) report the checkpoint at \(facts.sequenceText), so the "
+          "\(facts.voteCountText(.vouching, "replicas")) report the checkpoint at \(facts.sequenceText), so the "
           + "replica fetches that state\(lagNote)",
         kept:
           "the replica lacks the state at \(facts.sequenceText), so the READ waits until it is fetched",
@@ -299,7 +306,7 @@ extension EventFormatter {
           + "transfer"
       )
     case .checkpointVouched:
-      let tallyText = facts.tally(.vouching, "replicas")
+      let tallyText = facts.voteCountText(.vouching, "replicas")
       return VerdictSentences(
         accepted:
           "\(tallyText) report the checkpoint at \(facts.sequenceText), \(facts.faultBoundClause)",
@@ -324,8 +331,9 @@ extension EventFormatter {
     case .statusHelps:
       let ruleDisabledText =
         "the receiver resends nothing, because the rule \(rule.name) is disabled"
-      let nothingMissingText: String = "the receiver has nothing that \(facts.replica) is missing"
-      let resendText: String = "the receiver resends what \(facts.replica) is missing"
+      let nothingMissingText: String =
+        "the receiver has nothing that \(facts.replicaText) is missing"
+      let resendText: String = "the receiver resends what \(facts.replicaText) is missing"
       guard let count = facts[.have] else {
         return VerdictSentences(accepted: resendText, kept: ruleDisabledText)
       }
@@ -336,18 +344,18 @@ extension EventFormatter {
       return VerdictSentences(
         accepted: count == 0
           ? nothingMissingText
-          : "the receiver resends \(messageCountText) that \(facts.replica) is missing",
+          : "the receiver resends \(messageCountText) that \(facts.replicaText) is missing",
         kept: ruleDisabledText, refused: nothingMissingText)
     case .timerOnRequest:
-      let request = facts.request
+      let request = facts.requestText
       return VerdictSentences(
-        accepted: "\(request) is waiting to execute, so the timer runs for \(facts.duration)",
+        accepted: "\(request) is waiting to execute, so the timer runs for \(facts.durationText)",
         refused:
           "the primary starts its own timer only after VIEW-CHANGEs from f = "
           + "\(cluster.faultsTolerated) of the other replicas"
       )
     case .timerStops:
-      let request = facts.request
+      let request = facts.requestText
       return VerdictSentences(
         accepted: "\(request) has been executed, so the timer stops",
         refused: "\(request) has not been executed, so the timer keeps running")
@@ -356,7 +364,7 @@ extension EventFormatter {
         accepted: "the expired timer is the one that was set most recently",
         ignored: "the timer was stopped or restarted, so its expiry has no effect")
     case .timeout:
-      let request = facts.request
+      let request = facts.requestText
       let nextViewLabel = facts.viewLabel(.view) ?? "the next \(terms.view)"
       return VerdictSentences(
         accepted:
@@ -365,9 +373,9 @@ extension EventFormatter {
     case .backOff:
       return VerdictSentences(
         accepted:
-          "the timeout doubles with each consecutive view change and is \(facts.duration) for "
+          "the timeout doubles with each consecutive view change and is \(facts.durationText) for "
           + "\(facts.viewText)",
-        refused: "the first view change uses the normal timeout of \(facts.duration)")
+        refused: "the first view change uses the normal timeout of \(facts.durationText)")
     case .resend:
       return VerdictSentences(
         accepted: "the replica is still waiting, so it resends \(terms.resentMessagesPhrase)",
@@ -380,11 +388,11 @@ extension EventFormatter {
     case .viewChangeOnce:
       return VerdictSentences(
         refused:
-          "\(facts.replica) has already sent a VIEW-CHANGE, and another one counts only if it is "
+          "\(facts.replicaText) has already sent a VIEW-CHANGE, and another one counts only if it is "
           + "for a higher view",
         ignored: facts[.heldView] == facts[.view]
-          ? "\(facts.replica) has already sent the same VIEW-CHANGE"
-          : "\(facts.replica) has since sent VIEW-CHANGE for "
+          ? "\(facts.replicaText) has already sent the same VIEW-CHANGE"
+          : "\(facts.replicaText) has since sent VIEW-CHANGE for "
             + "\(facts.viewLabel(.heldView) ?? "a later view")",
         briefRejections: ["second VIEW-CHANGE", "conflicting"])
     case .stableProof:
@@ -413,26 +421,28 @@ extension EventFormatter {
       let quorumNote = facts.hasEnoughVotes ? ", which is a quorum" : ""
       return VerdictSentences(
         accepted:
-          "\(facts.tally(.quorum, "VIEW-CHANGEs for \(facts.viewText)"))\(quorumNote)",
+          "\(facts.voteCountText(.quorum, "VIEW-CHANGEs for \(facts.viewText)"))\(quorumNote)",
         refused: "a VIEW-CHANGE with an invalid proof or certificate does not count")
     case .join:
-      let tallyText = facts.tally(.join, "VIEW-CHANGEs from other replicas for higher views")
+      let tallyText = facts.voteCountText(
+        .join, "VIEW-CHANGEs from other replicas for higher views")
       return VerdictSentences(
         accepted: "\(tallyText), so the replica joins the view change to \(facts.viewText)",
         refused: "\(tallyText), so the replica stays in \(facts.ownViewText)")
     case .joinWeak:
-      let tallyText = facts.tally(.join, "other replicas")
+      let tallyText = facts.voteCountText(.join, "other replicas")
       return VerdictSentences(
         accepted: "\(tallyText) request a higher view, \(facts.faultBoundClause)",
         refused: "\(tallyText) request a higher view, and all of them could be faulty")
     case .newViewTimer:
-      let tallyText: String = facts.tally(.quorum, "VIEW-CHANGEs for \(facts.viewText) or later")
+      let tallyText: String = facts.voteCountText(
+        .quorum, "VIEW-CHANGEs for \(facts.viewText) or later")
       return VerdictSentences(
-        accepted: "\(tallyText), so the replica waits up to \(facts.duration) for the NEW-VIEW",
+        accepted: "\(tallyText), so the replica waits up to \(facts.durationText) for the NEW-VIEW",
         refused: "\(tallyText), so the timer for the NEW-VIEW has not started")
     case .newViewFromPrimary:
       return VerdictSentences(
-        refused: "\(facts.replica) is not the primary of \(facts.viewText)",
+        refused: "\(facts.replicaText) is not the primary of \(facts.viewText)",
         briefRejections: ["not from the primary", "wrong sender"])
     case .newViewCurrent:
       return VerdictSentences(
@@ -442,13 +452,13 @@ extension EventFormatter {
       )
     case .newViewQuorum:
       return VerdictSentences(
-        accepted: "\(facts.tally(.newView, "VIEW-CHANGEs")), so \(facts.viewText) starts",
+        accepted: "\(facts.voteCountText(.newView, "VIEW-CHANGEs")), so \(facts.viewText) starts",
         // Besides a valid quorum, V may contain an invalid VIEW-CHANGE or a second one from the
         // same sender.
         refused: facts.hasEnoughVotes
           ? "the NEW-VIEW includes an invalid or duplicate VIEW-CHANGE besides the \(facts.countText) "
             + "valid ones"
-          : "\(facts.tally(.newView, "valid VIEW-CHANGEs from different replicas")), too few for "
+          : "\(facts.voteCountText(.newView, "valid VIEW-CHANGEs from different replicas")), too few for "
             + "a NEW-VIEW", briefRejections: ["no valid quorum in V", "invalid V"])
     case .newViewComputed:
       return VerdictSentences(
@@ -530,8 +540,8 @@ extension EventFormatter {
       )
     case .reconnect:
       return VerdictSentences(
-        accepted: "the link to \(facts.replica) works again, so the replica sends its STATUS",
-        refused: "the link to \(facts.replica) works in one direction only")
+        accepted: "the link to \(facts.replicaText) works again, so the replica sends its STATUS",
+        refused: "the link to \(facts.replicaText) works in one direction only")
     case .administratorAsks:
       return VerdictSentences(
         accepted: "the administrator requested the reconfiguration",
@@ -576,7 +586,7 @@ extension EventFormatter {
     case .pendingWaits:
       return VerdictSentences(
         accepted:
-          "a reconfiguration after \(facts.sequenceText) is pending, so the timer runs for \(facts.duration)",
+          "a reconfiguration after \(facts.sequenceText) is pending, so the timer runs for \(facts.durationText)",
         refused: "the replica is the primary and fills the log up to \(facts.sequenceText) itself")
     case .stableHandOver:
       return VerdictSentences(
@@ -597,7 +607,7 @@ extension EventFormatter {
           "the epoch of \(facts.viewText) has ended, and the sequence number is already decided",
         briefRejections: ["wrong epoch"])
     case .epochProof:
-      let tallyText = facts.tally(.stable, "CHECKPOINTs from the previous members")
+      let tallyText = facts.voteCountText(.stable, "CHECKPOINTs from the previous members")
       return VerdictSentences(
         accepted: "the new membership is proven, so the receiver moves to \(facts.viewText)",
         kept: "\(tallyText), but the receiver can still execute \(facts.sequenceText) itself",
@@ -605,7 +615,7 @@ extension EventFormatter {
         ignored: "the receiver has already reached \(facts.viewText)",
         briefRejections: ["invalid proof", "bad proof"])
     case .stayUntilTakenOver:
-      let tallyText = facts.tally(.quorum, "new members")
+      let tallyText = facts.voteCountText(.quorum, "new members")
       return VerdictSentences(
         accepted: "\(tallyText) have the state, so the departing replica can stop",
         refused: "\(tallyText) have the state, so the departing replica keeps serving it")
@@ -622,16 +632,16 @@ extension EventFormatter {
           + "and the client is in \(facts.ownViewText))", briefRejections: ["wrong epoch"])
     case .clientOrder:
       return VerdictSentences(
-        accepted: "\(facts.request) is the client's next request",
+        accepted: "\(facts.requestText) is the client's next request",
         refused:
-          "\(facts.request) is skipped as out of order, because the client's last executed "
+          "\(facts.requestText) is skipped as out of order, because the client's last executed "
           + "timestamp is \(facts[.lastTimestamp] ?? 0)"
       )
     case .clientWindow:
       return VerdictSentences(
         accepted: "the client is within its limit of outstanding requests",
         refused:
-          "\(facts.timestamp) is more than \(facts[.need] ?? 1) above \(facts.lastTimestamp)",
+          "\(facts.timestampText) is more than \(facts[.need] ?? 1) above \(facts.lastTimestampText)",
         briefRejections: ["too far ahead"])
     case .clockNear:
       let (clock, receiverClock) = (facts[.clock] ?? 0, facts[.ownClock] ?? 0)
@@ -650,11 +660,11 @@ extension EventFormatter {
           + "check would also pass"
       )
     case .ownWords:
-      let forwarder: String = facts[.replica] == nil ? "a client" : facts.replica
+      let forwarder: String = facts[.replica] == nil ? "a client" : facts.replicaText
       return VerdictSentences(
         accepted: "each VIEW-CHANGE in the NEW-VIEW is confirmed to come from its author",
         kept:
-          "the receiver cannot verify \(facts.replica)'s VIEW-CHANGE in the NEW-VIEW, so it waits "
+          "the receiver cannot verify \(facts.replicaText)'s VIEW-CHANGE in the NEW-VIEW, so it waits "
           + "for other replicas to acknowledge it",
         refused:
           "\(forwarder) forwarded the message, but a message with MACs counts only if it comes "
@@ -664,14 +674,14 @@ extension EventFormatter {
       return VerdictSentences(
         accepted: facts[.replica] == nil
           ? "the replica changes to \(currentKeyLabel) and announces it in a signed NEW-KEY"
-          : "the receiver now uses \(usedKeyLabel) for its messages to \(facts.replica)",
+          : "the receiver now uses \(usedKeyLabel) for its messages to \(facts.replicaText)",
         refused:
-          "\(facts.replica) used \(usedKeyLabel), but the receiver has changed to \(currentKeyLabel), so it "
+          "\(facts.replicaText) used \(usedKeyLabel), but the receiver has changed to \(currentKeyLabel), so it "
           + "resends its NEW-KEY",
-        ignored: "the receiver already has this key or a later one from \(facts.replica)",
+        ignored: "the receiver already has this key or a later one from \(facts.replicaText)",
         briefRejections: ["old key"])
     case .requestVouched:
-      let tallyText: String = facts.tally(.vouching, "replicas")
+      let tallyText: String = facts.voteCountText(.vouching, "replicas")
       let problem: String = "\(facts.client)'s MAC is invalid here"
       return VerdictSentences(
         accepted: "\(problem), but \(tallyText) vouch for the request at \(facts.sequenceText)",
@@ -689,13 +699,14 @@ extension EventFormatter {
         briefRejections: ["outside the watermarks", "out of range"])
     case .viewChangeAck:
       let tallyText: String = facts.countWithThreshold(
-        "acknowledgement", of: "of \(facts.replica)'s VIEW-CHANGE")
-      let usableTallyText: String = facts.tally(.newView, "acknowledged VIEW-CHANGEs")
+        "acknowledgement", of: "of \(facts.replicaText)'s VIEW-CHANGE")
+      let usableTallyText: String = facts.voteCountText(.newView, "acknowledged VIEW-CHANGEs")
       return VerdictSentences(
         accepted: facts[.have] == 0
-          ? "the sender confirms \(facts.replica)'s VIEW-CHANGE, but no other backup has yet"
+          ? "the sender confirms \(facts.replicaText)'s VIEW-CHANGE, but no other backup has yet"
           : tallyText,
-        refused: "the receiver expects no acknowledgement of a VIEW-CHANGE from \(facts.replica)",
+        refused:
+          "the receiver expects no acknowledgement of a VIEW-CHANGE from \(facts.replicaText)",
         notYet: facts[.replica] == nil
           ? "\(usableTallyText), so the new primary waits for more"
           : "\(tallyText), so the receiver cannot rely on it yet",
@@ -704,14 +715,14 @@ extension EventFormatter {
     case .checkpointChoice: return checkpointChoiceSentences(facts)
     case .noConflict:
       let batchText: String = "the batch claimed for \(facts.sequenceText) in \(facts.viewText)"
-      let tallyText: String = facts.tally(.newView, "VIEW-CHANGEs")
+      let tallyText: String = facts.voteCountText(.newView, "VIEW-CHANGEs")
       return VerdictSentences(
         accepted: "\(tallyText) report nothing that conflicts with \(batchText)",
         notYet:
           "only \(tallyText) report nothing that conflicts with \(batchText), so it is not chosen")
     case .vouchedPrepared:
       let batchText: String = "the batch claimed for \(facts.sequenceText) in \(facts.viewText)"
-      let tallyText: String = facts.tally(.vouching, "replicas")
+      let tallyText: String = facts.voteCountText(.vouching, "replicas")
       return VerdictSentences(
         accepted: "\(tallyText) have pre-prepared \(batchText), so the claim is not invented",
         notYet: "only \(tallyText) have pre-prepared \(batchText), so the claim could be invented")
@@ -722,7 +733,7 @@ extension EventFormatter {
           "the new primary has only the digest for \(facts.sequenceText), so it fetches the requests"
       )
     case .nullBelow:
-      let tallyText: String = facts.tally(.newView, "VIEW-CHANGEs")
+      let tallyText: String = facts.voteCountText(.newView, "VIEW-CHANGEs")
       return VerdictSentences(
         accepted:
           "\(tallyText) show that nothing prepared at \(facts.sequenceText), so no batch committed there",
@@ -736,7 +747,7 @@ extension EventFormatter {
         notYet:
           "no batch is chosen at \(facts.sequenceText) or above, so the new view leaves it unused")
     case .decisionVouched:
-      let tallyText: String = facts.tally(
+      let tallyText: String = facts.voteCountText(
         .vouching, "matching DECIDED messages for \(facts.sequenceText)")
       return VerdictSentences(
         accepted: "\(tallyText), so the batch has committed",
@@ -753,7 +764,7 @@ extension EventFormatter {
           "\(facts.sequenceText) cannot be executed tentatively, because \(lowerSequenceLabel) has not committed"
       )
     case .tentativeQuorum:
-      let tallyText: String = facts.tally(.quorum, "matching replies")
+      let tallyText: String = facts.voteCountText(.quorum, "matching replies")
       let tooFewText: String = "\(tallyText), so the tentative result could still be rolled back"
       return VerdictSentences(
         accepted: facts.hasEnoughVotes
@@ -771,7 +782,7 @@ extension EventFormatter {
           "\(facts.sequenceText) has not committed here, so its tentative execution is undone",
         notYet: "\(facts.sequenceText) has committed, so its tentative execution is final")
     case .digestReply:
-      let replier: String = facts[.replica] == nil ? "the designated replica" : facts.replica
+      let replier: String = facts[.replica] == nil ? "the designated replica" : facts.replicaText
       return VerdictSentences(
         accepted: "the full result matches the digests from the other replicas",
         refused:
@@ -781,8 +792,9 @@ extension EventFormatter {
         briefRejections: ["wrong digest"])
     case .onlyReads:
       return VerdictSentences(
-        accepted: "\(facts.request) does not change the state",
-        refused: "\(facts.request) must be ordered, so the replica does not answer it as a READ",
+        accepted: "\(facts.requestText) does not change the state",
+        refused:
+          "\(facts.requestText) must be ordered, so the replica does not answer it as a READ",
         briefRejections: ["not read-only", "not a read"])
     case .readCommitted:
       return VerdictSentences(
@@ -796,7 +808,7 @@ extension EventFormatter {
           : "a client may have accepted a tentative result for \(facts.sequenceText), so the READ waits until "
             + "the replica has executed that far again")
     case .readQuorum:
-      let tallyText: String = facts.tally(.quorum, "matching answers to the READ")
+      let tallyText: String = facts.voteCountText(.quorum, "matching answers to the READ")
       let problem: String =
         facts.hasEnoughVotes
         ? "the full result did not arrive in time" : "only \(tallyText) arrived in time"
@@ -805,7 +817,7 @@ extension EventFormatter {
         notYet: "\(tallyText), so the result could still be stale",
         ignored: "answers to a READ and replies to an ordered request do not count together")
     case .writeQuorum:
-      let tallyText: String = facts.tally(.quorum, "matching replies")
+      let tallyText: String = facts.voteCountText(.quorum, "matching replies")
       return VerdictSentences(
         accepted: tallyText, notYet: "\(tallyText), so a later read could still miss this request")
     case .noReadsAtChange:
@@ -814,7 +826,7 @@ extension EventFormatter {
           "the replica's epoch ends at \(facts.sequenceText) and the new members may have executed more, so "
           + "the READ waits")
     case .majority:
-      let tallyText = facts.tally(.quorum, "votes")
+      let tallyText = facts.voteCountText(.quorum, "votes")
       return VerdictSentences(
         accepted: "\(tallyText), and any two majorities share a replica",
         refused: "\(tallyText), which is not a majority yet")
@@ -830,12 +842,12 @@ extension EventFormatter {
         ignored: "the log already contains \(facts.sequenceText)")
     case .prepareOkCounts:
       return VerdictSentences(
-        accepted: facts.tally(.prepares, "PREPARE-OKs"),
+        accepted: facts.voteCountText(.prepares, "PREPARE-OKs"),
         refused: facts[.view] == facts[.ownView]
           ? "only the primary counts PREPARE-OKs" : facts.viewMismatchReason,
         ignored: "\(facts.sequenceText) is already decided")
     case .committedByMajority:
-      let tallyText = facts.tally(.prepares, "PREPARE-OKs")
+      let tallyText = facts.voteCountText(.prepares, "PREPARE-OKs")
       return VerdictSentences(
         accepted: "\(tallyText), so the request is committed",
         refused: "\(tallyText), so the request is not committed yet")
@@ -857,16 +869,16 @@ extension EventFormatter {
         refused: "one message is not enough to move the replica to \(facts.viewText)",
         ignored: "the replica has already entered \(facts.viewText)")
     case .twoExchanges:
-      let tallyText = facts.tally(.prepares, "other replicas in \(facts.viewText)")
+      let tallyText = facts.voteCountText(.prepares, "other replicas in \(facts.viewText)")
       return VerdictSentences(
         accepted: tallyText, refused: "\(tallyText), so the replica does not send its log yet")
     case .doViewChangeQuorum:
-      let tallyText = facts.tally(.newView, "DO-VIEW-CHANGEs")
+      let tallyText = facts.voteCountText(.newView, "DO-VIEW-CHANGEs")
       return VerdictSentences(
         accepted: tallyText, refused: "\(tallyText), so \(facts.viewText) cannot start yet")
     case .latestNormalView:
       let logText =
-        "the log of \(facts.replica) (last normal in \(facts.viewText), ending at \(facts.sequenceText))"
+        "the log of \(facts.replicaText) (last normal in \(facts.viewText), ending at \(facts.sequenceText))"
       return VerdictSentences(
         accepted: "\(logText) is the most recent", refused: "\(logText) is not selected")
     case .lastNormalOnNormal:
@@ -878,8 +890,9 @@ extension EventFormatter {
       )
     case .highestCommit:
       return VerdictSentences(
-        accepted: "\(facts.replica) has executed up to \(facts.sequenceText), the highest reported",
-        refused: "\(facts.replica) has executed only up to \(facts.sequenceText)")
+        accepted:
+          "\(facts.replicaText) has executed up to \(facts.sequenceText), the highest reported",
+        refused: "\(facts.replicaText) has executed only up to \(facts.sequenceText)")
     case .startViewOnce:
       return VerdictSentences(
         accepted: "\(facts.viewText) starts at this replica",
@@ -898,7 +911,7 @@ extension EventFormatter {
         ignored: "the replica is no longer waiting for this response",
         briefRejections: ["not awaited"])
     case .recoveryQuorum:
-      let tallyText = facts.tally(.quorum, "responses")
+      let tallyText = facts.voteCountText(.quorum, "responses")
       return VerdictSentences(
         accepted: "\(tallyText), including one from the primary of \(facts.viewText)",
         refused: facts.hasEnoughVotes
@@ -926,26 +939,26 @@ extension EventFormatter {
     case .ballotOwner:
       let owner = RuleValueFormatter.replica(facts[.need]) ?? "another replica"
       return VerdictSentences(
-        accepted: "\(facts.ballot) is new and belongs to the candidate",
-        refused: "\(facts.ballot) belongs to \(owner), not to \(facts.replica)",
+        accepted: "\(facts.ballotText) is new and belongs to the candidate",
+        refused: "\(facts.ballotText) belongs to \(owner), not to \(facts.replicaText)",
         briefRejections: ["not the ballot's owner", "wrong sender"])
     case .promiseHigher:
       return VerdictSentences(
-        accepted: "\(facts.ballot) is the highest so far, so the acceptor promises it",
+        accepted: "\(facts.ballotText) is the highest so far, so the acceptor promises it",
         refused:
-          "the acceptor has promised \(facts.ownBallot), which is higher than \(facts.ballot)",
-        ignored: "the acceptor has already promised \(facts.ballot)",
+          "the acceptor has promised \(facts.ownBallotText), which is higher than \(facts.ballotText)",
+        ignored: "the acceptor has already promised \(facts.ballotText)",
         briefRejections: ["higher ballot promised", "old ballot"])
     case .promiseKept:
       return VerdictSentences(
-        accepted: "the acceptor has promised no ballot higher than \(facts.ballot)",
+        accepted: "the acceptor has promised no ballot higher than \(facts.ballotText)",
         refused:
-          "the acceptor has promised \(facts.ownBallot), so it rejects proposals in \(facts.ballot)",
+          "the acceptor has promised \(facts.ownBallotText), so it rejects proposals in \(facts.ballotText)",
         briefRejections: ["higher ballot promised", "old ballot"])
     case .promiseDurable:
       let recordText =
-        facts[.n].map { "the value accepted for seq \($0) in \(facts.ballot)" }
-        ?? "the promise for \(facts.ballot)"
+        facts[.n].map { "the value accepted for seq \($0) in \(facts.ballotText)" }
+        ?? "the promise for \(facts.ballotText)"
       return VerdictSentences(
         accepted: "\(recordText) is saved to disk",
         refused: "\(recordText) is not saved to disk, so a restart loses it")
@@ -955,17 +968,17 @@ extension EventFormatter {
           "the acceptor reports the values it accepted from \(facts.sequenceText) onwards (\(facts.countText) in all)",
         refused: "the acceptor has accepted nothing from \(facts.sequenceText) onwards")
     case .majorityPromises:
-      let tallyText = facts.tally(.newView, "PROMISEs")
+      let tallyText = facts.voteCountText(.newView, "PROMISEs")
       return VerdictSentences(
-        accepted: "\(tallyText) for \(facts.ballot)",
+        accepted: "\(tallyText) for \(facts.ballotText)",
         refused: facts[.need] == nil
-          ? "the replica is not a candidate for \(facts.ballot)"
+          ? "the replica is not a candidate for \(facts.ballotText)"
           : "\(tallyText), so the candidate is not the leader yet",
-        ignored: "the replica is already the leader of \(facts.ballot)")
+        ignored: "the replica is already the leader of \(facts.ballotText)")
     case .highestBallotValue:
       return VerdictSentences(
         accepted:
-          "\(facts.sequenceText) keeps the value from \(facts.ballot), the highest ballot reported in the promises",
+          "\(facts.sequenceText) keeps the value from \(facts.ballotText), the highest ballot reported in the promises",
         refused: "no promise reports a value for \(facts.sequenceText)")
     case .noOpFills:
       return VerdictSentences(
@@ -976,34 +989,36 @@ extension EventFormatter {
           : "\(facts.sequenceText) is so far ahead of the log that no leader could fill the gap")
     case .oneValuePerBallot:
       return VerdictSentences(
-        accepted: "the acceptor accepts the value for \(facts.sequenceText) in \(facts.ballot)",
+        accepted: "the acceptor accepts the value for \(facts.sequenceText) in \(facts.ballotText)",
         ignored: "the acceptor has already accepted this value for \(facts.sequenceText)",
         briefRejections: ["second proposal", "conflicting"])
     case .acceptedByMajority:
-      let tallyText = facts.tally(.quorum, "ACCEPTEDs")
+      let tallyText = facts.voteCountText(.quorum, "ACCEPTEDs")
       return VerdictSentences(
         accepted: "\(tallyText), so the value is chosen",
         refused: facts[.need] != nil
           ? "\(tallyText), so the value is not chosen yet"
           : facts[.executed] == nil
-            ? "the vote is for \(facts.ballot), in which this replica is not the leader"
+            ? "the vote is for \(facts.ballotText), in which this replica is not the leader"
             : "the leader has proposed nothing for \(facts.sequenceText) in this ballot",
         ignored: "\(facts.sequenceText) is already decided")
     case .commitOwnBallot:
       return VerdictSentences(
-        accepted: "the values accepted in \(facts.ballot) up to \(facts.sequenceText) are chosen",
+        accepted:
+          "the values accepted in \(facts.ballotText) up to \(facts.sequenceText) are chosen",
         refused:
-          "the replica is missing values from \(facts.ballot) up to \(facts.sequenceText) and requests them",
+          "the replica is missing values from \(facts.ballotText) up to \(facts.sequenceText) and requests them",
         ignored: "the replica has already executed up to "
           + (facts[.executed].map { "seq \($0)" } ?? "that point"))
     case .stepDown:
       return VerdictSentences(
-        accepted: "\(facts.ballot) is higher than \(facts.ownBallot), so the replica steps down",
+        accepted:
+          "\(facts.ballotText) is higher than \(facts.ownBallotText), so the replica steps down",
         ignored: "the replica is not the leader")
     case .nackTells:
       return VerdictSentences(
-        accepted: "\(facts.ballot) supersedes \(facts.ownBallot)",
-        ignored: "\(facts.ballot) is not higher than the ballot already promised")
+        accepted: "\(facts.ballotText) supersedes \(facts.ownBallotText)",
+        ignored: "\(facts.ballotText) is not higher than the ballot already promised")
     case .duelBackOff:
       return VerdictSentences(
         accepted:
@@ -1017,14 +1032,15 @@ extension EventFormatter {
   /// The rule has two tests: f + 1 replicas hold the checkpoint, and a quorum of replicas have no
   /// later stable checkpoint. If either test fails, `facts` has the count for that test.
   private func checkpointChoiceSentences(_ facts: RuleValueFormatter) -> VerdictSentences {
-    let checkpoint: String = "the checkpoint at \(facts.sequenceText)"
-    let holdersText: String = "\(facts.tally(.vouching, "replicas")) hold \(checkpoint)"
+    let checkpointPhrase: String = "the checkpoint at \(facts.sequenceText)"
+    let holdersText: String =
+      "\(facts.voteCountText(.vouching, "replicas")) hold \(checkpointPhrase)"
     let isAboutHolders: Bool = (facts[.need] ?? 0) <= cluster.weakQuorum
     return VerdictSentences(
       accepted: "\(holdersText), so the new view starts from it",
       notYet: isAboutHolders
         ? "only \(holdersText), so it could be invented"
-        : "only \(facts.tally(.newView, "replicas")) still have their log above \(checkpoint), so "
+        : "only \(facts.voteCountText(.newView, "replicas")) still have their log above \(checkpointPhrase), so "
           + "the new view cannot start from it")
   }
 

@@ -20,11 +20,11 @@ struct RuleValueFormatter {
   /// The view of the message: `view 1`, or `that view`.
   var viewText: String { viewLabel(.view) ?? "that \(formatter.terms.view)" }
   var ownViewText: String { viewLabel(.ownView) ?? "the current \(formatter.terms.view)" }
-  var replica: String { Self.replica(values[.replica]) ?? "the sender" }
-  var timestamp: String { values[.timestamp].map { "timestamp \($0)" } ?? "the timestamp" }
+  var replicaText: String { Self.replica(values[.replica]) ?? "the sender" }
+  var timestampText: String { values[.timestamp].map { "timestamp \($0)" } ?? "the timestamp" }
 
   /// A phrase such as `the client's last executed timestamp, 2`.
-  var lastTimestamp: String {
+  var lastTimestampText: String {
     "the client's last executed timestamp" + (values[.lastTimestamp].map { ", \($0)" } ?? "")
   }
 
@@ -36,14 +36,14 @@ struct RuleValueFormatter {
 
   /// The primary's flow-control window, as in `the window (W = 5 past seq 4)`.
   var flowControlWindow: String {
-    guard let executed = values[.executed], let window = values[.window] else {
+    guard let lastExecutedSequence = values[.executed], let windowSize = values[.window] else {
       return "the window (W)"
     }
-    return "the window (W = \(window) past seq \(executed))"
+    return "the window (W = \(windowSize) past seq \(lastExecutedSequence))"
   }
 
   /// The request's client and timestamp, as in `alice/3`.
-  var request: String {
+  var requestText: String {
     guard values[.client] != nil, let requestTimestamp = values[.timestamp] else {
       return "the request"
     }
@@ -53,7 +53,9 @@ struct RuleValueFormatter {
   var client: String { Self.client(values[.client]) ?? "the client" }
 
   /// The timer's duration, as in `2 s`.
-  var duration: String { values[.duration].map { TimeLiteral.text(microseconds: $0) } ?? "a while" }
+  var durationText: String {
+    values[.duration].map { TimeLiteral.text(microseconds: $0) } ?? "a while"
+  }
 
   /// The number of votes or other items that the rule counted, as text; `some` if the number is
   /// missing.
@@ -69,7 +71,7 @@ struct RuleValueFormatter {
 
   /// Formats a vote count, as in `2 of 2 PREPAREs (2f needed)`, or `3 of 4 required COMMITs` if the
   /// paper's formula does not apply.
-  func tally(_ step: VoteRequirement.Step, _ votes: String) -> String {
+  func voteCountText(_ step: VoteRequirement.Step, _ votes: String) -> String {
     let requirement = voteRequirement(step)
     let formula: String? =
       requirement.compactFormula == nil || formatter.protocol.toleratesOnlyCrashes
@@ -173,9 +175,9 @@ struct RuleValueFormatter {
   }
 
   /// The message's Multi-Paxos ballot, as in `ballot 1.2`.
-  var ballot: String { values[.view].map { "ballot \(View($0).name)" } ?? "its ballot" }
+  var ballotText: String { values[.view].map { "ballot \(View($0).name)" } ?? "its ballot" }
 
-  var ownBallot: String {
+  var ownBallotText: String {
     values[.ownView].map { "ballot \(View($0).name)" } ?? "its own ballot"
   }
 }

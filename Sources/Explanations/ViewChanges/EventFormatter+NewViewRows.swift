@@ -66,9 +66,9 @@ extension EventFormatter {
   }
 
   private func mismatchReasons(_ row: NewViewRow) -> [String] {
-    let expected = row.expectedProposal.map { phrase(for: $0.digest) }
-    let proposed = row.proposedDigest.map { phrase(for: $0) }
-    switch (proposed, expected) {
+    let expectedText = row.expectedProposal.map { phrase(for: $0.digest) }
+    let proposedText = row.proposedDigest.map { phrase(for: $0) }
+    switch (proposedText, expectedText) {
     case (nil, let expected?):
       return [
         "the NEW-VIEW omits this seq, but V requires \(expected)", "omitted: must be \(expected)",

@@ -45,11 +45,11 @@ extension ViewChangeCaptions {
       notes += proposalNotes(derivation, pbftFormatter, selected)
     }
     notes += pbftFormatter.rollbackTexts.map { ViewChangeNote(.background, $0.map { $0 + "." }) }
-    let details: [String] =
+    let detailLines: [String] =
       table.members.flatMap(pbftFormatter.statusLines)
       + (table.hasBegun
         ? table.record.viewChanges.flatMap(pbftFormatter.lines) : pbftFormatter.explanation)
-    return notes + details.map { ViewChangeNote(.detail, [$0]) }
+    return notes + detailLines.map { ViewChangeNote(.detail, [$0]) }
   }
 
   /// Returns notes on what the new primary is waiting for.

@@ -52,12 +52,12 @@ extension ViewChangeFormatter {
           "\(formatter.phrase(for: $0.digest)) at \($0.sequence.label) in view \($0.view.name)"
         }.joined(separator: ", ")
     }
-    let checkpoints: [String] = claims.checkpoints.map {
+    let checkpointTexts: [String] = claims.checkpoints.map {
       "\($0.sequence.number) (state digest \($0.digest.description.prefix(8)))"
     }
     var lines: [String] = [
-      "h = \(claims.low.number), C claims checkpoint\(checkpoints.count == 1 ? "" : "s") "
-        + EventFormatter.list(checkpoints),
+      "h = \(claims.low.number), C claims checkpoint\(checkpointTexts.count == 1 ? "" : "s") "
+        + EventFormatter.list(checkpointTexts),
       "P claims as prepared: " + requestListText(claims.prepared),
       "Q claims as pre-prepared: " + requestListText(claims.prePrepared),
     ]

@@ -37,9 +37,9 @@ extension ViewChangeFormatter {
       case .forged: "sent at \(message.time.roundedSecondsText) s, forged"
       case .altered: "sent at \(message.time.roundedSecondsText) s, without part of the true report"
       }
-    let contents: [String] =
+    let contentLines: [String] =
       message.content.claims.map { details(of: message, $0) } ?? certificateLines(in: message)
-    return ([origin] + contents + [deliverySummary(of: message, to: members)]).map {
+    return ([origin] + contentLines + [deliverySummary(of: message, to: members)]).map {
       "VIEW-CHANGE from \(senderLabel(message)): \($0)"
     }
   }
@@ -171,11 +171,12 @@ extension ViewChangeFormatter {
       }
     let reason: String = reasons(row, derivation)[0]
     guard let decision = derivation.decision else {
-      let proofs: [String] = row.proofs.map {
+      let certificateTexts: [String] = row.proofs.map {
         "\(formatter.name(of: $0.digest)) \($0.view) \(spaceSeparatedNames($0.holders))"
       }
       let source: String =
-        proofs.isEmpty ? "no certificate" : "certificates " + proofs.joined(separator: "; ")
+        certificateTexts.isEmpty
+        ? "no certificate" : "certificates " + certificateTexts.joined(separator: "; ")
       return ["\(prefix) (\(source)): \(reason)"]
     }
     let supportTexts: [String] = row.claims.map { self.supportLines($0, decision) } ?? []
@@ -186,13 +187,13 @@ extension ViewChangeFormatter {
   /// Describes one sequence number of O, including each certificate in V and the replicas that have
   /// already executed it.
   package func details(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
-    let certificates: [String] = derivation.viewChanges.map { viewChange in
+    let certificateTexts: [String] = derivation.viewChanges.map { viewChange in
       viewChange.prepared.first { $0.sequence == row.sequence }.map {
         "\(viewChange.replica) has \(text(of: $0))"
       }
         ?? "\(viewChange.replica) has no prepared certificate for \(row.sequence.label)"
     }
-    return lines(row, derivation) + (settings.usesMACs ? [] : certificates)
+    return lines(row, derivation) + (settings.usesMACs ? [] : certificateTexts)
       + [alreadyExecutedNote(row)].compactMap(\.self)
   }
 

@@ -94,13 +94,13 @@ extension ViewChangeFormatter {
   /// if there are none.
   package func alreadyExecutedNote(_ row: NewViewRow) -> String? {
     let digest = row.proposedDigest ?? row.expectedProposal?.digest
-    let executors = world.pbftReplicas.filter { replica in
+    let replicasThatExecuted = world.pbftReplicas.filter { replica in
       replica.lastExecuted >= row.sequence && !world.isCrashed(replica.id)
         && world.executedDigest(insteadOf: digest, at: row.sequence, by: replica.id) == nil
     }.map(\.id)
-    return executors.isEmpty
+    return replicasThatExecuted.isEmpty
       ? nil
-      : "\(list(executors)) already executed \(row.sequence.label) and will not execute it again"
+      : "\(list(replicasThatExecuted)) already executed \(row.sequence.label) and will not execute it again"
   }
 
   /// Describes a message's delivery to a replica, as a verb phrase to follow the replica's name.

@@ -27,12 +27,12 @@ extension ViewChangeFormatter {
       if let acceptedNewView = viewChangeRecord.newViews.first(where: {
         $0.deliveryRecord(at: id).isCounted
       }) {
-        let verification =
+        let verificationPhrase =
           !viewChangeRecord.isNewViewVerified(
             at: acceptedNewView.deliveryRecord(at: id).step, in: world)
           ? "accepted \(viewChangeRecord.derivation(of: acceptedNewView, in: world).isCorrect ? "the" : "a wrong") NEW-VIEW unchecked (the rule was disabled)"
           : "verified O against V"
-        return "\(verification) and entered \(viewName)\(timeSuffix)"
+        return "\(verificationPhrase) and entered \(viewName)\(timeSuffix)"
       }
       return "entered \(viewName)\(timeSuffix)"
     case .inLowerView(let currentView, let isActive, let voteCount, let requirement):

@@ -19,20 +19,20 @@ extension ViewChangeFormatter {
     guard let deadline = timerDeadline(id) else {
       return whyNoTimer(replica) + (hasOwnTimeout(replica) ? ", \(baseTimeoutText(replica))" : "")
     }
-    let expiry = "expires at \(deadline.roundedSecondsText) s"
+    let expiryText = "expires at \(deadline.roundedSecondsText) s"
     let baseTimeout = replica.settings.viewChangeTimeout
-    let doublings = (0..<64).first { baseTimeout.doubled($0) >= replica.timeout } ?? 0
+    let doublingCount = (0..<64).first { baseTimeout.doubled($0) >= replica.timeout } ?? 0
     let timeoutText =
-      doublings == 0
+      doublingCount == 0
       ? baseTimeoutText(replica)
       : "\(hasOwnTimeout(replica) ? "its own " : "")timeout doubled "
-        + "\(doublings == 1 ? "once" : "\(doublings) times"), to \(seconds(replica.timeout))"
+        + "\(doublingCount == 1 ? "once" : "\(doublingCount) times"), to \(seconds(replica.timeout))"
     guard !isOff(.timeout) else {
       return
-        "\(timerName(replica)) \(expiry) (\(timeoutText)), with no effect because rule timeout is disabled"
+        "\(timerName(replica)) \(expiryText) (\(timeoutText)), with no effect because rule timeout is disabled"
     }
     return
-      "\(timerName(replica)) \(expiry) (\(timeoutText)), then it requests view \(replica.view.next.name) "
+      "\(timerName(replica)) \(expiryText) (\(timeoutText)), then it requests view \(replica.view.next.name) "
       + "with a timeout of \(seconds(replica.nextTimeout))"
   }
 

@@ -188,9 +188,10 @@ package struct ViewChangeFormatter: Sendable {
 
   private var triggerExplanation: String {
     let timeoutText = seconds(settings.viewChangeTimeout)
-    let overrides = world.timeoutOverrides.map { ", or \($0.text) at \($0.replica)" }.joined()
+    let timeoutOverridesText = world.timeoutOverrides.map { ", or \($0.text) at \($0.replica)" }
+      .joined()
     return
-      "A backup starts one when a request has waited for the timeout T = \(timeoutText)\(overrides) (section 4.4)."
+      "A backup starts one when a request has waited for the timeout T = \(timeoutText)\(timeoutOverridesText) (section 4.4)."
   }
 
   /// Formats a duration, as in `2 s` or `2.50 s`.

@@ -31,11 +31,11 @@ extension World {
     let protocolPrefix: String =
       namesProtocol ? builtInProtocol.terms.protocolLabel.map { "\($0) " } ?? "" : ""
     if enteredView == requestedView {
-      let leader = primaryStatusText(primary, of: requestedView)
+      let leaderText = primaryStatusText(primary, of: requestedView)
       return ViewLabels(
-        viewLabel: "\(protocolPrefix)\(viewTerm) \(requestedView.name)", primaryLabel: leader,
+        viewLabel: "\(protocolPrefix)\(viewTerm) \(requestedView.name)", primaryLabel: leaderText,
         shortLabel: "v\(requestedView.name) \(primary)",
-        spokenLabel: "\(protocolPrefix)\(viewTerm) \(requestedView.name), \(leader)")
+        spokenLabel: "\(protocolPrefix)\(viewTerm) \(requestedView.name), \(leaderText)")
     }
     guard let enteredView else {
       return ViewLabels(

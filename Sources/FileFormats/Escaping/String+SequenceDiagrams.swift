@@ -29,15 +29,16 @@ extension String {
     code: (Unicode.Scalar) -> String
   ) -> String {
     var output: String = ""
-    var previous: Unicode.Scalar?
+    var previousScalar: Unicode.Scalar?
     for scalar in escapingControls.unicodeScalars {
       let isWordPart: Bool = scalar.properties.isAlphabetic || ("0"..."9").contains(scalar)
       let isPlain: Bool =
         isWordPart
         ? scalar.isASCII || keepsNonASCII
-        : punctuation.unicodeScalars.contains(scalar) && previous != nil && previous != scalar
+        : punctuation.unicodeScalars.contains(scalar) && previousScalar != nil
+          && previousScalar != scalar
       if isPlain { output.unicodeScalars.append(scalar) } else { output += code(scalar) }
-      previous = scalar
+      previousScalar = scalar
     }
     return output
   }

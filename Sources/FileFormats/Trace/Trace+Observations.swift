@@ -20,24 +20,26 @@ extension Trace {
         "phase",
         leadingFields + sequenceFields(n, digest) + [("phase", .string(phase.name))] + result.fields
       )
-    case .executed(let n, let index, let request, let result, let skipped):
+    case .executed(let n, let index, let request, let result, let wasSkipped):
       let leadingFields = [
         replicaField, ("sequence", .number(n.number)), ("index", .number(index)),
       ]
-      let outcome = [("result", JSON.string(result)), ("skipped", .bool(skipped))]
+      let outcome = [("result", JSON.string(result)), ("skipped", .bool(wasSkipped))]
       return ("execute", leadingFields + request.fields + outcome)
     case .executedBatch(let n, let digest):
       return ("executed", [replicaField] + sequenceFields(n, digest))
-    case .stable(let proof, let low, let high):
-      let watermarks = [("h", JSON.number(low.number)), ("H", .number(high.number))]
+    case .stable(let proof, let lowWatermark, let highWatermark):
+      let watermarks = [
+        ("h", JSON.number(lowWatermark.number)), ("H", .number(highWatermark.number)),
+      ]
       let checkpointFields = proof.digest.map { sequenceFields(proof.sequence, $0) } ?? []
       return ("stable", [replicaField] + checkpointFields + watermarks)
     case .transferred(let n, let digest):
       return ("transfer", [replicaField] + sequenceFields(n, digest))
-    case .view(let view, let active, let viewEntry):
+    case .view(let view, let isActive, let viewEntry):
       let fields = [
         replicaField, ("view", .view(view)),
-        ("status", .string(active ? "active" : "changing")),
+        ("status", .string(isActive ? "active" : "changing")),
       ]
       let selection = viewEntry.map { [("selection", JSON.object($0.selection.fields))] } ?? []
       return ("view", fields + selection)

@@ -49,8 +49,8 @@ package enum Trace {
       ("rulesOff", .array(settings.rulesOff.rules.map { .string($0.name) })),
     ]
     if settings.primaries != .inTurn {
-      let order = (0..<settings.cluster.replicaCount).map { settings.primary(of: View($0)) }
-      fields.append(("primaries", .array(order.map { .name($0) })))
+      let primaryOrder = (0..<settings.cluster.replicaCount).map { settings.primary(of: View($0)) }
+      fields.append(("primaries", .array(primaryOrder.map { .name($0) })))
     }
     if settings.maxOutstanding > 1 {
       fields.append(("outstanding", .number(settings.maxOutstanding)))

@@ -50,9 +50,10 @@ package enum ClassroomCommand: Hashable, Sendable {
     } else if parser.consume("hands") {
       var handCounts: [Int] = []
       repeat {
-        let expected = "a number for each choice, such as hands 12 3 5"
+        let expectedInputText = "a number for each choice, such as hands 12 3 5"
         handCounts.append(
-          try parser.number(as: "a valid number of hands", expected, in: 0...Self.maxHands))
+          try parser.number(as: "a valid number of hands", expectedInputText, in: 0...Self.maxHands)
+        )
       } while !parser.isAtEnd
       self = .hands(handCounts)
     } else {

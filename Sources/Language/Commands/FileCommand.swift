@@ -98,16 +98,17 @@ extension Parser {
   }
 
   private mutating func path() throws(LanguageError) -> String {
-    let expected = "a file name in quotation marks"
-    guard let token = next, token.kind == .quoted else { throw unexpected(expected) }
+    let expectedDescription = "a file name in quotation marks"
+    guard let token = next, token.kind == .quoted else { throw unexpected(expectedDescription) }
     // The path is not Unicode-normalised, because a file system may distinguish characters that
     // look the same.
     let path = token.text
     try checkLength(path, maxBytes: FileCommand.maxPathLength, at: token)
     skip()
-    if path.isEmpty { throw parseError("the file name is empty", at: token, expected) }
+    if path.isEmpty { throw parseError("the file name is empty", at: token, expectedDescription) }
     if path.unicodeScalars.contains("\0") {
-      throw parseError("a file name cannot contain the character U+0000", at: token, expected)
+      throw parseError(
+        "a file name cannot contain the character U+0000", at: token, expectedDescription)
     }
     return path
   }

@@ -156,10 +156,13 @@ extension Completer {
     let isAfterKind = rest.isEmpty
     if isLink { rest.removeFirst() }
     let filters = filters(&rest)
-    let relations = [Completion("<=", "at most: <= 9"), Completion("=", "exactly: = 9")]
+    let comparisonCompletions = [
+      Completion("<=", "at most: <= 9"), Completion("=", "exactly: = 9"),
+    ]
     if let last = rest.last {
       return last.hasSuffix("=") ? [Completion("9", "a number of messages")] : continuations
     }
-    return (isAfterKind && !hasSender ? links : []) + filters + relations + continuations
+    return (isAfterKind && !hasSender ? links : []) + filters + comparisonCompletions
+      + continuations
   }
 }

@@ -14,7 +14,7 @@ extension Completer {
 
   /// Returns the completions for a traffic pattern such as `COMMIT R1>R2 v0 n1..3`, plus
   /// `continuations` once the pattern is complete.
-  func traffic(_ rest: [String], _ continuations: [Completion] = []) -> [Completion] {
+  func trafficCompletions(_ rest: [String], _ continuations: [Completion] = []) -> [Completion] {
     var rest = rest[...]
     let hasKind = rest.first.map(Self.isMessageKind) ?? false
     if hasKind { rest.removeFirst() }
@@ -54,7 +54,7 @@ extension Completer {
     if first.hasPrefix("#") { return rest.count == 1 ? [ifAnyCompletion] : [] }
     guard Self.isMessageKind(first) else { return otherCompletions() }
     let alternatives = otherCompletions()
-    let trafficCompletions = traffic(rest, [ifAnyCompletion])
+    let trafficCompletions = trafficCompletions(rest, [ifAnyCompletion])
     return trafficCompletions + alternatives.filter { !trafficCompletions.contains($0) }
   }
 
@@ -72,7 +72,7 @@ extension Completer {
   }
 
   /// Returns the completions that select a message and then an alteration to it.
-  func alteration(_ rest: [String]) -> [Completion] {
+  func alterationCompletions(_ rest: [String]) -> [Completion] {
     let alterationKeywords = Alteration.keywords.map { $0.lowercased() }
     guard let index = rest.firstIndex(where: { alterationKeywords.contains($0.lowercased()) })
     else {

@@ -137,7 +137,7 @@ extension Completer {
     }
   }
 
-  func forgery(_ rest: [String]) -> [Completion] {
+  func forgeryCompletions(_ rest: [String]) -> [Completion] {
     if rest.isEmpty { return links.filter { !$0.text.contains("*") && !$0.text.contains("<") } }
     var rest = Array(rest.dropFirst())
     let mayImpersonate = rest.isEmpty

@@ -11,60 +11,65 @@ struct Completer {
 
   func candidates() -> [Completion] {
     guard let keyword = words.first?.lowercased() else { return commands }
-    let rest = Array(words.dropFirst())
-    if let completions = timeCommand(keyword, rest) ?? fileCommand(keyword, rest) {
+    let argumentWords = Array(words.dropFirst())
+    if let completions = timeCommand(keyword, argumentWords) ?? fileCommand(keyword, argumentWords)
+    {
       return completions
     }
     switch keyword {
     case "run":
-      guard let firstArgument = rest.first else {
+      guard let firstArgument = argumentWords.first else {
         return [Completion("until", "run until a condition becomes true")] + durations
       }
       return firstArgument.lowercased() == "until"
-        ? condition(Array(rest.dropFirst()), isRunUntil: true) : []
-    case "expect", "control", "needed": return condition(rest, isRunUntil: false)
-    case "search": return search(rest)
-    case "deliver", "drop", "release": return messageSelection(rest)
+        ? condition(Array(argumentWords.dropFirst()), isRunUntil: true) : []
+    case "expect", "control", "needed": return condition(argumentWords, isRunUntil: false)
+    case "search": return search(argumentWords)
+    case "deliver", "drop", "release": return messageSelection(argumentWords)
     case "duplicate":
-      return rest.isEmpty
-        ? message(rest) + links : message(rest) { self.traffic(rest, percentages) }
+      return argumentWords.isEmpty
+        ? message(argumentWords) + links
+        : message(argumentWords) { self.trafficCompletions(argumentWords, percentages) }
     case "hold":
-      if rest.first?.lowercased() == "every" { return traffic(Array(rest.dropFirst())) }
+      if argumentWords.first?.lowercased() == "every" {
+        return trafficCompletions(Array(argumentWords.dropFirst()))
+      }
       let everyCompletion = Completion("every", "hold back all future messages: every COMMIT R1>R2")
-      return rest.isEmpty
-        ? messageSelection(rest) + links + [everyCompletion]
-        : messageSelection(rest) { self.traffic(rest) }
-    case "alter": return alteration(rest)
-    case "request": return request(rest)
+      return argumentWords.isEmpty
+        ? messageSelection(argumentWords) + links + [everyCompletion]
+        : messageSelection(argumentWords) { self.trafficCompletions(argumentWords) }
+    case "alter": return alterationCompletions(argumentWords)
+    case "request": return request(argumentWords)
     case "load":
       let offCompletion = Completion("off", "stop the automatic requests")
       let fileNameCompletion = Completion("\"", "load a session from a file")
-      return rest.isEmpty ? durations + [offCompletion, fileNameCompletion] : []
-    case "crash", "silence", "corrupt": return rest.isEmpty ? replicas : []
-    case "honest": return rest.isEmpty ? principals : []
-    case "twin": return rest.isEmpty ? replicas : partition(rest)
+      return argumentWords.isEmpty ? durations + [offCompletion, fileNameCompletion] : []
+    case "crash", "silence", "corrupt": return argumentWords.isEmpty ? replicas : []
+    case "honest": return argumentWords.isEmpty ? principals : []
+    case "twin": return argumentWords.isEmpty ? replicas : partition(argumentWords)
     case "restart":
       let amnesiaCompletion = Completion(
         "amnesia", "restart with an empty disk; the replica stays faulty")
-      return rest.isEmpty ? replicas : rest.count == 1 ? [amnesiaCompletion] : []
-    case "fire": return rest.isEmpty ? principals : rest.count == 1 ? timers : []
+      return argumentWords.isEmpty ? replicas : argumentWords.count == 1 ? [amnesiaCompletion] : []
+    case "fire": return argumentWords.isEmpty ? principals : argumentWords.count == 1 ? timers : []
     case "timers":
-      if rest.isEmpty { return timerSpreadOptions }
-      return rest.count == 1 && rest[0].lowercased() == "spread" ? durations : []
-    case "cut", "heal": return traffic(rest)
-    case "delay", "jitter": return traffic(rest, durations)
-    case "lose": return traffic(rest, percentages)
-    case "timeout": return rest.isEmpty ? replicas : rest.count == 1 ? durations : []
-    case "partition": return partition(rest)
+      if argumentWords.isEmpty { return timerSpreadOptions }
+      return argumentWords.count == 1 && argumentWords[0].lowercased() == "spread" ? durations : []
+    case "cut", "heal": return trafficCompletions(argumentWords)
+    case "delay", "jitter": return trafficCompletions(argumentWords, durations)
+    case "lose": return trafficCompletions(argumentWords, percentages)
+    case "timeout":
+      return argumentWords.isEmpty ? replicas : argumentWords.count == 1 ? durations : []
+    case "partition": return partition(argumentWords)
     case "rule":
-      if rest.isEmpty { return rules }
-      return rest.count == 1
+      if argumentWords.isEmpty { return rules }
+      return argumentWords.count == 1
         ? [Completion("off", "disable the rule"), Completion("on", "enable the rule again")] : []
-    case "equivocate": return equivocation(rest)
-    case "misbehave": return faultSpecification(rest)
-    case "forge": return forgery(rest)
+    case "equivocate": return equivocation(argumentWords)
+    case "misbehave": return faultSpecification(argumentWords)
+    case "forge": return forgeryCompletions(argumentWords)
     case "world": return settings
-    case "why": return whyCompletions(rest)
+    case "why": return whyCompletions(argumentWords)
     default: return []
     }
   }
@@ -134,24 +139,27 @@ struct Completer {
     }
   }
 
-  private func partition(_ rest: [String]) -> [Completion] {
-    let listedNames = Set(rest.map { $0.lowercased() })
+  private func partition(_ argumentWords: [String]) -> [Completion] {
+    let listedNames = Set(argumentWords.map { $0.lowercased() })
     let unlistedNodes = principals.filter { !listedNames.contains($0.text.lowercased()) }
-    return rest.isEmpty || rest.last == "|"
+    return argumentWords.isEmpty || argumentWords.last == "|"
       ? unlistedNodes : unlistedNodes + [Completion("|", "start the next group")]
   }
 
-  private func equivocation(_ rest: [String]) -> [Completion] {
-    if rest.isEmpty { return replicas }
-    if rest.last?.lowercased() == "votes" { return [] }
-    if rest.dropFirst().first?.lowercased() == "with" { return rest.count == 2 ? replicas : [] }
+  private func equivocation(_ argumentWords: [String]) -> [Completion] {
+    if argumentWords.isEmpty { return replicas }
+    if argumentWords.last?.lowercased() == "votes" { return [] }
+    if argumentWords.dropFirst().first?.lowercased() == "with" {
+      return argumentWords.count == 2 ? replicas : []
+    }
     if let separatorIndex = partialWord.lastIndex(where: { $0 == ">" || $0 == "," }) {
       let typedPrefix = String(partialWord[...separatorIndex])
       return replicas.map { Completion(typedPrefix + $0.text, $0.explanation) }
     }
     return context.requests.map { Completion("\($0)>", "propose \($0) to these replicas") }
       + [Completion("votes", "also vote for the proposal that each group received")]
-      + (rest.count == 1 ? [Completion("with", "collude with an equivocating primary")] : [])
+      + (argumentWords.count == 1
+        ? [Completion("with", "collude with an equivocating primary")] : [])
   }
 
   private var settings: [Completion] {

@@ -61,16 +61,16 @@ package struct CompletionContext: Hashable, Sendable {
 package func completions(for line: String, in context: CompletionContext) -> [Completion] {
   var words = line.split(separator: " ", omittingEmptySubsequences: true).map(String.init)
   let endsWithBlank = line.isEmpty || line.hasSuffix(" ")
-  var partial = endsWithBlank ? "" : words.popLast() ?? ""
+  var partialWord = endsWithBlank ? "" : words.popLast() ?? ""
   var openingParentheses = ""
-  while partial.hasPrefix("(") {
+  while partialWord.hasPrefix("(") {
     openingParentheses += "("
-    partial.removeFirst()
+    partialWord.removeFirst()
   }
   if !openingParentheses.isEmpty { words.append("(") }
   words = words.flatMap(splittingParentheses)
-  let completer = Completer(context: context, words: words, partialWord: partial)
-  let prefix = partial.lowercased()
+  let completer = Completer(context: context, words: words, partialWord: partialWord)
+  let prefix = partialWord.lowercased()
   return completer.candidates().filter { $0.text.lowercased().hasPrefix(prefix) }
     .map { Completion(openingParentheses + $0.text, $0.explanation) }
 }

@@ -8,10 +8,10 @@ private let expressionWords = ["whether", "who", "primary", "copies", "rule", "n
 extension Parser {
   /// Parses the expression after `answer`.
   mutating func expression() throws(LanguageError) -> AnswerExpression {
-    let expected =
+    let expectedText =
       "a query such as `R1 lacks COMMIT 1` or `who prepared 1`, or the answer itself"
     guard let token = next, token.kind != .punctuation else {
-      throw unexpected(expected, among: expressionWords)
+      throw unexpected(expectedText, among: expressionWords)
     }
     if token.kind == .quoted { return try literalAnswer(.word(try narration())) }
     let word = token.text.lowercased()
@@ -44,7 +44,7 @@ extension Parser {
     }
     guard vocabulary.looksLikeReplica(token.text) else {
       throw parseError(
-        "\(token.quotedExcerpt) is not a query or an answer", at: token, expected,
+        "\(token.quotedExcerpt) is not a query or an answer", at: token, expectedText,
         among: expressionWords)
     }
     return try expression(of: try replica())
@@ -88,8 +88,8 @@ extension Parser {
       .prePrepare, .prepare, .commit, .checkpoint, .prepareOk, .accepted,
     ]
     let kindNames = kinds.map(\.rawValue)
-    let expected = "a vote type: \(kindNames.joined(separator: ", "))"
-    return try word(as: "a vote type", expected, among: kindNames) { text in
+    let expectedText = "a vote type: \(kindNames.joined(separator: ", "))"
+    return try word(as: "a vote type", expectedText, among: kindNames) { text in
       kinds.first { $0.rawValue == text.uppercased() }
     }
   }

@@ -72,8 +72,8 @@ extension HighlightTarget {
 extension Parser {
   /// Parses the arguments of `show`.
   mutating func tabSelection() throws(LanguageError) -> TabSelection {
-    let expected = "a tab: \(TabSelection.tabNames.joined(separator: ", "))"
-    let token = try word(expected, among: TabSelection.tabNames)
+    let expectedText = "a tab: \(TabSelection.tabNames.joined(separator: ", "))"
+    let token = try word(expectedText, among: TabSelection.tabNames)
     switch token.text.lowercased() {
     case "cluster": return .cluster
     case "network": return .network
@@ -87,7 +87,8 @@ extension Parser {
     case "rules": return .rules(isAtEnd ? nil : try rule())
     default:
       throw parseError(
-        "there is no tab \(token.quotedExcerpt)", at: token, expected, among: TabSelection.tabNames)
+        "there is no tab \(token.quotedExcerpt)", at: token, expectedText,
+        among: TabSelection.tabNames)
     }
   }
 

@@ -40,11 +40,11 @@ package enum DigestLetters {
   /// Returns the word's index in the sequence a, b, …, z, aa, ab, …, including reserved words; nil
   /// if it is not all letters.
   private static func alphabeticOrdinal(_ word: String) -> Int? {
-    var number = 0
+    var oneBasedOrdinal = 0
     for scalar in word.unicodeScalars {
       guard ("a"..."z").contains(scalar) else { return nil }
-      number = number * 26 + Int(scalar.value) - 96
+      oneBasedOrdinal = oneBasedOrdinal * 26 + Int(scalar.value) - 96
     }
-    return word.isEmpty ? nil : number - 1
+    return word.isEmpty ? nil : oneBasedOrdinal - 1
   }
 }

@@ -50,14 +50,14 @@ package enum TimeLiteral {
   package static func text(microseconds: Int) -> String {
     if microseconds == 0 { return "0s" }
     let magnitude = microseconds.magnitude
-    let unit =
+    let timeUnit =
       magnitude >= 1_000_000
       ? (name: "s", size: 1_000_000 as UInt, places: 6)
       : magnitude >= 1_000 ? (name: "ms", size: 1_000, places: 3) : (name: "us", size: 1, places: 0)
     let sign = microseconds < 0 ? "-" : ""
-    let decimals = fraction(Int(magnitude % unit.size), places: unit.places, atLeast: 0)
-    return sign + String(magnitude / unit.size) + (decimals.isEmpty ? "" : "." + decimals)
-      + unit.name
+    let decimals = fraction(Int(magnitude % timeUnit.size), places: timeUnit.places, atLeast: 0)
+    return sign + String(magnitude / timeUnit.size) + (decimals.isEmpty ? "" : "." + decimals)
+      + timeUnit.name
   }
 
   /// Formats `number` as `places` decimal digits, then removes trailing zeros down to

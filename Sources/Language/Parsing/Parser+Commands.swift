@@ -12,8 +12,8 @@ package let commandWords = [
 
 extension Parser {
   mutating func command() throws(LanguageError) -> Command {
-    let expected = "a command: step, run, deliver, …"
-    let token = try word(expected, among: commandWords)
+    let expectedText = "a command: step, run, deliver, …"
+    let token = try word(expectedText, among: commandWords)
     switch token.text.lowercased() {
     case "step": return .step
     case "run": return try run()
@@ -68,7 +68,7 @@ extension Parser {
         try withVocabulary(of: protocols) { parser throws(LanguageError) in try parser.command() })
     default:
       throw parseError(
-        "unknown command \(token.quotedExcerpt)", at: token, expected, among: commandWords
+        "unknown command \(token.quotedExcerpt)", at: token, expectedText, among: commandWords
       )
       .withKind(.unknownCommand)
     }
@@ -109,8 +109,8 @@ extension Parser {
 
   mutating func timer() throws(LanguageError) -> TimerName {
     let timerNames = TimerName.allCases.map(\.keyword)
-    let expected = "a timer: \(timerNames.joined(separator: ", "))"
-    return try word(as: "a timer", expected, among: timerNames) { text in
+    let expectedText = "a timer: \(timerNames.joined(separator: ", "))"
+    return try word(as: "a timer", expectedText, among: timerNames) { text in
       TimerName.allCases.first { $0.keyword == text.lowercased() }
     }
   }
@@ -162,7 +162,7 @@ extension Parser {
   /// Parses the arguments of `equivocate`, such as `alice/1>R1,R2 bob/1>R3 votes` or `with R0`.
   private mutating func equivocation() throws(LanguageError) -> Equivocation {
     if consume("with") { return Equivocation(with: try replica()) }
-    var shares: [Equivocation.GroupProposal] = []
+    var groupProposals: [Equivocation.GroupProposal] = []
     while let token = next, !nextIs("votes") {
       guard token.kind == .word, token.text.contains("/") else {
         throw unexpected(
@@ -172,8 +172,8 @@ extension Parser {
       try expect(sign: ">", "> and replicas, as in alice/1>R1,R2")
       var replicas = [try replica()]
       while consume(sign: ",") { replicas.append(try replica()) }
-      shares.append(Equivocation.GroupProposal(request, replicas))
+      groupProposals.append(Equivocation.GroupProposal(request, replicas))
     }
-    return Equivocation(shares: shares, votes: consume("votes"))
+    return Equivocation(shares: groupProposals, votes: consume("votes"))
   }
 }

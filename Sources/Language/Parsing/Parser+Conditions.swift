@@ -227,25 +227,26 @@ extension Parser {
   mutating func scope(_ replica: ReplicaID?) throws(LanguageError) -> Scope {
     if let replica { return .replica(replica) }
     guard consume("at") else { return .allCorrect }
-    let expected = "all correct, any correct or a replica"
+    let expectedText = "all correct, any correct or a replica"
     if let token = next, token.kind == .word, vocabulary.looksLikeReplica(token.text) {
       return .replica(try self.replica())
     }
-    let token = try word(expected, among: ["all", "any"])
+    let token = try word(expectedText, among: ["all", "any"])
     let word = token.text.lowercased()
     guard word == "all" || word == "any" else {
       throw parseError(
-        "unexpected \(token.quotedExcerpt)", at: token, expected, among: ["all", "any"])
+        "unexpected \(token.quotedExcerpt)", at: token, expectedText, among: ["all", "any"])
     }
     if !consume("correct") { throw unexpected("correct", among: ["correct"]) }
     return word == "all" ? .allCorrect : .anyCorrect
   }
 
   mutating func rule() throws(LanguageError) -> Rule {
-    let expected = "a rule such as within-watermarks"
-    let token = try word(expected, among: ruleNames)
+    let expectedText = "a rule such as within-watermarks"
+    let token = try word(expectedText, among: ruleNames)
     guard let rule = Rule(name: token.text.lowercased()) else {
-      throw parseError("unknown rule \(token.quotedExcerpt)", at: token, expected, among: ruleNames)
+      throw parseError(
+        "unknown rule \(token.quotedExcerpt)", at: token, expectedText, among: ruleNames)
     }
     return rule
   }

@@ -6,8 +6,9 @@ extension Parser {
   /// to, as in `withhold COMMIT to R1,R2 n 1..3 v 0..2`.
   mutating func faultSpecification() throws(LanguageError) -> FaultSpecification {
     let keywords = FaultKind.allCases.map(\.keyword)
-    let expected = "a Byzantine behaviour: \(keywords.prefix(3).joined(separator: ", ")), …"
-    let kind = try word(as: "a Byzantine behaviour", expected, among: keywords) { text in
+    let expectedDescription =
+      "a Byzantine behaviour: \(keywords.prefix(3).joined(separator: ", ")), …"
+    let kind = try word(as: "a Byzantine behaviour", expectedDescription, among: keywords) { text in
       FaultKind.allCases.first { $0.keyword == text.lowercased() }
     }
     let parameter = try parameter(of: kind)
@@ -20,17 +21,18 @@ extension Parser {
     switch kind.parameterForm {
     case .none: return nil
     case .message:
-      let expected = "a message type, such as COMMIT"
-      let token = try word(expected, among: Message.Kind.allCases.map(\.rawValue))
-      return .message(try messageKind(token, expected))
+      let expectedDescription = "a message type, such as COMMIT"
+      let token = try word(expectedDescription, among: Message.Kind.allCases.map(\.rawValue))
+      return .message(try messageKind(token, expectedDescription))
     case .client: return .client(try client())
     case .time: return .time(try duration())
     case .view: return .view(try view())
     case .replica: return .replica(try replica())
     case .count:
       let allowedCounts = FaultKind.repeatCountRange
-      let expected = "a number from \(allowedCounts.lowerBound) to \(allowedCounts.upperBound)"
-      return .count(try number(as: "a valid count", expected, in: allowedCounts))
+      let expectedDescription =
+        "a number from \(allowedCounts.lowerBound) to \(allowedCounts.upperBound)"
+      return .count(try number(as: "a valid count", expectedDescription, in: allowedCounts))
     case .words(let words):
       guard let token = next, !nextIs("to"), !nextIs("n"), !nextIs("v") else { return nil }
       guard token.kind == .word, words.contains(token.text.lowercased()) else {
@@ -72,8 +74,8 @@ extension Parser {
       skip()
       return view...view
     }
-    let numbers: ClosedRange<Int> = try range("views")
-    return View(numbers.lowerBound)...View(numbers.upperBound)
+    let viewNumbers: ClosedRange<Int> = try range("views")
+    return View(viewNumbers.lowerBound)...View(viewNumbers.upperBound)
   }
 }
 
@@ -88,8 +90,8 @@ extension Parser {
   mutating func clientFault() throws(LanguageError) -> Command {
     let client = try client()
     let keywords = ClientFault.keywords
-    let expected = "a client fault: \(keywords.joined(separator: ", "))"
-    let token = try word(expected, among: keywords)
+    let expectedDescription = "a client fault: \(keywords.joined(separator: ", "))"
+    let token = try word(expectedDescription, among: keywords)
     let fault: ClientFault
     switch token.text.lowercased() {
     case "only-to": fault = .onlyTo(try replica())
@@ -104,7 +106,8 @@ extension Parser {
     case "write-as-read": fault = .writeAsRead
     default:
       throw parseError(
-        "\(token.quotedExcerpt) is not a client fault", at: token, expected, among: keywords)
+        "\(token.quotedExcerpt) is not a client fault", at: token, expectedDescription,
+        among: keywords)
     }
     return .misbehaveClient(client, fault)
   }

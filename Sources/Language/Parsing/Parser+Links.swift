@@ -66,24 +66,25 @@ extension Parser {
     var sequences: ClosedRange<SequenceNumber>?
     while let token = next, token.kind == .word, let firstLetter = token.text.lowercased().first {
       let isView: Bool = firstLetter == vocabulary.protocol.terms.viewLetter && token.text.count > 1
-      let letter = isView ? "v" : firstLetter
-      guard letter == "v" || letter == "n" else { break }
+      let filterPrefix = isView ? "v" : firstLetter
+      guard filterPrefix == "v" || filterPrefix == "n" else { break }
       let digits = token.text.dropFirst()
       guard digits.isEmpty ? !compactFiltersOnly : digits.first?.isNumber == true else { break }
-      guard letter == "v" ? views == nil : sequences == nil else {
+      guard filterPrefix == "v" ? views == nil : sequences == nil else {
         throw unexpected("at most one view, such as v0, and one sequence number, such as n1")
       }
       skip()
-      if letter == "v", let view = Self.epochQualifiedView(token.text) {
+      if filterPrefix == "v", let view = Self.epochQualifiedView(token.text) {
         views = view...view
         continue
       }
       let range =
         digits.isEmpty
-        ? try range(letter == "v" ? "views" : "sequence numbers")
+        ? try range(filterPrefix == "v" ? "views" : "sequence numbers")
         : try range(
-          digits, letter == "v" ? "views such as v1..3" : "sequence numbers such as n1..3", token)
-      if letter == "v" {
+          digits, filterPrefix == "v" ? "views such as v1..3" : "sequence numbers such as n1..3",
+          token)
+      if filterPrefix == "v" {
         views = View(range.lowerBound)...View(range.upperBound)
       } else {
         sequences = SequenceNumber(range.lowerBound)...SequenceNumber(range.upperBound)
@@ -94,9 +95,9 @@ extension Parser {
 
   /// Parses a range such as `1..3`, or a single number.
   mutating func range(_ noun: String) throws(LanguageError) -> ClosedRange<Int> {
-    let expected = "\(noun) such as 1..3"
-    let token = try word(expected)
-    return try range(token.text[...], expected, token)
+    let expectedText = "\(noun) such as 1..3"
+    let token = try word(expectedText)
+    return try range(token.text[...], expectedText, token)
   }
 
   private func range(
@@ -122,15 +123,15 @@ extension Parser {
   mutating func messageReference(compactFiltersOnly: Bool = false) throws(LanguageError)
     -> MessageReference
   {
-    let expected = "a message: #31, or a description such as PREPARE R2>R3 v0 n1"
-    let token = try word(expected, among: Message.Kind.allCases.map(\.rawValue))
+    let expectedText = "a message: #31, or a description such as PREPARE R2>R3 v0 n1"
+    let token = try word(expectedText, among: Message.Kind.allCases.map(\.rawValue))
     if token.text.hasPrefix("#") {
       guard let number = naturalNumber(token.text.dropFirst()) else {
-        throw parseError("\(token.quotedExcerpt) is not a message number", at: token, expected)
+        throw parseError("\(token.quotedExcerpt) is not a message number", at: token, expectedText)
       }
       return .number(number)
     }
-    let kind = try messageKind(token, expected)
+    let kind = try messageKind(token, expectedText)
     return .described(try link(kind, compactFiltersOnly: compactFiltersOnly))
   }
 
@@ -140,9 +141,9 @@ extension Parser {
   /// *>R2 v0`.
   mutating func messageCommand(_ action: CopyAction) throws(LanguageError) -> Command {
     guard consume("each") else { return try ifAny(action.command(on: try messageReference())) }
-    let expected: String = "a message type such as NEW-VIEW, optionally followed by a link"
-    let token: Token = try word(expected, among: Message.Kind.allCases.map(\.rawValue))
-    let kind: Message.Kind = try messageKind(token, expected)
+    let expectedText: String = "a message type such as NEW-VIEW, optionally followed by a link"
+    let token: Token = try word(expectedText, among: Message.Kind.allCases.map(\.rawValue))
+    let kind: Message.Kind = try messageKind(token, expectedText)
     let hasLink: Bool = nextIs(sign: "*") || secondToken?.kind == .punctuation
     let pattern: LinkPattern =
       hasLink

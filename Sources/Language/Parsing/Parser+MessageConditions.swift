@@ -18,11 +18,11 @@ extension Parser {
   ///
   /// Without a comparison, the condition means that at least one such message was sent.
   mutating func sentCondition(_ sender: Principal?) throws(LanguageError) -> Condition {
-    let expected = "a message type, such as COMMIT"
+    let expectedText = "a message type, such as COMMIT"
     var kind: Message.Kind?
     if let token = next, token.kind == .word, !nextIsLink {
       skip()
-      kind = try messageKind(token, expected)
+      kind = try messageKind(token, expectedText)
     }
     var pattern = LinkPattern(from: sender, to: nil, only: MessageFilter(kind))
     if nextIsLink {
@@ -34,7 +34,7 @@ extension Parser {
     } else {
       pattern = LinkPattern(from: sender, to: nil, only: try filter(of: kind))
     }
-    if kind == nil, pattern == LinkPattern(from: nil, to: nil) { throw unexpected(expected) }
+    if kind == nil, pattern == LinkPattern(from: nil, to: nil) { throw unexpected(expectedText) }
     guard let relation = try relation() else { return .sent(pattern, .atLeast, 1) }
     let token = try word("a number of messages")
     guard let number = naturalNumber(token.text) else {
@@ -66,11 +66,12 @@ extension Parser {
   /// memory.
   mutating func diskCondition(_ replica: ReplicaID?) throws(LanguageError) -> Condition {
     let diskKeywords = ["pre-prepared", "prepared", "committed", "view", "changing", "stable"]
-    let expected = "a state that is stored on disk: \(diskKeywords.joined(separator: ", "))"
-    guard let token = next else { throw unexpected(expected) }
+    let expectedText = "a state that is stored on disk: \(diskKeywords.joined(separator: ", "))"
+    guard let token = next else { throw unexpected(expectedText) }
     guard diskKeywords.contains(token.text.lowercased()) else {
       throw parseError(
-        "\(token.quotedExcerpt) is not stored on disk", at: token, expected, among: diskKeywords)
+        "\(token.quotedExcerpt) is not stored on disk", at: token, expectedText, among: diskKeywords
+      )
     }
     let condition = try predicate(of: replica)
     if case .measure = condition {

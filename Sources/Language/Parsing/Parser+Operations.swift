@@ -6,18 +6,18 @@ let operationWords = ["put", "add", "append", "get", "delete", "members"]
 extension Parser {
   /// Parses an operation such as `append x 1`, which may be quoted as a whole.
   mutating func operation() throws(LanguageError) -> Operation {
-    let expected = "an operation: \(operationWords.joined(separator: ", "))"
+    let expectedText = "an operation: \(operationWords.joined(separator: ", "))"
     if let token = next, token.kind == .quoted {
       skip()
       var innerParser = try Parser(
         token.text, in: vocabulary, line: line, firstColumn: token.column + 1, isLiteral: true)
       innerParser.skipsNormalisation = skipsNormalisation
-      if innerParser.next?.kind == .quoted { throw innerParser.unexpected(expected) }
+      if innerParser.next?.kind == .quoted { throw innerParser.unexpected(expectedText) }
       let operation = try innerParser.operation()
       try innerParser.expectEnd()
       return operation
     }
-    let token = try word(expected, among: operationWords)
+    let token = try word(expectedText, among: operationWords)
     switch token.text.lowercased() {
     case "put": return .put(key: try key(), value: try value())
     case "add": return .add(key: try key(), amount: try amount())
@@ -27,15 +27,15 @@ extension Parser {
     case "members": return .members(try membershipChange())
     default:
       throw parseError(
-        "unknown operation \(token.quotedExcerpt)", at: token, expected, among: operationWords)
+        "unknown operation \(token.quotedExcerpt)", at: token, expectedText, among: operationWords)
     }
   }
 
   /// Parses the epoch and the joining and leaving replicas of a reconfiguration, as in `0: +R4
   /// -R2`.
   private mutating func membershipChange() throws(LanguageError) -> MembershipChange {
-    let expected = "the number of the epoch to reconfigure and a colon, such as 0:"
-    let epoch = try word(as: "an epoch number with a colon", expected) {
+    let expectedText = "the number of the epoch to reconfigure and a colon, such as 0:"
+    let epoch = try word(as: "an epoch number with a colon", expectedText) {
       $0.hasSuffix(":") ? naturalNumber($0.dropLast()) : nil
     }
     var (joining, leaving) = ([ReplicaID](), [ReplicaID]())
@@ -58,12 +58,12 @@ extension Parser {
 
   /// Parses a replica to remove, written as `-R2`.
   private mutating func leavingReplica() throws(LanguageError) -> ReplicaID {
-    let expected = "+R4 to add a replica, or -R2 to remove one"
-    let token = try word(expected)
+    let expectedText = "+R4 to add a replica, or -R2 to remove one"
+    let token = try word(expectedText)
     guard token.text.hasPrefix("-"),
       let replica = vocabulary.replica(named: String(token.text.dropFirst()))
     else {
-      throw parseError("\(token.quotedExcerpt) is not a membership change", at: token, expected)
+      throw parseError("\(token.quotedExcerpt) is not a membership change", at: token, expectedText)
     }
     return replica
   }

@@ -105,9 +105,9 @@ extension Parser {
 
   /// Parses the name of a timeline branch, such as `crash-R2`.
   private mutating func branchName() throws(LanguageError) -> String {
-    let expected =
+    let expectedText =
       "1 to \(Branch.maxNameLength) letters, digits, - or _, but not digits alone, as in crash-R2"
-    return try word(as: "a valid branch name", expected) { text in
+    return try word(as: "a valid branch name", expectedText) { text in
       let name: String = normalisedToNFC(text)
       return Branch.isValidName(name) ? name : nil
     }

@@ -69,12 +69,12 @@ extension Parser {
   private func convertingToASCII(_ range: Range<Int>, withLetters: Bool) -> Parser {
     var parser: Parser = self
     for tokenIndex in range.reversed() where tokens[tokenIndex].firstNonASCII != nil {
-      let ascii: [String] = tokens[tokenIndex].text.unicodeScalars.map { scalar in
+      let asciiPieces: [String] = tokens[tokenIndex].text.unicodeScalars.map { scalar in
         let letter: Character? = withLetters ? Typography.asciiFromFullWidth(scalar) : nil
         return Typography.asciiPunctuation(scalar) ?? String(letter ?? Character(scalar))
       }
       var lexer: Lexer = Lexer(
-        ascii.joined(), line: line, firstColumn: tokens[tokenIndex].column, isLiteral: true)
+        asciiPieces.joined(), line: line, firstColumn: tokens[tokenIndex].column, isLiteral: true)
       guard let convertedTokens = try? lexer.tokens() else { continue }
       parser.tokens[tokenIndex..<(lexer.hasComment ? parser.tokens.count : tokenIndex + 1)] =
         convertedTokens[...]

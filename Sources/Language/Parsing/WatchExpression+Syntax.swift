@@ -83,8 +83,8 @@ extension Parser {
 
 extension Completer {
   /// Returns the completions for a partly typed watch expression.
-  func watchExpression(_ rest: [String]) -> [Completion] {
-    switch (rest.count, rest.last?.lowercased()) {
+  func watchExpression(_ typedWords: [String]) -> [Completion] {
+    switch (typedWords.count, typedWords.last?.lowercased()) {
     case (0, _): replicas
     case (1, _):
       watchExpressionWords.map { Completion($0, Self.explanation(ofWatchExpression: $0)) }

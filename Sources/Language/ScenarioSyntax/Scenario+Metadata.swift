@@ -87,19 +87,19 @@ extension Parser {
 
   private mutating func topic() throws(LanguageError) -> CourseTopic {
     let keywords = CourseTopic.allCases.map(\.keyword)
-    let expected = "a course topic, such as vote-counts or new-view"
-    return try word(as: "a topic", expected, among: keywords) {
+    let expectedText = "a course topic, such as vote-counts or new-view"
+    return try word(as: "a topic", expectedText, among: keywords) {
       CourseTopic(keyword: $0.lowercased())
     }
   }
 
   private mutating func section() throws(LanguageError) -> String {
-    let expected = "a section of the paper, such as 4.2"
-    let token = try word(expected, among: sectionsOfPaper)
+    let expectedText = "a section of the paper, such as 4.2"
+    let token = try word(expectedText, among: sectionsOfPaper)
     guard sectionsOfPaper.contains(token.text) else {
       throw parseError(
         "\(token.quotedExcerpt) is not one of the paper's sections on the protocol", at: token,
-        expected,
+        expectedText,
         among: sectionsOfPaper
       )
     }

@@ -33,10 +33,10 @@ extension Parser {
   /// Parses the arguments of `session`: the versions of the format, the program and the engine, and
   /// the protocol.
   mutating func heading() throws(LanguageError) -> Session.Heading {
-    let expected = "the format version, such as \(Session.currentFormatVersion)"
-    let token = try word(expected)
+    let expectedText = "the format version, such as \(Session.currentFormatVersion)"
+    let token = try word(expectedText)
     guard let version = naturalNumber(token.text) else {
-      throw parseError("\(token.quotedExcerpt) is not a version number", at: token, expected)
+      throw parseError("\(token.quotedExcerpt) is not a version number", at: token, expectedText)
     }
     // Check the version first, because a later format may define the rest of the line differently.
     guard (1...Session.currentFormatVersion).contains(version) else {
@@ -94,10 +94,10 @@ extension Parser {
   private mutating func eventCheck() throws(LanguageError) -> EventCheck {
     let step: Int = try stepNumber()
     let hash: StateHash = try stateHash()
-    let expected: String = "one letter or digit for each step"
-    let stepCodesToken: Token = try word(expected)
+    let expectedText: String = "one letter or digit for each step"
+    let stepCodesToken: Token = try word(expectedText)
     guard stepCodesToken.text.utf8.count <= step else {
-      throw parseError("there are more step codes than steps", at: stepCodesToken, expected)
+      throw parseError("there are more step codes than steps", at: stepCodesToken, expectedText)
     }
     return EventCheck(step: step, hash: hash, stepCodes: stepCodesToken.text)
   }

@@ -21,9 +21,9 @@ package struct TextChecksum: Hashable, Sendable {
   package var isIntact: Bool { mismatchedLines == nil && !hasUncoveredLines }
 
   package mutating func add(_ line: String) {
-    let blanks: [UInt8] = [UInt8(ascii: " "), UInt8(ascii: "\t")]
-    var bytes: Substring.UTF8View = line.utf8.drop(while: blanks.contains)
-    while let last = bytes.last, blanks.contains(last) { bytes.removeLast() }
+    let whitespaceBytes: [UInt8] = [UInt8(ascii: " "), UInt8(ascii: "\t")]
+    var bytes: Substring.UTF8View = line.utf8.drop(while: whitespaceBytes.contains)
+    while let last = bytes.last, whitespaceBytes.contains(last) { bytes.removeLast() }
     fingerprint.combine(String(decoding: bytes, as: UTF8.self))
     hasUncoveredLines = true
   }

@@ -48,12 +48,13 @@ extension Parser {
         continue
       }
       let settingWords = Setting.all(in: configuration.settings.protocol).map(\.keyword)
-      let expected = "a setting: \(settingWords.joined(separator: ", "))"
+      let expectedInputText = "a setting: \(settingWords.joined(separator: ", "))"
       guard token.kind == .word, let setting = Setting(named: token.text) else {
         throw token.kind == .word
           ? parseError(
-            "unknown setting \(token.quotedExcerpt)", at: token, expected, among: settingWords)
-          : unexpected(expected)
+            "unknown setting \(token.quotedExcerpt)", at: token, expectedInputText,
+            among: settingWords)
+          : unexpected(expectedInputText)
       }
       skip()
       if settingTokens.contains(where: { Setting(named: $0.text) == setting }) {
@@ -238,17 +239,19 @@ extension Parser {
   private mutating func clusterFromReplicaCount(
     in protocol: ReplicationProtocol
   ) throws(LanguageError) -> Cluster {
-    let expected =
+    let validRangeText =
       "\(`protocol`.supportedSizes.lowerBound) to \(`protocol`.supportedSizes.upperBound)"
-    let token = try word("\(expected) replicas")
+    let token = try word("\(validRangeText) replicas")
     // Accept 3 replicas for now, because a later `without=` on the line may disable the
     // cluster-size rule.
     if naturalNumber(token.text) == 3, Rule.clusterSize.applies(to: `protocol`) { return .three }
     guard let number = naturalNumber(token.text),
       let cluster = Cluster(replicaCount: number, of: `protocol`)
     else {
-      let noun = `protocol`.terms.protocolLabel.map { "cluster size for \($0)" } ?? "cluster size"
-      throw parseError("n = \(token.excerpt) is not a valid \(noun)", at: token, expected)
+      let settingNoun =
+        `protocol`.terms.protocolLabel.map { "cluster size for \($0)" } ?? "cluster size"
+      throw parseError(
+        "n = \(token.excerpt) is not a valid \(settingNoun)", at: token, validRangeText)
     }
     return cluster
   }
@@ -259,8 +262,8 @@ extension Parser {
   ) throws(LanguageError) -> Cluster {
     let maxFaults =
       (`protocol`.supportedSizes.upperBound - 1) / (`protocol`.replicas(tolerating: 1) - 1)
-    let expected = "1 to \(maxFaults)"
-    let token = try word("\(expected) faults")
+    let validRangeText = "1 to \(maxFaults)"
+    let token = try word("\(validRangeText) faults")
     guard let faultCount = naturalNumber(token.text), faultCount > 0,
       let cluster = Cluster(
         replicaCount: `protocol`.replicas(tolerating: faultCount), of: `protocol`)
@@ -268,7 +271,7 @@ extension Parser {
       throw parseError(
         "f = \(token.excerpt) is not a supported number of faults for \(`protocol`.name)",
         at: token,
-        expected)
+        validRangeText)
     }
     return cluster
   }
@@ -288,20 +291,22 @@ extension Parser {
 
   private mutating func scheme() throws(LanguageError) -> Scheme {
     let names = Scheme.allCases.map(\.rawValue)
-    let expected = names.joined(separator: " or ")
-    return try word(as: "a signature scheme", expected, among: names) {
+    let validNamesText = names.joined(separator: " or ")
+    return try word(as: "a signature scheme", validNamesText, among: names) {
       Scheme(rawValue: $0.lowercased())
     }
   }
 
   /// Parses a latency range such as `50ms..100ms`, or a fixed latency such as `50ms`.
   private mutating func latency() throws(LanguageError) -> (Duration, Duration) {
-    let expected = "times such as 50ms..100ms"
-    let token = try word(expected)
+    let expectedInputText = "times such as 50ms..100ms"
+    let token = try word(expectedInputText)
     guard let (minimum, maximum) = Self.splitRange(token.text),
       let minimum = TimeLiteral.microseconds(minimum),
       let maximum = TimeLiteral.microseconds(maximum)
-    else { throw parseError("\(token.quotedExcerpt) is not a time range", at: token, expected) }
+    else {
+      throw parseError("\(token.quotedExcerpt) is not a time range", at: token, expectedInputText)
+    }
     return (Duration(microseconds: minimum), Duration(microseconds: maximum))
   }
 

@@ -80,8 +80,8 @@ extension Parser {
   fileprivate mutating func preference(among names: PreferenceList.ValidNames) throws(LanguageError)
     -> Preference
   {
-    let expected = Preference.keywords.listed(with: "or")
-    let token = try word(expected, among: Preference.keywords)
+    let expectedDescription = Preference.keywords.listed(with: "or")
+    let token = try word(expectedDescription, among: Preference.keywords)
     switch token.text.lowercased() {
     case "theme": return .theme(try name("theme", among: names.themes))
     case "ascii": return .ascii(try onOrOff())
@@ -95,19 +95,20 @@ extension Parser {
       return .key(key.text, column: key.column, action: try keyActionName(among: names.actions))
     default:
       throw parseError(
-        "unknown setting \(token.quotedExcerpt)", at: token, expected, among: Preference.keywords)
+        "unknown setting \(token.quotedExcerpt)", at: token, expectedDescription,
+        among: Preference.keywords)
     }
   }
 
   package mutating func name(
     _ kind: String, among names: [String]
   ) throws(LanguageError) -> String {
-    let expected = names.listed(with: "or")
-    let token = try word(expected, among: names)
+    let expectedDescription = names.listed(with: "or")
+    let token = try word(expectedDescription, among: names)
     let name = token.text.lowercased()
     guard names.contains(name) else {
       throw parseError(
-        "there is no \(kind) \(token.quotedExcerpt)", at: token, expected, among: names)
+        "there is no \(kind) \(token.quotedExcerpt)", at: token, expectedDescription, among: names)
     }
     return name
   }

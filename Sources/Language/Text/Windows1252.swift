@@ -45,18 +45,19 @@ enum Windows1252 {
   /// Whether the bytes look like Windows-1252, rather than damaged UTF-8 or another code page.
   private static func looksLikeWindows1252(_ bytes: ArraySlice<UInt8>) -> Bool {
     var nonASCIIRunLength: Int = 0
-    var previous: UInt8 = 0
+    var previousByte: UInt8 = 0
     for byte in bytes {
       // UTF-8 begins accented letters with C3, and its punctuation with E2 80.
       let continuesUTF8: Bool =
-        (previous == 0xC3 && (0x80..<0xC0).contains(byte)) || (previous == 0xE2 && byte == 0x80)
+        (previousByte == 0xC3 && (0x80..<0xC0).contains(byte))
+        || (previousByte == 0xE2 && byte == 0x80)
       if byte < 0x80 {
         nonASCIIRunLength = 0
       } else if !isPunctuation(byte) {
         nonASCIIRunLength += 1
       }
       if continuesUTF8 || nonASCIIRunLength > maxNonASCIIRunLength { return false }
-      previous = byte
+      previousByte = byte
     }
     return true
   }

@@ -45,7 +45,7 @@ extension Client {
     replyGroup(of: reply, among: receivedReplies)
   }
 
-  @available(*, deprecated, renamed: "pipelined")
+  @available(*, deprecated, renamed: "pipelinedRequests")
   public var others: [PipelinedRequest] { pipelinedRequests }
 }
 
@@ -107,7 +107,7 @@ extension Replica {
   @available(*, deprecated, renamed: "consecutiveTimeouts")
   public var timeoutsInVain: Int { consecutiveTimeouts }
 
-  @available(*, deprecated, renamed: "successorsWithState")
+  @available(*, deprecated, renamed: "newMembersWithState")
   public var successors: ReplicaSet? { newMembersWithState }
 
   @available(*, deprecated, renamed: "missingBatches(of:)")
@@ -119,7 +119,10 @@ extension Replica {
   public var readObstacle: RuleResult? { reasonToDeferReads }
 
   @available(*, deprecated, renamed: "reporting")
-  public var tells: ReportingOptions { reporting }
+  public var tells: ReportingOptions {
+    get { reporting }
+    set { reporting = newValue }
+  }
 
   @available(*, deprecated, renamed: "bufferedMessages")
   public var future: [Message] { bufferedMessages }

@@ -72,7 +72,7 @@ extension Slot {
       Int(slots[index].handledPhase.rawValue), slots[index].hasBatch, slots[index].isExecutedEarly)
     fingerprint.combine(
       slots[index].prepareVotes.searchKeyBits, slots[index].commitVotes.searchKeyBits,
-      slots[index].batches.searchKeyBits)
+      slots[index].batches.orderIndependentHash)
     if !slots[index].certificate.isNil, let certificate = slots[index].certificate {
       fingerprint.combine(certificate.searchKeyBits)
     }

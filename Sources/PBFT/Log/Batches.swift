@@ -6,12 +6,12 @@ public struct Batches: Hashable, Sendable {
   private var laterBatches: [Batch] = []
   /// An order-independent hash of the batches, updated on each append because a state-space search
   /// reads it often.
-  private(set) var searchKeyBits = UInt64(0)
+  private(set) var orderIndependentHash = UInt64(0)
 
   init() {}
 
   mutating func append(_ batch: Batch) {
-    searchKeyBits &+= Fingerprint.bits { $0.combine(batch) }
+    orderIndependentHash &+= Fingerprint.bits { $0.combine(batch) }
     if firstBatch.isNil { firstBatch = batch } else { laterBatches.append(batch) }
   }
 }

@@ -6,11 +6,11 @@ internal import Simulation
 /// placeholders.
 enum Phrase {
   static let all: [String: [CommandPattern]] = {
-    var all: [String: [CommandPattern]] = generatedPhrases
+    var patternsByName: [String: [CommandPattern]] = generatedPhrases
     for table in [namePhrases, amountPhrases, linkPhrases, requestPhrases, settingPhrases] {
-      for (name, forms) in table { all[name] = forms.map(CommandPattern.init) }
+      for (name, forms) in table { patternsByName[name] = forms.map(CommandPattern.init) }
     }
-    return all
+    return patternsByName
   }()
 
   private typealias Table = KeyValuePairs<String, KeyValuePairs<String, Meaning>>

@@ -7,7 +7,8 @@ extension CrashTolerantMessage: Fingerprintable {
 extension CrashTolerantMessage.Content: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     switch self {
-    case .prepare(let batch, let n, let committed): fingerprint.combine(0, batch, n, committed)
+    case .prepare(let batch, let n, let commitNumber):
+      fingerprint.combine(0, batch, n, commitNumber)
     case .prepareOk(let n): fingerprint.combine(1, n)
     case .startViewChange: fingerprint.combine(2)
     case .doViewChange(let log, let view): fingerprint.combine(3, log, view)
@@ -17,13 +18,14 @@ extension CrashTolerantMessage.Content: Fingerprintable {
     case .recovery(let nonce): fingerprint.combine(7, nonce)
     case .recoveryResponse(let nonce, let log): fingerprint.combine(8, nonce, log)
     case .ask(let n): fingerprint.combine(9, n)
-    case .promise(let accepted): fingerprint.combine(10, accepted)
-    case .accept(let batch, let n, let committed): fingerprint.combine(11, batch, n, committed)
+    case .promise(let acceptedEntries): fingerprint.combine(10, acceptedEntries)
+    case .accept(let batch, let n, let commitNumber):
+      fingerprint.combine(11, batch, n, commitNumber)
     case .accepted(let n): fingerprint.combine(12, n)
     case .nack: fingerprint.combine(13)
     case .catchUp(let n): fingerprint.combine(14, n)
-    case .learn(let chosen): fingerprint.combine(15, chosen)
-    case .commit(let committed): fingerprint.combine(16, committed)
+    case .learn(let chosenEntries): fingerprint.combine(15, chosenEntries)
+    case .commit(let commitNumber): fingerprint.combine(16, commitNumber)
     }
   }
 }

@@ -19,7 +19,7 @@ public struct Authenticator: Hashable, Sendable {
   /// One MAC, for the client of a REPLY.
   ///
   /// No other authenticator has all bits set, because a replica has no entry for itself.
-  static var forClient: Authenticator { Authenticator(bits: .max) }
+  static var addressedToClient: Authenticator { Authenticator(bits: .max) }
 
   @inlinable init(bits: UInt64) {
     halves = (UInt32(truncatingIfNeeded: bits), UInt32(truncatingIfNeeded: bits >> 32))
@@ -36,12 +36,12 @@ public struct Authenticator: Hashable, Sendable {
   }
 
   /// The number of MACs.
-  public var count: Int { self == .forClient ? 1 : receivers.count }
+  public var count: Int { self == .addressedToClient ? 1 : receivers.count }
 
   /// Returns the number of the session key used for a replica's MAC, or nil if there is no MAC for
   /// that replica.
   public func keyNumber(for receiver: ReplicaID) -> Int? {
-    guard receiver.index < 16, self != .forClient else { return nil }
+    guard receiver.index < 16, self != .addressedToClient else { return nil }
     let entry: Int = Int(bits >> UInt64(4 * receiver.index) & 15)
     return entry == 0 ? nil : entry - 1
   }
@@ -49,7 +49,7 @@ public struct Authenticator: Hashable, Sendable {
   /// Returns whether the message has a digital signature, a MAC for a client, or a MAC for
   /// `receiver`.
   @usableFromInline func isAddressed(to receiver: ReplicaID) -> Bool {
-    isEmpty || self == .forClient || keyNumber(for: receiver) != nil
+    isEmpty || self == .addressedToClient || keyNumber(for: receiver) != nil
   }
 
   /// Returns a copy whose MAC for `receiver` uses another session key.

@@ -80,7 +80,7 @@ extension Authenticator {
         over: content, with: key, isCorrupted: isCorrupted(receiver), expecting: expectedKeyName,
         keysMatch ? key : SessionKey(expectedKeyName, from: masters.receiver))
     }
-    if self == .forClient { return client.map { [check(.client($0), 0)] } ?? [] }
+    if self == .addressedToClient { return client.map { [check(.client($0), 0)] } ?? [] }
     return receivers.map { check(.replica($0), keyNumber(for: $0) ?? 0) }
   }
 }

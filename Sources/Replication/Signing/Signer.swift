@@ -70,7 +70,8 @@ public struct Signer: Hashable, Sendable {
   private func authenticate(
     as sender: Principal, in messageEpoch: Int?, for client: ClientID?, _ content: () -> Encoder
   ) -> Signature {
-    let macs: Authenticator = authenticator.isEmpty || client == nil ? authenticator : .forClient
+    let macs: Authenticator =
+      authenticator.isEmpty || client == nil ? authenticator : .addressedToClient
     let signature: Signature =
       isValidUnderIdealScheme(as: sender, in: messageEpoch)
       ? Signature(signedBy: sender, exceptFor: rejectingReplicas)

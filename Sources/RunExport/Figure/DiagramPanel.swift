@@ -98,9 +98,11 @@ struct DiagramPanel {
       // Arrows with the same column, sender and recipient start side by side, so that each can be
       // seen.
       let finalArrow: MessageDiagram.Arrow = arrowHistory[arrowHistory.count - 1].arrow
-      let path: [Int] = [column(of: finalArrow), Int(y(finalArrow.from)), Int(y(finalArrow.to))]
-      let offset: Double = Double(arrowCountByPath[path, default: 0] % 6) * 9
-      arrowCountByPath[path, default: 0] += 1
+      let arrowPathKey: [Int] = [
+        column(of: finalArrow), Int(y(finalArrow.from)), Int(y(finalArrow.to)),
+      ]
+      let offset: Double = Double(arrowCountByPath[arrowPathKey, default: 0] % 6) * 9
+      arrowCountByPath[arrowPathKey, default: 0] += 1
       for index in writer.isForWebPage ? arrowHistory.indices : arrowHistory.indices.suffix(1) {
         let arrow: MessageDiagram.Arrow = arrowHistory[index].arrow
         var shape: ArrowShape = shape(of: arrow, offset: offset)

@@ -54,9 +54,9 @@ struct Figure {
 
   private var document: String {
     let panels: [[DiagramPanel]] = clusters.map { cluster in
-      let lanes: [Principal] = [cluster].participants
+      let diagramParticipants: [Principal] = [cluster].participants
       return Self.inSequenceOrder(cluster.diagrams).map {
-        DiagramPanel($0, of: cluster, lanes: lanes, writer: writer)
+        DiagramPanel($0, of: cluster, lanes: diagramParticipants, writer: writer)
       }
     }
     let unwrappedWidth: Double = panels.map { $0.reduce(-16) { $0 + $1.width + 16 } }.max() ?? 0

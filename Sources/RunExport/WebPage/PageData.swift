@@ -105,19 +105,19 @@ struct PageData {
 
   private mutating func internCard(_ card: ClusterSummary.Card) -> JSON {
     if let existing = cards[card] { return existing }
-    let sections: [JSON] = [card.statusLines, card.sequenceLines, card.logLines].map {
+    let cardSections: [JSON] = [card.statusLines, card.sequenceLines, card.logLines].map {
       .array($0.map { internLine($0) })
     }
     let title: JSON = internLine([card.title])
-    return cards.add(card, as: .array([title, .bool(card.isCrashed)] + sections))
+    return cards.add(card, as: .array([title, .bool(card.isCrashed)] + cardSections))
   }
 
   private mutating func internLine(_ spans: [Span]) -> JSON {
     if let existing = lines[spans] { return existing }
-    let encoded: [JSON] = spans.filter { !$0.text.isEmpty }.map {
+    let encodedSpans: [JSON] = spans.filter { !$0.text.isEmpty }.map {
       .array([.string($0.text), .string(Self.cssClasses(of: $0.style))])
     }
-    return lines.add(spans, as: .array(encoded))
+    return lines.add(spans, as: .array(encodedSpans))
   }
 
   private mutating func internText(_ text: String?) -> JSON {

@@ -58,7 +58,7 @@ package struct SubmittedSession: Sendable {
       while let line = lines.next() {
         // Skip `check` and `checksum` lines. They make up most of an autosaved file, and cannot
         // reveal tampering because a student could recompute them.
-        if line.utf8.starts(with: "check".utf8) || TextLines.isBlank(line) { continue }
+        if line.utf8.starts(with: "check".utf8) || TextLines.isBlankOrComment(line) { continue }
         guard
           let entry = try sessionHeading.entry(in: line, number: lines.lineNumber, vocabulary).entry
         else {

@@ -74,8 +74,9 @@ extension ScenarioPlayer {
     }
     attempt.follow(historyCopy)
     attempt.runUntilSettled(in: &historyCopy)
-    if let breach = attempt.taskViolation {
-      return recordOutcome(index, "the solution breaks the rules of the task: \(breach.text)")
+    if let taskViolation = attempt.taskViolation {
+      return recordOutcome(
+        index, "the solution breaks the rules of the task: \(taskViolation.text)")
     }
     guard let missedGoalIndex = assignment.goals.indices.first(where: { !attempt.isReached($0) })
     else {

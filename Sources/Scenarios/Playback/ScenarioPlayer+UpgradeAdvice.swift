@@ -11,16 +11,17 @@ extension ScenarioPlayer {
   /// the first group. An edit is suggested only if the scenario passes with it.
   package func upgradeAdvice() -> [String] {
     guard scenario.session == nil else { return [] }
-    let unedited: EditedScenario = EditedScenario(scenario: scenario)
-    let partitionEdit: EditedScenario? = unedited.withExplicitPartitionClients
+    let uneditedScenario: EditedScenario = EditedScenario(scenario: scenario)
+    let partitionEdit: EditedScenario? = uneditedScenario.withExplicitPartitionClients
     let firstReleaseEdits: [EditedScenario?] = [
-      unedited.withReconnectRuleDisabled, partitionEdit, partitionEdit?.withReconnectRuleDisabled,
-      (partitionEdit?.withReconnectRuleDisabled ?? partitionEdit ?? unedited
-        .withReconnectRuleDisabled ?? unedited)
+      uneditedScenario.withReconnectRuleDisabled, partitionEdit,
+      partitionEdit?.withReconnectRuleDisabled,
+      (partitionEdit?.withReconnectRuleDisabled ?? partitionEdit ?? uneditedScenario
+        .withReconnectRuleDisabled ?? uneditedScenario)
         .compatible(with: .first),
     ]
     let edits: [EditedScenario?] =
-      [unedited.compatible(with: .third), unedited.compatible(with: .second)]
+      [uneditedScenario.compatible(with: .third), uneditedScenario.compatible(with: .second)]
       + (scenario.configuration.settings.existedInFirstRelease ? firstReleaseEdits : [])
     for case let edit? in edits {
       var player: ScenarioPlayer = ScenarioPlayer(

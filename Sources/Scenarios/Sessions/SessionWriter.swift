@@ -130,8 +130,8 @@ package struct SessionWriter: Sendable {
 
   /// Converts the lesson's reached pauses from branch indices to branch IDs, omitting any whose
   /// branch or step has been deleted.
-  private static func stops(_ reached: [ReachedStop], _ history: History) -> [Stop] {
-    reached.compactMap { stop in
+  private static func stops(_ reachedStops: [ReachedStop], _ history: History) -> [Stop] {
+    reachedStops.compactMap { stop in
       let moment = stop.moment
       guard history.branches.indices.contains(moment.branch),
         (0...history.branches[moment.branch].end).contains(moment.step)

@@ -11,7 +11,9 @@ struct PastedLines: Hashable, Sendable {
   /// Splits a text into its non-blank lines.
   init(_ text: String) {
     remainingLines =
-      TextLines(text).filter { !TextLines.isBlank($0) }.map { Typography.tidied($0).trimmed }[...]
+      TextLines(text).filter { !TextLines.isBlankOrComment($0) }.map {
+        Typography.tidied($0).trimmed
+      }[...]
     count = remainingLines.count
   }
 }

@@ -91,22 +91,24 @@ struct PromptDrawing: Drawing {
     case .key(let binding):
       let label = scene.asciiIfNeeded(binding.firstLabel)
       let command = commandForBinding(binding).map { "  " + $0 } ?? ""
-      let help =
+      let helpSpans =
         isFullWidth || command.isEmpty
         ? [Span("  " + scene.asciiIfNeeded(binding.helpText), .muted)] : []
-      return [name, Span(" " + label.leftAligned(6)), Span(command, .label)] + help
+      return [name, Span(" " + label.leftAligned(6)), Span(command, .label)] + helpSpans
     }
   }
 
   /// Returns the text above the input line: an error, a preview of the typed membership change, or
   /// key hints.
   private func statusMessage(_ itemCount: Int) -> Span {
-    let remark = prompt.pasteFailureNote.map { " (\($0))" } ?? ""
+    let pasteFailureSuffix = prompt.pasteFailureNote.map { " (\($0))" } ?? ""
     if let error = prompt.error {
-      return Span(scene.asciiIfNeeded("column \(error.column): \(error.message)\(remark)"), .fault)
+      return Span(
+        scene.asciiIfNeeded("column \(error.column): \(error.message)\(pasteFailureSuffix)"), .fault
+      )
     }
     if let rejection = prompt.rejection {
-      return Span(scene.asciiIfNeeded(rejection + remark), .fault)
+      return Span(scene.asciiIfNeeded(rejection + pasteFailureSuffix), .fault)
     }
     if let preview = reconfigurationPreview { return Span(scene.asciiIfNeeded(preview)) }
     return Span(

@@ -14,11 +14,11 @@ extension Scene {
   /// Returns a replica's title, such as `R0 ★ primary` or `R0 ✗ CRASHED`; a status that does not
   /// fit is omitted.
   func title(_ id: ReplicaID, width: Int) -> Span {
-    let mark: Unicode.Scalar? =
+    let statusGlyph: Unicode.Scalar? =
       world.isCrashed(id)
       ? glyphs.crashed
       : world.isLeading(id) ? glyphs.primary : world.isFaulty(id) ? glyphs.faulty : nil
-    let name: String = "\(id)" + (mark.map { " " + text($0) } ?? "")
+    let name: String = "\(id)" + (statusGlyph.map { " " + text($0) } ?? "")
     let nameWithFaultMark: String =
       name + (world.isLeading(id) && world.isFaulty(id) ? text(glyphs.faulty) : "")
     let style: Style =
@@ -52,10 +52,10 @@ extension Scene {
     content: (inout CellBuffer, Region) -> Void
   ) {
     let style: Style = Style(world.isFaulty(id) ? .fault : isSelected(id) ? .focus : .frame)
-    var lines: LineGlyphs = isSelected(id) ? glyphs.heavyLines : glyphs.lightLines
+    var borderGlyphs: LineGlyphs = isSelected(id) ? glyphs.heavyLines : glyphs.lightLines
     // A dashed border marks a crashed replica even on terminals that cannot show dimming.
-    if world.isCrashed(id) { lines.vertical = glyphs.dashedVertical }
-    let innerRegion: Region = buffer.drawBox(region, lines: lines, style: style)
+    if world.isCrashed(id) { borderGlyphs.vertical = glyphs.dashedVertical }
+    let innerRegion: Region = buffer.drawBox(region, lines: borderGlyphs, style: style)
     content(&buffer, innerRegion)
     if world.isCrashed(id) { buffer.restyle(region) { _ in Style(.frame) } }
     for (spans, row) in [
@@ -166,7 +166,7 @@ extension Scene {
   func linkLabel(_ id: ReplicaID, width: Int) -> [Span] {
     let node: Principal = .replica(id)
     let timeout: String? = customTimeoutText(of: id)
-    if let side = partitionLabel(id, timeout: timeout, width: width) { return [side] }
+    if let sideSpan = partitionLabel(id, timeout: timeout, width: width) { return [sideSpan] }
     let conditions: [LinkCondition] = linkConditions.filter {
       $0.links.contains { $0.from == node || $0.to == node }
     }

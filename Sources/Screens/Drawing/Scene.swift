@@ -148,11 +148,11 @@ final class Scene: SharedState {
   /// Returns a sentence that names an in-flight message, its sender, its recipient and its arrival
   /// time.
   func description(_ envelope: Envelope) -> String {
-    let arrival: String =
+    let arrivalText: String =
       envelope.due.map { "arrives at \($0.roundedSecondsText) s" } ?? "is held back"
     let name: String = Narrator(world).name(envelope.message, sentBy: envelope.from)
     return
-      "#\(envelope.id) \(name) from \(envelope.link.ends.from) to \(envelope.link.ends.to) \(arrival)"
+      "#\(envelope.id) \(name) from \(envelope.link.ends.from) to \(envelope.link.ends.to) \(arrivalText)"
   }
 
   func style(of status: DeliveryStatus.Category, _ style: Style) -> Style {

@@ -56,10 +56,10 @@ struct BodyLayout {
       scene.display.size.isEmpty ? minimumScreenSize : scene.display.size
     )
     .body
-    var rest: Region = region
+    var remainingRegion: Region = region
     func takeBottomRows(_ rows: Int) -> Region {
-      let (bottom, remainder): (Region, Region) = rest.split(bottom: rows)
-      rest = remainder
+      let (bottom, remainder): (Region, Region) = remainingRegion.split(bottom: rows)
+      remainingRegion = remainder
       return bottom
     }
     let (isTall, isShort): (Bool, Bool) = (region.rows >= 25, region.rows < 19)
@@ -84,7 +84,7 @@ struct BodyLayout {
           )))
     watchExpressions = takeBottomRows(
       min(scene.history.watchExpressions.count, isShort || isBigOrZoomed ? 1 : isTall ? .max : 2))
-    tabArea = rest
+    tabArea = remainingRegion
     let listsMessages: Bool =
       scene.display.showsDetails || scene.tab == .ladder
       || scene.tab != .network
@@ -98,6 +98,6 @@ struct BodyLayout {
       !listsMessages || isBigOrZoomed && !showsSelectedMessage
         ? 0 : region.rows >= 39 ? 3 : isTall ? 2 : 1
     )
-    self.tabContent = rest
+    self.tabContent = remainingRegion
   }
 }

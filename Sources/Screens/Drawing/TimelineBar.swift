@@ -72,18 +72,18 @@ struct TimelineMarkSelector {
   /// Returns the symbol for the most important event in a range of steps; the result is never
   /// `.currentStep`.
   func mark(in steps: ClosedRange<Int>) -> TimelineMark? {
-    let marks = history.marks(in: steps, along: segments)
-    if marks.contains(.violation) { return .violation }
-    if marks.contains(.fault) { return .fault }
+    let eventCategories = history.marks(in: steps, along: segments)
+    if eventCategories.contains(.violation) { return .violation }
+    if eventCategories.contains(.fault) { return .fault }
     if Self.isAny(of: noteSteps, in: steps) { return .note }
-    if marks.contains(.view), let view = history.viewEntered(in: steps, along: segments) {
+    if eventCategories.contains(.view), let view = history.viewEntered(in: steps, along: segments) {
       return .view(view.numberInEpoch)
     }
     if Self.isAny(of: forkSteps, in: steps) { return .fork }
-    if marks.contains(.viewChange) { return .viewChange }
+    if eventCategories.contains(.viewChange) { return .viewChange }
     // Omit checkpoints if a cell covers over 100 steps, because nearly every cell would then have
     // the mark.
-    return marks.contains(.checkpoint) && steps.count <= 100 ? .checkpoint : nil
+    return eventCategories.contains(.checkpoint) && steps.count <= 100 ? .checkpoint : nil
   }
 
   /// Whether any step in the sorted array lies within `steps`.

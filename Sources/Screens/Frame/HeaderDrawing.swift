@@ -81,13 +81,13 @@ struct HeaderDrawing: Drawing {
     }
     let sizeChange = "\(count)\(text(glyphs.arrowRight))\(nextMembers.cluster.replicaCount)"
     let (currentMembers, upcomingMembers) = (world.members, nextMembers)
-    let changes =
+    let membershipChangeLabels =
       upcomingMembers.replicas.filter { !currentMembers.contains($0) }.map { "+\($0)" }
       + currentMembers.replicas.filter { !upcomingMembers.contains($0) }.map { "-\($0)" }
-    let changeList: String = changes.joined(separator: " ")
+    let changeList: String = membershipChangeLabels.joined(separator: " ")
     let takesEffectText: String = "after \(nextMembers.since.label)"
     let detailedLabels =
-      changes.count > 4
+      membershipChangeLabels.count > 4
       ? []
       : [
         "epoch \(epoch), \(sizeText), \(changeList) \(takesEffectText)",

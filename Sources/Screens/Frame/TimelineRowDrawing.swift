@@ -36,8 +36,8 @@ struct TimelineRowDrawing: ClickableDrawing {
         Span(" \(stateHash)", .muted), Span(seed.columns > 8 ? " s" : " seed ", .muted),
         Span(seed + " ", .muted),
       ]
-    let rest = region.split(left: left.columns).rest
-    return (left, rest.split(right: right.columns).rest, right)
+    let remainingRegion = region.split(left: left.columns).rest
+    return (left, remainingRegion.split(right: right.columns).rest, right)
   }
 
   /// A short hash of the state, which lets students check that two screens show the same state.

@@ -24,14 +24,14 @@ extension Model {
   /// That state is used even if the user has since moved to another step.
   private mutating func updateSolution(_ lesson: Lesson, _ stopIndex: Int) {
     guard let lineIndex = lesson.lineIndex(ofStop: stopIndex),
-      let block = lesson.scenario.question(revealedAt: lineIndex),
-      lesson.answers[block.askIndex]?.solution == nil
+      let questionBlock = lesson.scenario.question(revealedAt: lineIndex),
+      lesson.answers[questionBlock.askIndex]?.solution == nil
     else { return }
     var historyAtStop = history
     historyAtStop.seek(lesson.reachedStops[stopIndex].step)
     do throws(CommandError) {
-      let solution = try block.solution(in: historyAtStop.world)
-      self.lesson?.answers[block.askIndex, default: QuestionResponse()].solution = solution
+      let solution = try questionBlock.solution(in: historyAtStop.world)
+      self.lesson?.answers[questionBlock.askIndex, default: QuestionResponse()].solution = solution
     } catch {
       showError("line \(lesson.scenario.lines[lineIndex].number): \(error.description)")
     }
@@ -88,12 +88,12 @@ extension LessonDrawing {
     for (index, goal) in assignment.goals.enumerated() {
       let isReached = attempt.isReached(index)
       let isGoalViolated = goal.mustHoldThroughout && attempt.goalSteps[index] != nil
-      let mark = isReached ? glyphs.done : isGoalViolated ? glyphs.rejected : glyphs.empty
+      let statusGlyph = isReached ? glyphs.done : isGoalViolated ? glyphs.rejected : glyphs.empty
       let pointsSuffix = assignment.isTask ? " (\(goal.points))" : ""
       let prefix: String = assignment.isTask ? "" : "Goal: "
       spans.append(
         Span(
-          "\(text(mark)) \(prefix)\(goal.text ?? goal.condition.text)\(pointsSuffix)  ",
+          "\(text(statusGlyph)) \(prefix)\(goal.text ?? goal.condition.text)\(pointsSuffix)  ",
           isReached ? .success : isGoalViolated ? .fault : .plain))
     }
     if let commandLimit = assignment.maxCommands {
@@ -119,8 +119,8 @@ extension LessonDrawing {
       let nextStopHint = scene.lesson?.isOver == false ? "; \(scene.hint(.nextStop))" : ""
       return [Span(withBoundKeys("solved\(nextStopHint)"), Style(.success, .bold))]
     }
-    if let breach = attempt.taskViolation {
-      return [Span(withBoundKeys("\(breach.text); \(scene.hint(.goBack))"), .fault)]
+    if let assignmentViolation = attempt.taskViolation {
+      return [Span(withBoundKeys("\(assignmentViolation.text); \(scene.hint(.goBack))"), .fault)]
     }
     guard history.step == history.end, !attempt.commands.isEmpty else { return [] }
     let unreachedGoals = attempt.assignment.goals.indices.filter { !attempt.isReached($0) }

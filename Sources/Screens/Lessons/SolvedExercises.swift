@@ -58,10 +58,12 @@ extension Model {
 
   /// The first unsolved exercise after the open one, wrapping around to the start of the list.
   var nextExercise: DemoFile? {
-    let unsolved = exercises.filter { library.solvedExercises.fewestCommands(for: $0) == nil }
+    let unsolvedExercises = exercises.filter {
+      library.solvedExercises.fewestCommands(for: $0) == nil
+    }
     let currentIndex = openExercise.flatMap { library.demos.firstIndex(of: $0) } ?? -1
-    return unsolved.first { (library.demos.firstIndex(of: $0) ?? 0) > currentIndex }
-      ?? unsolved.first
+    return unsolvedExercises.first { (library.demos.firstIndex(of: $0) ?? 0) > currentIndex }
+      ?? unsolvedExercises.first
   }
 
   /// Records a solved task, and shows its command count next to the shortest known solution.

@@ -60,10 +60,11 @@ extension Instant {
 extension Model {
   /// The real time until the next playback tick.
   var playbackTickInterval: Duration {
-    guard let motion = playback.animation else { return preferences.speed.interval }
+    guard let currentAnimation = playback.animation else { return preferences.speed.interval }
     let remainingTime: Duration = Duration(
       microseconds: Int(
-        (motion.lengthInMicroseconds(at: preferences.speed) * (1 - motion.progress)).rounded(.up))
+        (currentAnimation.lengthInMicroseconds(at: preferences.speed)
+          * (1 - currentAnimation.progress)).rounded(.up))
     )
     return isAnimated ? min(remainingTime, PlaybackAnimation.frameDuration) : remainingTime
   }
@@ -95,10 +96,10 @@ extension Model {
       preferences.speed.stepsPerTick == 1
     else { return }
     var lookaheadModel: Model = self
-    let times: [Instant] = lookaheadModel.advancePastRoutineEvents()
-    guard !times.isEmpty else { return }
+    let eventTimes: [Instant] = lookaheadModel.advancePastRoutineEvents()
+    guard !eventTimes.isEmpty else { return }
     playback.animation = PlaybackAnimation(
-      firstStep: history.step, start: world.now, eventTimes: times,
+      firstStep: history.step, start: world.now, eventTimes: eventTimes,
       endsWithDelivery: lookaheadModel.history.recentEvents.last?.first?.kind.messageWithID != nil,
       currentMoment: moment(history.step))
   }

@@ -75,9 +75,9 @@ extension World {
   /// Returns a remark for the notice if the command acts on only one of several matching messages.
   func remarkOnOtherMatchingMessages(_ command: Command) -> String? {
     guard case (let action, .described(let pattern))? = command.messageAction else { return nil }
-    let copies: [Envelope] = inFlightMessages(matching: pattern, for: action)
-    guard copies.count > 1 else { return nil }
+    let matchingMessages: [Envelope] = inFlightMessages(matching: pattern, for: action)
+    guard matchingMessages.count > 1 else { return nil }
     return
-      "took 1 of \(copies.count) copies, the one to \(copies[0].to); `\(Command.each(action, pattern).text)` takes all"
+      "took 1 of \(matchingMessages.count) copies, the one to \(matchingMessages[0].to); `\(Command.each(action, pattern).text)` takes all"
   }
 }

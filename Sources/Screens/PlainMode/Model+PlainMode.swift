@@ -23,7 +23,7 @@ extension Model {
       return .none
     }
     // An empty line advances the lesson, but a comment or a Markdown code fence does nothing.
-    guard !TextLines.isBlank(line) || line.allSatisfy(\.isWhitespace) else { return .none }
+    guard !TextLines.isBlankOrComment(line) || line.allSatisfy(\.isWhitespace) else { return .none }
     var line = Typography.tidied(line).replacing("\t", with: " ").escapingControls.trimmed
     if isAnswerWithoutKeyword(line) { line = "answer \(line)" }
     let startMoment: Moment = moment(history.step)

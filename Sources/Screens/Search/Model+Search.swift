@@ -55,8 +55,8 @@ extension Model {
   private mutating func show(
     _ report: SearchWork.Report, of command: SearchCommand, on newHistory: History?
   ) {
-    if let newHistory, let fork = report.forkStep {
-      return show(retraction: report.summary, after: fork, on: newHistory)
+    if let newHistory, let forkStep = report.forkStep {
+      return show(retraction: report.summary, after: forkStep, on: newHistory)
     }
     var lines: [String] = report.lines
     let protocolSuffix: String = comparesProtocols ? " (in \(world.protocolName) only)" : ""

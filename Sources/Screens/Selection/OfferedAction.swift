@@ -105,7 +105,9 @@ extension Model {
     let kinds: [LinkCondition.Kind] = world.linkConditions.filter {
       $0.links.contains(where: links.matches)
     }.map(\.kind)
-    func toggle(_ action: Action, _ title: String, _ hint: String, _ fault: Command, isOn: Bool)
+    func faultToggleAction(
+      _ action: Action, _ title: String, _ hint: String, _ fault: Command, isOn: Bool
+    )
       -> OfferedAction
     {
       OfferedAction(
@@ -113,11 +115,11 @@ extension Model {
         commands: [isOn ? .heal(links) : fault])
     }
     return [
-      toggle(
+      faultToggleAction(
         .delay, "Delay by 500 ms", "delay", .delay(links, by: .milliseconds(500)),
         isOn: kinds.contains(.slow)),
-      toggle(.drop, "Cut", "cut", .cut(links), isOn: kinds.contains { $0 >= .cut }),
-      toggle(
+      faultToggleAction(.drop, "Cut", "cut", .cut(links), isOn: kinds.contains { $0 >= .cut }),
+      faultToggleAction(
         .hold, "Hold back new messages", "hold", .holdLink(links), isOn: kinds.contains(.held)),
       OfferedAction(action: .restart, title: "Heal", hint: "heal", commands: [.heal(links)]),
     ]
@@ -135,7 +137,7 @@ extension Model {
     let allCopiesPattern: LinkPattern = LinkPattern(
       from: first.from, to: nil, only: MessageFilter(like: first.message))
     let allCopies: [Envelope] = world.inFlightMessages(matching: allCopiesPattern, for: .drop)
-    func offer(
+    func makeOfferedAction(
       _ action: Action, _ verb: CopyAction, _ title: String, on envelopes: [Envelope], hint: String?
     ) -> OfferedAction {
       let affectedEnvelopes: [Envelope] = envelopes.filter { verb != .hold || !$0.isHeld }
@@ -152,7 +154,7 @@ extension Model {
     let copiesPhrase: String =
       allCopies.count == 1
       ? "the only copy" : allCopies.count == 2 ? "both copies" : "all \(allCopies.count) copies"
-    let dropAll: OfferedAction = offer(
+    let dropAll: OfferedAction = makeOfferedAction(
       .dropAll, .drop, "Drop \(copiesPhrase)", on: allCopies,
       hint: allCopies.count > 1 ? "drop all" : nil)
     // Other replicas can forward a primary's PRE-PREPARE or NEW-VIEW, so block such a message from
@@ -162,19 +164,19 @@ extension Model {
       canBeForwarded
       ? LinkPattern(from: nil, to: nil, only: allCopiesPattern.filter) : allCopiesPattern
     return [
-      offer(.deliver, .deliver, "Deliver now", on: selectedEnvelopes, hint: "deliver"),
-      offer(.drop, .drop, "Drop", on: selectedEnvelopes, hint: "drop"),
-      offer(
+      makeOfferedAction(.deliver, .deliver, "Deliver now", on: selectedEnvelopes, hint: "deliver"),
+      makeOfferedAction(.drop, .drop, "Drop", on: selectedEnvelopes, hint: "drop"),
+      makeOfferedAction(
         .hold, isSelectionHeld ? .release : .hold, isSelectionHeld ? "Release" : "Hold back",
         on: selectedEnvelopes,
         hint: isSelectionHeld ? "release" : "hold"),
-      offer(.deliverAll, .deliver, "Deliver \(copiesPhrase)", on: allCopies, hint: nil),
+      makeOfferedAction(.deliverAll, .deliver, "Deliver \(copiesPhrase)", on: allCopies, hint: nil),
       dropAll,
       OfferedAction(
         action: .dropIncludingResends, title: "Drop \(copiesPhrase) and any resent",
         commands: [.cut(resentPattern)]
           + (countsCommands ? dropAll.commands : [.each(.drop, allCopiesPattern)])),
-      offer(
+      makeOfferedAction(
         .holdAll, areAllCopiesHeld ? .release : .hold,
         "\(areAllCopiesHeld ? "Release" : "Hold back") \(copiesPhrase)",
         on: allCopies, hint: nil),

@@ -73,7 +73,9 @@ package struct StepSummary: Sendable {
     let sentences: [String] = CommentaryDrawing(scene: scenes[0], notice: model.notice)
       .lastEventTexts
     lastEventText = sentences[model.history.step == 0 ? sentences.count - 1 : 0]
-    let wordings: [String] = Narrator(model.world, suggestsCommands: false).awaitedDescriptions
-    waitingText = (wordings.first { $0.count <= 100 } ?? wordings.last).map { "Waiting for \($0)" }
+    let waitingTexts: [String] = Narrator(model.world, suggestsCommands: false).awaitedDescriptions
+    waitingText = (waitingTexts.first { $0.count <= 100 } ?? waitingTexts.last).map {
+      "Waiting for \($0)"
+    }
   }
 }

@@ -37,8 +37,10 @@ struct ActionsMenu: ListWindow {
   }
 
   mutating func click(line: Int, _ context: inout ActionContext) {
-    let menu: [OfferedAction] = availableActions(in: context.world)
-    if menu.indices.contains(line) { context.request(.closeWindow, .action(menu[line].action)) }
+    let menuActions: [OfferedAction] = availableActions(in: context.world)
+    if menuActions.indices.contains(line) {
+      context.request(.closeWindow, .action(menuActions[line].action))
+    }
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
@@ -59,20 +61,21 @@ struct ActionsMenu: ListWindow {
   }
 
   func chooser(in scene: Scene) -> Chooser {
-    let menu: [OfferedAction] = availableActions(in: scene.world)
-    let labels: [String] = menu.enumerated().map { index, offer in
+    let menuActions: [OfferedAction] = availableActions(in: scene.world)
+    let labels: [String] = menuActions.enumerated().map { index, offer in
       // The first action is selected when the menu opens, so show Enter as its shortcut if it has
       // none of its own.
       scene.keys.binding(offer.action)?.keys.isEmpty == false
         ? scene.keyLabel(offer.action) : index == 0 ? scene.keyLabel(.actionsMenu) : ""
     }
     let width: Int = (labels.map(\.columns).max() ?? 0) + 2
-    let commands: [Command] = menu.indices.contains(choice) ? menu[choice].commands : []
+    let commands: [Command] =
+      menuActions.indices.contains(choice) ? menuActions[choice].commands : []
     return Chooser(
       title: selectedItemName.sentenceCased + (filter?.titleSuffix(scene.glyphs) ?? ""),
-      lines: menu.indices.map {
+      lines: menuActions.indices.map {
         Chooser.Line(
-          spans: [Span(labels[$0].leftAligned(width), Style(.key)), Span(menu[$0].title)],
+          spans: [Span(labels[$0].leftAligned(width), Style(.key)), Span(menuActions[$0].title)],
           choice: $0)
       }, selectedIndex: choice, detail: commands.isEmpty ? [] : [commandLine(commands)],
       keyHints: "Enter: apply  /: search  Esc: close", maxDetailRows: 1, minimumWidth: 44)

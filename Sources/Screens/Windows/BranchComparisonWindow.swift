@@ -79,11 +79,11 @@ struct BranchComparisonWindow: Window {
   }
 
   private func comparison(in history: History) -> Comparison {
-    let moments = Comparison.moments(
+    let comparedPoints = Comparison.moments(
       history, branches: history.branch, otherBranch, after: stepsAfterFork)
-    if let cachedComparison, (cachedComparison.left, cachedComparison.right) == moments {
+    if let cachedComparison, (cachedComparison.left, cachedComparison.right) == comparedPoints {
       return cachedComparison
     }
-    return Comparison(history, moments.left, moments.right)
+    return Comparison(history, comparedPoints.left, comparedPoints.right)
   }
 }

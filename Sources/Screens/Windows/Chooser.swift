@@ -45,8 +45,8 @@ struct ChooserLayout {
         columns: innerWidth + 4,
         rows: chooser.fillsHeight ? region.rows : chooser.lines.count + detailRows + 3
       ))
-    let inside = area.inset(by: 1)
-    let (below, above) = inside.split(bottom: detailRows)
+    let innerRegion = area.inset(by: 1)
+    let (below, above) = innerRegion.split(bottom: detailRows)
     detail = below.inset(horizontally: 1)
     list = ListViewport(
       above.split(bottom: detailRows > 0 ? 1 : 0).rest.inset(horizontally: 1),
@@ -67,11 +67,11 @@ extension ListWindow {
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
     let chooser: Chooser = chooser(in: scene)
     let layout: ChooserLayout = ChooserLayout(chooser, in: region)
-    let inside: Region = scene.drawFrame(
+    let innerRegion: Region = scene.drawFrame(
       &buffer, layout.area, chooser.title, keys: chooser.keyHints)
     scene.drawList(&buffer, layout.list, selected: chooser.selectedLine) { chooser.lines[$0].spans }
     if layout.detail.rows > 0 {
-      scene.drawDetails(&buffer, chooser.detail, in: layout.detail, of: inside)
+      scene.drawDetails(&buffer, chooser.detail, in: layout.detail, of: innerRegion)
     }
   }
 

@@ -178,8 +178,8 @@ extension FaultMenu {
       let ids = world.machines
       // List the other replicas starting after the selected one, so that the split depends on the
       // selection.
-      let others = ids.dropFirst(replica.index + 1) + ids.prefix(replica.index)
-      let selectedSide = ([replica] + sameSide(Array(others))).sorted()
+      let otherReplicas = ids.dropFirst(replica.index + 1) + ids.prefix(replica.index)
+      let selectedSide = ([replica] + sameSide(Array(otherReplicas))).sorted()
       let clients = world.clients.map { Principal.client($0.id) }
       let firstHalfCount = (clients.count + 1) / 2
       return [

@@ -128,9 +128,9 @@ enum FaultMenu {
         explanation:
           "Two correct copies share one key, and each talks to half of the other replicas. Together they can equivocate.",
         commands: { replica, world in
-          let others = world.machines.filter { $0 != replica }
-          let firstHalf = others.prefix(others.count / 2),
-            secondHalf = others.dropFirst(others.count / 2)
+          let otherReplicas = world.machines.filter { $0 != replica }
+          let firstHalf = otherReplicas.prefix(otherReplicas.count / 2),
+            secondHalf = otherReplicas.dropFirst(otherReplicas.count / 2)
           return [
             .twin(replica, [firstHalf.map(Principal.replica), secondHalf.map(Principal.replica)])
           ]

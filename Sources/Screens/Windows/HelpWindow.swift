@@ -40,9 +40,9 @@ struct HelpDrawing: Drawing {
 
   /// Returns the help lines that match the filter, starting with the current tab's keys.
   func helpLines(width: Int, _ filter: TypedFilter = TypedFilter()) -> [[Span]] {
-    let chapters: [[[Span]]] = helpChapters(width: width, filter)
-    return chapters.isEmpty
-      ? [[Span(filter.noMatchMessage)]] : Array(chapters.joined(separator: [[]]))
+    let helpSections: [[[Span]]] = helpChapters(width: width, filter)
+    return helpSections.isEmpty
+      ? [[Span(filter.noMatchMessage)]] : Array(helpSections.joined(separator: [[]]))
   }
 
   /// The row at which each section of the help text begins.
@@ -59,8 +59,8 @@ struct HelpDrawing: Drawing {
 
   /// The row at which the legend begins.
   var legendStartRow: Int {
-    let starts = chapterStartRows
-    return starts[starts.count - legend.count - 2]
+    let sectionStartRows = chapterStartRows
+    return sectionStartRows[sectionStartRows.count - legend.count - 2]
   }
 
   private func helpChapters(width: Int, _ filter: TypedFilter = TypedFilter()) -> [[[Span]]] {
@@ -68,10 +68,10 @@ struct HelpDrawing: Drawing {
     let keyWidth = (labelWidths.max() ?? 0) + 2
     let currentTabGroups = KeyBinding.Group.allCases.filter { $0.tab == scene.tab }
     let groups = currentTabGroups + KeyBinding.Group.allCases.filter { $0.tab != scene.tab }
-    var chapters = groups.compactMap { keyChapter($0, width: width, keyWidth, filter) }
+    var helpSections = groups.compactMap { keyChapter($0, width: width, keyWidth, filter) }
     let columnHeadings: [Span] = [Span("Key".leftAligned(keyWidth) + "Action", .muted)]
-    if !chapters.isEmpty {
-      chapters[0].insert(
+    if !helpSections.isEmpty {
+      helpSections[0].insert(
         contentsOf: appending(Span("Equivalent command", .muted), to: [columnHeadings], width),
         at: 0)
     }
@@ -86,9 +86,9 @@ struct HelpDrawing: Drawing {
         filter.matches("\($0.mark.text) \($0.meaning) \(chapter.title)")
       }
       .flatMap { entryRows($0.mark, [Span($0.meaning)], width, keyWidth) }
-      if !rows.isEmpty { chapters.append([Self.heading(chapter.title)] + rows) }
+      if !rows.isEmpty { helpSections.append([Self.heading(chapter.title)] + rows) }
     }
-    return chapters
+    return helpSections
   }
 
   private func keyChapter(

@@ -53,11 +53,12 @@ struct InvariantsWindow: ListWindow {
   private func status(of invariant: Invariant, in scene: Scene) -> (
     text: String, isViolated: Bool
   ) {
-    if let first = firstViolation(invariant, in: scene) {
-      let replicaNames = Set(first.violation.witnesses.map(\.replica)).sorted()
+    if let earliestViolation = firstViolation(invariant, in: scene) {
+      let replicaNames = Set(earliestViolation.violation.witnesses.map(\.replica)).sorted()
         .map(\.description).joined(separator: ", ")
       return (
-        "violated at step \(first.step)" + (replicaNames.isEmpty ? "" : ", at \(replicaNames)"),
+        "violated at step \(earliestViolation.step)"
+          + (replicaNames.isEmpty ? "" : ", at \(replicaNames)"),
         true
       )
     }

@@ -22,8 +22,8 @@ struct JumpWindow: ListWindow {
   /// the selected replica, and breakpoints.
   private func items(in scene: Scene) -> [JumpWindowItem] {
     let targets = NavigationTarget.withoutArguments + [.at(scene.replica)]
-    let stops = (0..<(scene.lesson?.stopCount ?? 0)).map(JumpWindowItem.stop)
-    return stops + targets.map(JumpWindowItem.target)
+    let lessonPauseItems = (0..<(scene.lesson?.stopCount ?? 0)).map(JumpWindowItem.stop)
+    return lessonPauseItems + targets.map(JumpWindowItem.target)
       + scene.history.breakpoints.map(JumpWindowItem.breakpoint)
   }
 
@@ -61,11 +61,11 @@ struct JumpWindow: ListWindow {
     if let lesson = scene.lesson {
       let currentStop = lesson.lastPassedStop(in: scene.history)
       for stop in 0..<stopCount {
-        let mark = stop == currentStop ? text(scene.glyphs.currentPosition) : " "
+        let currentPauseMarker = stop == currentStop ? text(scene.glyphs.currentPosition) : " "
         lines.append(
           .init(
             spans: [
-              Span("\(mark) \(stop + 1) ".leftAligned(5), Style(.key)),
+              Span("\(currentPauseMarker) \(stop + 1) ".leftAligned(5), Style(.key)),
               Span(lesson.narrations[stop].prefix(columns: 58)),
             ], choice: stop))
       }

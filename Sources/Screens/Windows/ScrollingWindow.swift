@@ -17,11 +17,11 @@ extension ScrollingWindow {
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
     let (area, wrappedLines, maxScroll) = windowLayout(region, lines(for: region, scene))
     let moreIndicator: String = scroll < maxScroll ? "\(text(scene.glyphs.arrowDown)) more  " : ""
-    let inside: Region = scene.drawFrame(
+    let innerRegion: Region = scene.drawFrame(
       &buffer, area, title(in: scene), keys: "\(moreIndicator)\(keyHints)Esc: close")
     scene.put(
       &buffer, Array(wrappedLines.dropFirst(min(scroll, maxScroll))),
-      in: inside.inset(horizontally: 1))
+      in: innerRegion.inset(horizontally: 1))
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {

@@ -169,13 +169,14 @@ struct StateDrawing: Drawing {
       + disk.checkpoints.map { ", own at \($0.sequence.label)" }.joined()
     let entries = disk.entries.map { entry in
       var words: [String] = []
-      if let accepted = entry.acceptedPrePrepare {
+      if let acceptedProposal = entry.acceptedPrePrepare {
         words.append(
-          "accepted \(scene.requestLabel(accepted.digest)) in view \(accepted.view.name)")
+          "accepted \(scene.requestLabel(acceptedProposal.digest)) in view \(acceptedProposal.view.name)"
+        )
       }
-      if let prepared = entry.preparedProof {
+      if let preparedProof = entry.preparedProof {
         words.append(
-          "prepared \(scene.requestLabel(prepared.digest)) in view \(prepared.view.name)")
+          "prepared \(scene.requestLabel(preparedProof.digest)) in view \(preparedProof.view.name)")
       }
       if entry.committedBatch != nil { words.append("committed") }
       return line(entry.sequence.label, words.joined(separator: ", "))

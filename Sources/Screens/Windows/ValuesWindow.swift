@@ -56,10 +56,10 @@ struct ValuesWindow: ListWindow {
     let watchHistory = scene.lookups.values
     let selectedIndex = min(choice, max(watchHistory.watchExpressions.count - 1, 0))
     let width = (watchHistory.watchExpressions.map(\.quantity.text.columns).max() ?? 0) + 2
-    let histories = watchHistory.watchExpressions.indices.map {
+    let valueHistories = watchHistory.watchExpressions.indices.map {
       watchHistory.pastValues(of: $0, in: scene.history)
     }
-    let values = histories.map { $0.first?.value.text ?? "" }
+    let values = valueHistories.map { $0.first?.value.text ?? "" }
     let valueWidth = min(values.map(\.columns).max() ?? 0, 24) + 2
     let lines = watchHistory.watchExpressions.indices.map { index in
       let isWatched = scene.history.watchExpressions.contains(watchHistory.watchExpressions[index])
@@ -67,14 +67,14 @@ struct ValuesWindow: ListWindow {
         spans: [
           Span(watchHistory.watchExpressions[index].quantity.text.leftAligned(width), Style(.key)),
           Span(values[index].leftAligned(valueWidth), Style(.plain, .bold)),
-          Span(lastChangeText(histories[index]), .muted),
+          Span(lastChangeText(valueHistories[index]), .muted),
           Span(isWatched ? "  watched" : "", .success),
         ], choice: index)
     }
     return Chooser(
       title: "Values of \(scene.replica)", lines: lines, selectedIndex: selectedIndex,
       detail: watchHistory.watchExpressions.isEmpty
-        ? [] : [WatchDrawing(scene: scene).changeSpans(histories[selectedIndex])],
+        ? [] : [WatchDrawing(scene: scene).changeSpans(valueHistories[selectedIndex])],
       keyHints: "← →: previous/next change  Enter: watch  Esc: close")
   }
 

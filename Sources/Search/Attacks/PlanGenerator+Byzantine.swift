@@ -76,14 +76,16 @@ extension PlanGenerator {
         guard sendsProposals else { continue }
         // The `equivocate` command can list specific requests only for the current primary, so list
         // them only in stage 0, before the plan's first view change.
-        let shares: [Equivocation.GroupProposal] = (0..<(stage == 0 ? 2 : 0)).map { requestIndex in
+        let groupProposals: [Equivocation.GroupProposal] = (0..<(stage == 0 ? 2 : 0)).map {
+          requestIndex in
           .init(
             startingState.competingRequests[requestIndex].name,
             assignments.filter { $0.requestIndex == requestIndex }.map(\.replica))
         }
-        guard !shares.contains(where: \.replicas.isEmpty) else { continue }
+        guard !groupProposals.contains(where: \.replicas.isEmpty) else { continue }
         addFault(
-          [.equivocate(replica, Equivocation(shares: shares, votes: true))], in: stage, at: 0)
+          [.equivocate(replica, Equivocation(shares: groupProposals, votes: true))], in: stage,
+          at: 0)
       } else if sendsProposals {
         addProposals(by: replica, to: assignments, at: sequence, in: stage, &random)
       } else if random.chance(primaryEquivocates ? 70 : 25) {

@@ -20,10 +20,12 @@ extension PlanGenerator {
     }
     for _ in 0..<2 where random.chance(settings.hasFastReads ? 60 : 5) {
       let client: ClientID = random.element(of: startingState.competingRequests).name.client
-      let stage: Int = random.number(0...viewChangeCount)
+      let precedingViewChangeCount: Int = random.number(0...viewChangeCount)
       let request: Command = .request(
         client, settings.hasFastReads ? .get(key: "x") : .append(key: "x", value: "z"))
-      addMove([(stage, randomTick(in: stage, &random), request)], isCounted: false)
+      addMove(
+        [(precedingViewChangeCount, randomTick(in: precedingViewChangeCount, &random), request)],
+        isCounted: false)
     }
     if random.chance(3) {
       let client: ClientID = random.element(of: startingState.competingRequests).name.client
@@ -37,21 +39,22 @@ extension PlanGenerator {
   private func competingRequestCommands(_ index: Int, _ random: inout RandomSource)
     -> [TimedCommand]
   {
-    let stage: Int = min(index, viewChangeCount)
+    let precedingViewChangeCount: Int = min(index, viewChangeCount)
     var commands: [Command] = sendCommands(index, toAll: true)
-    let roll: Int = random.integerBelow(100)
-    if stage > 0, roll < 25 || index > 1 {
+    let randomPercent: Int = random.integerBelow(100)
+    if precedingViewChangeCount > 0, randomPercent < 25 || index > 1 {
       let tick: Int =
-        random.chance(50) ? Plan.Action.beforeTimeoutsTick : randomTick(in: stage, &random)
-      return commands.map { (stage, tick, $0) }
+        random.chance(50)
+        ? Plan.Action.beforeTimeoutsTick : randomTick(in: precedingViewChangeCount, &random)
+      return commands.map { (precedingViewChangeCount, tick, $0) }
     }
-    if stage > 0 {
+    if precedingViewChangeCount > 0 {
       let client: Principal = .client(startingState.competingRequests[index].name.client)
-      let laterPrimary: Principal = .replica(startingState.primary(at: stage))
+      let laterPrimary: Principal = .replica(startingState.primary(at: precedingViewChangeCount))
       commands.append(
         .deliver(.described(.request, from: client, to: laterPrimary, view: nil, sequence: nil)))
     }
-    if stage > 0, roll < 80 {
+    if precedingViewChangeCount > 0, randomPercent < 80 {
       let currentPrimary: Principal = .replica(startingState.primary(at: 0))
       commands.insert(
         .cut(LinkPattern(from: nil, to: currentPrimary, only: MessageFilter(.request))), at: 0)

@@ -76,13 +76,13 @@ extension World {
   /// Such a command must not advance time, because simulations of different protocols that run side
   /// by side must keep the same clock time.
   private func check(
-    _ inner: Command, among protocols: [ReplicationProtocol]
+    _ restrictedCommand: Command, among protocols: [ReplicationProtocol]
   ) throws(CommandError) {
-    switch inner {
+    switch restrictedCommand {
     case .step, .run, .runUntil, .among:
       throw CommandError(
         "time cannot advance for only some protocols", help: "remove `in`, as in `run 1s`")
-    default: if protocols.contains(settings.protocol) { try check(inner) }
+    default: if protocols.contains(settings.protocol) { try check(restrictedCommand) }
     }
   }
 

@@ -169,8 +169,8 @@ extension World {
   private mutating func fireNow(
     _ owner: Principal, _ name: TimerName, _ traceEvents: inout [TraceEvent]
   ) {
-    if let pending = eventQueue.removeTimer(timerSlot(owner, name)) {
-      process(pending, &traceEvents)
+    if let pendingTimer = eventQueue.removeTimer(timerSlot(owner, name)) {
+      process(pendingTimer, &traceEvents)
     } else {
       fire(owner, name, token: Replica.forcedToken, &traceEvents)
     }

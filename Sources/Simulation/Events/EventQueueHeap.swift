@@ -46,10 +46,10 @@ struct EventQueueHeap: Sendable {
   var first: EventQueueKey? { keys.first }
 
   mutating func insert(_ key: EventQueueKey) {
-    let hole = keys.count
+    let vacantIndex = keys.count
     keys.append(key)
     var span = keys.mutableSpan
-    Self.siftUp(key, from: hole, &span)
+    Self.siftUp(key, from: vacantIndex, &span)
   }
 
   mutating func removeFirst() {
@@ -59,7 +59,7 @@ struct EventQueueHeap: Sendable {
     // Move the vacant position down to a leaf along the smallest children, then sift the last key
     // up from there. The smallest child is unpredictable, so its index is computed without
     // branches.
-    var hole = 0
+    var vacantIndex = 0
     var child = 1
     while child &+ 3 < count {
       let leftMinimumIndex = child &+ span[unchecked: child &+ 1].isBefore(span[unchecked: child])
@@ -68,9 +68,9 @@ struct EventQueueHeap: Sendable {
       let smallestChild =
         leftMinimumIndex &+ (rightMinimumIndex &- leftMinimumIndex)
         &* span[unchecked: rightMinimumIndex].isBefore(span[unchecked: leftMinimumIndex])
-      span[unchecked: hole] = span[unchecked: smallestChild]
-      hole = smallestChild
-      child = 4 &* hole &+ 1
+      span[unchecked: vacantIndex] = span[unchecked: smallestChild]
+      vacantIndex = smallestChild
+      child = 4 &* vacantIndex &+ 1
     }
     if child < count {
       var smallestChild = child
@@ -78,10 +78,10 @@ struct EventQueueHeap: Sendable {
       where span[unchecked: sibling] < span[unchecked: smallestChild] {
         smallestChild = sibling
       }
-      span[unchecked: hole] = span[unchecked: smallestChild]
-      hole = smallestChild
+      span[unchecked: vacantIndex] = span[unchecked: smallestChild]
+      vacantIndex = smallestChild
     }
-    Self.siftUp(key, from: hole, &span)
+    Self.siftUp(key, from: vacantIndex, &span)
   }
 
   /// Moves the vacant index `hole` towards the root until `key` can be stored there in heap order.

@@ -39,18 +39,19 @@ extension World {
   private func content(
     _ kind: Message.Kind, _ fields: Forgery.CrashTolerantFields, _ forger: ReplicaID
   ) throws(CommandError) -> CrashTolerantMessage.Content {
-    let executed = lastExecuted(of: forger)
-    let n = fields.sequence ?? executed.next
+    let lastExecutedSequence = lastExecuted(of: forger)
+    let n = fields.sequence ?? lastExecutedSequence.next
     switch kind {
     case .prepare where kind.role(in: settings.protocol) == .elect: return .ask(from: n)
-    case .prepare: return .prepare(try singleBatch(fields, kind), n, committed: executed)
-    case .accept: return .accept(try singleBatch(fields, kind), n, committed: executed)
+    case .prepare:
+      return .prepare(try singleBatch(fields, kind), n, committed: lastExecutedSequence)
+    case .accept: return .accept(try singleBatch(fields, kind), n, committed: lastExecutedSequence)
     case .prepareOk: return .prepareOk(n)
     case .accepted: return .accepted(n)
     case .commit: return .commit(n)
     case .startViewChange: return .startViewChange
     case .nack: return .nack
-    case .getState: return .getState(after: executed)
+    case .getState: return .getState(after: lastExecutedSequence)
     case .catchUp: return .catchUp(from: n)
     case .doViewChange:
       return .doViewChange(

@@ -18,8 +18,8 @@ extension World {
       try checkIsUp(forgery.from)
       try check(forgery.to)
       // The claimed sender need not exist in the cluster; the replicas will then not recognise it.
-      if let claim = forgery.claim, claim.index >= Forgery.claimableIDCount {
-        try check(.replica(claim))
+      if let claimedSender = forgery.claim, claimedSender.index >= Forgery.claimableIDCount {
+        try check(.replica(claimedSender))
       }
       if case .failure(let error) = forgedMessage(forgery) { throw error }
     default: break

@@ -40,11 +40,12 @@ extension World {
           in: forger.members(at: n).epoch,
           by: forger.state.memberships.contains { $0.since == n } ? key.usingSignatures : key))
     case .reply(let view, let request, let result):
-      let version: SequenceNumber? = readVersion(of: request, for: result)
+      let stateVersion: SequenceNumber? = readVersion(of: request, for: result)
       return .reply(
         Reply(
-          version == nil ? .committed : .read, view: view, timestamp: request.timestamp,
-          client: request.client, replica: claimedSender, result: result, version: version ?? .zero,
+          stateVersion == nil ? .committed : .read, view: view, timestamp: request.timestamp,
+          client: request.client, replica: claimedSender, result: result,
+          version: stateVersion ?? .zero,
           by: key)
       )
     case .viewChange(let view, let checkpoint, let prepared) where settings.usesMACs:

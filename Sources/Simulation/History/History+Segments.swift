@@ -125,19 +125,19 @@ extension Branch {
   /// Returns the kinds of event that occurred in a range of this branch's own steps.
   fileprivate func marks(in steps: ClosedRange<Int>) -> StepMarks {
     let (firstIndex, lastIndex) = (steps.lowerBound - forkStep - 1, steps.upperBound - forkStep - 1)
-    var (union, index): (StepMarks, Int) = ([], firstIndex)
+    var (combinedMarks, index): (StepMarks, Int) = ([], firstIndex)
     while index <= lastIndex {
       // Use the cached event flags for each whole chunk of steps, and read the steps at the ends of
       // the range one by one.
       if index % Self.chunkSize == 0, index + Self.chunkSize <= lastIndex + 1 {
-        union.formUnion(chunkMarks[index / Self.chunkSize])
+        combinedMarks.formUnion(chunkMarks[index / Self.chunkSize])
         index += Self.chunkSize
       } else {
-        union.formUnion(marks[index])
+        combinedMarks.formUnion(marks[index])
         index += 1
       }
     }
-    return union
+    return combinedMarks
   }
 
   fileprivate func viewEntered(in steps: ClosedRange<Int>) -> View? {

@@ -183,9 +183,9 @@ public struct History: Sendable {
     let traceEvents = try Self.apply(action, on: &world)
     // Acting at an earlier step opens a new branch, and keeps the recorded steps intact.
     if previousStep < end { openBranch(after: previousStep, with: action) }
-    let marks = StepMarks(traceEvents, in: world)
+    let eventCategories = StepMarks(traceEvents, in: world)
     branches[branch].append(
-      action, marks, entering: marks.contains(.view) ? world.latestView : nil)
+      action, eventCategories, entering: eventCategories.contains(.view) ? world.latestView : nil)
     let previousHash: UInt64 = eventHash(at: Moment(branch: branch, step: previousStep))
     branches[branch].eventHashes.append(EventHash.extending(previousHash, traceEvents))
     stepCount += 1

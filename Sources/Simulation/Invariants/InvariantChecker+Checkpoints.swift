@@ -78,8 +78,8 @@ extension InvariantChecker {
     guard !isInWindow(n, of: replica, discardsLog: discardsLog), !isFaulty(replica) else {
       return []
     }
-    let low: SequenceNumber = lowWatermarks[replica.index]
-    let window = Violation.Window(low: low, high: low + settings.logSize)
+    let lowWatermark: SequenceNumber = lowWatermarks[replica.index]
+    let window = Violation.Window(low: lowWatermark, high: lowWatermark + settings.logSize)
     var violations: [Violation] = []
     report(Violation(.withinWindow, n, view, [.init(replica, nil)], window: window), &violations)
     return violations

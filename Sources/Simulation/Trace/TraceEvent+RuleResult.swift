@@ -34,11 +34,11 @@ extension Observation {
     switch self {
     case .judgedLater(let message, let result): (result, message.kind)
     case .held(let result), .phase(_, _, _, _, let result): (result, nil)
-    case .executed(let n, _, let request, _, let skipped):
+    case .executed(let n, _, let request, _, let wasSkipped):
       // A request that has already been executed is skipped (§4.1).
       (
         RuleResult(
-          .exactlyOnce, skipped ? .nothingNew : .accepted,
+          .exactlyOnce, wasSkipped ? .nothingNew : .accepted,
           Values(
             .client, Int(request.client.number), .timestamp, request.timestamp.number, .n, n.number)
         ),

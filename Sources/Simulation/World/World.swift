@@ -101,9 +101,9 @@ public struct World: Sendable {
     let settings = configuration.settings
     let nodeType = nodeType ?? settings.protocol.nodeType
     self.settings = settings
-    let machines = (0..<settings.machineCount).map { ReplicaID($0) }
+    let replicaIDs = (0..<settings.machineCount).map { ReplicaID($0) }
     replicas = ParticipantArray(
-      (nodeType == nil ? machines : []).map {
+      (nodeType == nil ? replicaIDs : []).map {
         Replica(
           $0, settings: settings, signer: configuration.signer(of: .replica($0)),
           telling: records.reporting)
@@ -113,26 +113,26 @@ public struct World: Sendable {
         Client($0, settings: settings, signer: configuration.signer(of: .client($0)))
       })
     links = Links(
-      replicaCount: machines.count, clientCount: clients.count,
+      replicaCount: replicaIDs.count, clientCount: clients.count,
       hasAdministrator: settings.isReconfigurable)
     randomStreams = RandomStreams(seed: configuration.seed)
     sharedRunRecord = CopyOnWrite(wrappedValue: RunRecord(configuration, observing: records))
-    crashedFlags = Array(repeating: false, count: machines.count)
-    disks = Array(repeating: StableStorage(), count: machines.count)
-    activeFaults = Array(repeating: [], count: machines.count)
+    crashedFlags = Array(repeating: false, count: replicaIDs.count)
+    disks = Array(repeating: StableStorage(), count: replicaIDs.count)
+    activeFaults = Array(repeating: [], count: replicaIDs.count)
     clientFaults = Array(repeating: nil, count: clients.count)
-    twins = Array(repeating: nil, count: machines.count)
+    twins = Array(repeating: nil, count: replicaIDs.count)
     // Each replica, its possible second copy (twin) and each client have one timer per `TimerName`.
     // The background load has one more.
     eventQueue = EventQueue(
-      timers: (2 * machines.count + clients.count) * TimerName.count + 1)
+      timers: (2 * replicaIDs.count + clients.count) * TimerName.count + 1)
     if settings.clockBound != nil {
-      clockSkews = machines.map { _ in
+      clockSkews = replicaIDs.map { _ in
         randomStreams.clocks.below(configuration.skew.microseconds / 1_000 + 1)
       }
     }
     if let nodeType {
-      nodes = machines.map {
+      nodes = replicaIDs.map {
         AnyNode(
           node: nodeType.init(
             restoring: StableStorage(), as: $0, settings: settings,

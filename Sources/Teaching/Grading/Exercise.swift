@@ -26,14 +26,14 @@ package struct Exercise: Sendable {
         line: 1, column: 1, problem: "this scenario has no task with a goal",
         expected: "lines such as `task \"…\"` and `goal R1 executed 1`")
     }
-    var setup = scenario
-    setup.lines = Array(scenario.lines[..<taskIndex])
-    setup.session = nil
-    if let seed { setup.configuration.seed = seed }
+    var setupScenario = scenario
+    setupScenario.lines = Array(scenario.lines[..<taskIndex])
+    setupScenario.session = nil
+    if let seed { setupScenario.configuration.seed = seed }
     // Use simulated signatures: they give the same results, and real ones would take nearly all of
     // the grading time.
-    setup.configuration.scheme = .ideal
-    var player = ScenarioPlayer(setup, limit: 10 * Self.maxSteps)
+    setupScenario.configuration.scheme = .ideal
+    var player = ScenarioPlayer(setupScenario, limit: 10 * Self.maxSteps)
     try player.play()
     if let failedOutcome = player.outcomes.first(where: { !$0.passed }) {
       throw LanguageError(

@@ -43,12 +43,12 @@ extension GradeReport {
   /// Returns a Gradescope result, as specified at
   /// gradescope-autograders.readthedocs.io/en/latest/specs.
   func gradescope(_ grade: Grade) -> JSON {
-    let problem = grade.problem.map { "line \($0.line): \($0.text)" } ?? ""
+    let problemText = grade.problem.map { "line \($0.line): \($0.text)" } ?? ""
     // Request plain-text output. Gradescope renders HTML by default, and the output quotes the
     // student's submission.
     let plainTextFormat: JSON = .string("text")
     return .object([
-      ("score", .number(grade.points)), ("output", .string(problem)),
+      ("score", .number(grade.points)), ("output", .string(problemText)),
       ("output_format", plainTextFormat), ("test_output_format", plainTextFormat),
       ("test_name_format", plainTextFormat),
       ("visibility", .string("visible")),

@@ -70,7 +70,7 @@ package struct Submission: Sendable {
         Grade.Problem(line: 1, text: "the file is too long; expected \(limitText)"))
     }
     return .lines(
-      TextLines(text).enumerated().filter { !TextLines.isBlank($0.element) }
+      TextLines(text).enumerated().filter { !TextLines.isBlankOrComment($0.element) }
         .map { Line(number: $0.offset + 1, action: .unparsed($0.element)) })
   }
 }

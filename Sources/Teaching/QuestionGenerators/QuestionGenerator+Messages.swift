@@ -61,7 +61,7 @@ extension QuestionGenerator {
     let isOutsideWatermarks =
       message.sequence.map { $0 <= recipient.lowWatermark || $0 > recipient.highWatermark } ?? false
     let isProposal = message.kind == .prePrepare
-    let alternatives: [(rule: Rule, refusesToo: Bool, remark: String)] = [
+    let wrongAnswerCandidates: [(rule: Rule, refusesToo: Bool, remark: String)] = [
       (.withinWatermarks, isOutsideWatermarks, "the sequence number is between the watermarks"),
       (
         .fromPrimary, isProposal && !senderIsPrimary,
@@ -86,7 +86,8 @@ extension QuestionGenerator {
         "the message is for \(recipient.id)'s current view"
       ),
     ]
-    for alternative in alternatives where alternative.rule != rule && !alternative.refusesToo {
+    for alternative in wrongAnswerCandidates
+    where alternative.rule != rule && !alternative.refusesToo {
       draft.addWrongAnswer(alternative.rule.name, alternative.remark)
     }
     return draft

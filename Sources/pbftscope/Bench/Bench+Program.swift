@@ -6,17 +6,19 @@ extension Bench {
   func measureStartUp(_ name: String) throws {
     guard isSelected(name) else { return }
     #if os(Linux)
-      var times: [Double] = []
+      var startUpMilliseconds: [Double] = []
       for _ in 0..<11 {
         let scratch = try ScratchFolder()
         guard
           let terminal = PseudoTerminal([], columns: 200, rows: 60, state: scratch.path),
           terminal.read(for: .seconds(10), until: Self.endOfFrameText)
         else { return reportNotMeasured(name, "no frame came") }
-        times.append(Self.seconds(since: terminal.start) * 1_000)
+        startUpMilliseconds.append(Self.seconds(since: terminal.start) * 1_000)
         terminal.terminate()
       }
-      Self.print(name, medianOf: times, "ms", extraFields: "\"starts\":\(times.count)")
+      Self.print(
+        name, medianOf: startUpMilliseconds, "ms",
+        extraFields: "\"starts\":\(startUpMilliseconds.count)")
     #else
       reportNotMeasured(name, "only on Linux")
     #endif
@@ -62,10 +64,10 @@ extension Bench {
 
     /// Waits five seconds, and returns the CPU time that the program used meanwhile, in seconds.
     private func cpuSeconds(_ terminal: PseudoTerminal) -> Double? {
-      guard let before = terminal.processorTime else { return nil }
+      guard let cpuTimeBefore = terminal.processorTime else { return nil }
       terminal.read(for: .seconds(5))
-      guard let after = terminal.processorTime else { return nil }
-      return (after - before) / .seconds(1)
+      guard let cpuTimeAfter = terminal.processorTime else { return nil }
+      return (cpuTimeAfter - cpuTimeBefore) / .seconds(1)
     }
   #endif
 

@@ -27,15 +27,16 @@ extension Bench {
   ) throws {
     guard let folder = StateFolder(["XDG_STATE_HOME": "\(scratch.path)/\(name)"]) else { return }
     var journal = Journal(of: model, from: SessionFile.LoadedRun(model.history), in: folder)
-    var times: [Double] = []
+    var writeMicroseconds: [Double] = []
     for _ in 0..<1_000 {
       _ = model.update(input)
       let start = ContinuousClock.now
       if case .failed(let problem) = journal.record(model) { throw fail(problem) }
-      times.append(Self.seconds(since: start) * 1_000_000)
+      writeMicroseconds.append(Self.seconds(since: start) * 1_000_000)
     }
     let journalByteCount = folder.journals.first.flatMap { try? readText($0.path).utf8.count } ?? 0
-    Self.print(name, medianOf: times, "us/command", extraFields: "\"bytes\":\(journalByteCount)")
+    Self.print(
+      name, medianOf: writeMicroseconds, "us/command", extraFields: "\"bytes\":\(journalByteCount)")
   }
 
   /// Measures the milliseconds to save a session and to load it.
@@ -55,8 +56,8 @@ extension Bench {
         "\(name)-save", saveMilliseconds, "ms",
         extraFields: "\"steps\":\(history.step),\"bytes\":\(bytes)")
       start = ContinuousClock.now
-      let opened = try SessionFile.load(path, limit: history.limit, toLine: nil) { "line \($0)" }
-      precondition(opened.history.step == history.step, "a session leads elsewhere")
+      let loadedRun = try SessionFile.load(path, limit: history.limit, toLine: nil) { "line \($0)" }
+      precondition(loadedRun.history.step == history.step, "a session leads elsewhere")
       Self.print("\(name)-load", Self.seconds(since: start) * 1_000, "ms")
     } catch {
       throw fail(error.message)

@@ -156,15 +156,17 @@ struct Bench: ParsableCommand {
         "bytes/step")
     }
     var generator = SplitMix64(1)
-    var times: [Double] = []
+    var seekMilliseconds: [Double] = []
     for _ in 0..<500 {
       let targetStep = Int.random(in: 0...history.end, using: &generator)
       let start = ContinuousClock.now
       history.seek(targetStep)
-      times.append(Self.seconds(since: start) * 1_000)
+      seekMilliseconds.append(Self.seconds(since: start) * 1_000)
       precondition(history.step == targetStep, "seek leads elsewhere")
     }
-    Self.print("history-seek", medianOf: times, "ms", extraFields: "\"seeks\":\(times.count)")
+    Self.print(
+      "history-seek", medianOf: seekMilliseconds, "ms",
+      extraFields: "\"seeks\":\(seekMilliseconds.count)")
   }
 
   /// A history of `steps` steps with the default settings, under a steady load.

@@ -43,8 +43,8 @@ func readScenario(_ path: String, from file: InputFile? = nil) throws -> Scenari
   do {
     let scenario: Scenario = try Scenario(
       parsing: try file?.text() ?? readText(path), advice: LanguageError.advice)
-    if let ignored = scenario.session?.ignoredLine {
-      StandardStreams.writeMessage("pbftscope: \(path): \(ignored.warning)")
+    if let ignoredLine = scenario.session?.ignoredLine {
+      StandardStreams.writeMessage("pbftscope: \(path): \(ignoredLine.warning)")
     }
     return scenario
   } catch let fileError as FileError {

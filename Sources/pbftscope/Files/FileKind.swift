@@ -27,7 +27,7 @@ enum FileKind {
   /// Returns the first non-blank line within the first 1,000 bytes.
   static func firstLine(of bytes: [UInt8]) -> String? {
     let leadingText: String = (try? DecodedText(Array(bytes.prefix(1_000))).text) ?? ""
-    return TextLines(leadingText).first { !TextLines.isBlank($0) }
+    return TextLines(leadingText).first { !TextLines.isBlankOrComment($0) }
   }
 
   /// Detects the kind of the file at a path.

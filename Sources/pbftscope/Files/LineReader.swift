@@ -26,7 +26,7 @@ final class LineReader {
     var blankLineCount: Int = 0
     while let line = try nextLine() {
       if line.first == UInt8(ascii: "{") { return Array(line) }
-      if !line.isEmpty, !TextLines.isBlank(String(decoding: line, as: UTF8.self)) {
+      if !line.isEmpty, !TextLines.isBlankOrComment(String(decoding: line, as: UTF8.self)) {
         return Array(line)
       }
       blankLineCount += 1

@@ -33,7 +33,7 @@ extension OutputFile {
     // Append a `step` command, because a configuration line such as `world n=4` does not parse as a
     // scenario by itself.
     return !isExport(bytes)
-      && TextLines(text).filter { !TextLines.isBlank($0) }.prefix(3).contains {
+      && TextLines(text).filter { !TextLines.isBlankOrComment($0) }.prefix(3).contains {
         (try? Scenario(parsing: $0 + "\nstep")) != nil
       }
   }

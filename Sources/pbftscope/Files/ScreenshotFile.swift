@@ -43,18 +43,18 @@ extension EventLoop {
   /// Saves a screenshot as SVG and text files in the current folder.
   mutating func saveScreenshot(of size: Size) {
     do throws(FileError) {
-      var snapshot = model
-      snapshot.finishHistoryScans()
+      var modelCopy = model
+      modelCopy.finishHistoryScans()
       // Do not save an identical screenshot again, or holding the key down would create a flood of
       // files.
-      let svg = ScreenshotFile.text(of: snapshot, size, .svg)
+      let svg = ScreenshotFile.text(of: modelCopy, size, .svg)
       if let previousScreenshot = lastScreenshot, previousScreenshot.svg == svg,
         previousScreenshot.names.allSatisfy(FileManager.default.fileExists)
       {
         model.showNotice("already saved: \(previousScreenshot.names.joined(separator: " and "))")
         return
       }
-      let names = try ScreenshotFile.save(snapshot, size, in: ".")
+      let names = try ScreenshotFile.save(modelCopy, size, in: ".")
       lastScreenshot = (svg, names)
       model.showNotice(
         "saved: \(names.joined(separator: " and ")), in \(FileManager.default.currentDirectoryPath)"

@@ -134,8 +134,8 @@ extension SessionFile {
   /// Returns the absolute path of a file, with `~` expanded and symbolic links resolved.
   static func absolutePath(of path: String) -> String {
     let home = FileManager.default.homeDirectoryForCurrentUser.path
-    let expanded = path.hasPrefix("~/") ? home + path.dropFirst() : path
-    return URL(fileURLWithPath: expanded).resolvingSymlinksInPath().path
+    let expandedPath = path.hasPrefix("~/") ? home + path.dropFirst() : path
+    return URL(fileURLWithPath: expandedPath).resolvingSymlinksInPath().path
   }
 
   /// Saves a session; an existing file is overwritten only if `mayReplace` is true.

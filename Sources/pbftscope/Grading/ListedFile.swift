@@ -132,15 +132,15 @@ extension ListedFile {
   /// not an extension.
   static func split(_ name: String) -> (stem: String, fileExtension: String) {
     var parts: [Substring] = name.split(separator: ".", omittingEmptySubsequences: false)
-    guard parts.count > 1, !parts[0].isEmpty, case let last = parts.removeLast().lowercased(),
-      last.count <= 4 || longExtensions.contains(last)
+    guard parts.count > 1, !parts[0].isEmpty, case let lastPart = parts.removeLast().lowercased(),
+      lastPart.count <= 4 || longExtensions.contains(lastPart)
     else { return (name, "") }
     // Also drop a second extension: editors that hide extensions produce names such as
     // `anna.pbft.txt`.
     if parts.count > 1, ["txt", "pbft", "tar"].contains(parts[parts.count - 1].lowercased()) {
       parts.removeLast()
     }
-    return (parts.joined(separator: "."), last)
+    return (parts.joined(separator: "."), lastPart)
   }
 
   private static let longExtensions: Set<String> = [
@@ -192,13 +192,13 @@ extension ListedFile {
     guard kind == .file, let studentIDIndex = parts.firstIndex(where: isNumber), studentIDIndex > 0,
       studentIDIndex + 1 < parts.count
     else { return nil }
-    let upload: Substring = parts[studentIDIndex + 1]
-    let isOnlineEntry: Bool = upload == "text.html" || upload == "link.html"
+    let uploadNumber: Substring = parts[studentIDIndex + 1]
+    let isOnlineEntry: Bool = uploadNumber == "text.html" || uploadNumber == "link.html"
     var words: ArraySlice<Substring> = parts[..<studentIDIndex]
     if words.count > 1, words.last?.lowercased() == "late" { words.removeLast() }
-    guard isOnlineEntry || (isNumber(upload) && studentIDIndex + 2 < parts.count),
+    guard isOnlineEntry || (isNumber(uploadNumber) && studentIDIndex + 2 < parts.count),
       !words.joined().contains(where: \.isNumber)
     else { return nil }
-    return ((words + [parts[studentIDIndex]]).joined(separator: "_"), upload)
+    return ((words + [parts[studentIDIndex]]).joined(separator: "_"), uploadNumber)
   }
 }

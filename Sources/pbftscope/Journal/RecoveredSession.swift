@@ -18,18 +18,18 @@ struct RecoveredSession {
     guard file.length <= TextLimits.maxFileSize else {
       throw FileError.tooLong(file.path, expected: "a session")
     }
-    let decoded: DecodedText = try DecodedText(
+    let decodedFile: DecodedText = try DecodedText(
       try file.contents(limit: TextLimits.maxFileSize), of: file.path)
     let loaded: SessionReader.LoadedSession?
     var damageWarnings: [String] = []
     do throws(SessionProblem) {
-      var reader: SessionReader = SessionReader(decoded.text, limit: limit)
+      var reader: SessionReader = SessionReader(decodedFile.text, limit: limit)
       loaded = try read(&reader) ? reader.loadedSession : nil
     } catch {
       // Tolerate a syntax error in the last line, because a power cut can corrupt that line yet
       // leave its line break intact.
       guard let validPart = error.loadedPart, error.column != nil,
-        error.line == decoded.text.utf8.count(where: { $0 == 0x0A })
+        error.line == decodedFile.text.utf8.count(where: { $0 == 0x0A })
       else {
         throw SessionFile.fileError(file.path, error) {
           "`pbftscope \(shellQuoted(file.path)) --to-line \($0)`"
@@ -44,9 +44,9 @@ struct RecoveredSession {
     // If the replay differs from the recording, the file's step numbers do not match the history,
     // so do not append.
     isAppendable =
-      decoded.isUTF8 && damageWarnings.isEmpty && loadedRun.session?.ignoredLine == nil
+      decodedFile.isUTF8 && damageWarnings.isEmpty && loadedRun.session?.ignoredLine == nil
       && loadedRun.report.matchesSavedRun
-    file.lacksLineBreak = decoded.text.utf8.last != 0x0A
+    file.lacksLineBreak = decodedFile.text.utf8.last != 0x0A
   }
 
   /// Whether a file has a complete `session` line.

@@ -8,8 +8,8 @@ extension Configuration {
   mutating func disableRules(_ names: [String]) throws {
     for name in names {
       do throws(LanguageError) {
-        let parsed = try Configuration(parsing: "without=\(name)", base: self)
-        for rule in parsed.settings.rulesOff.rules { settings.rulesOff.insert(rule) }
+        let parsedConfiguration = try Configuration(parsing: "without=\(name)", base: self)
+        for rule in parsedConfiguration.settings.rulesOff.rules { settings.rulesOff.insert(rule) }
       } catch {
         throw fail("--without: \(error.message)")
       }

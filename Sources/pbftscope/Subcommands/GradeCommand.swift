@@ -112,20 +112,20 @@ struct GradeCommand: ParsableCommand {
   )
     -> StudentResult
   {
-    let choice: Student.ChosenSubmission = student.chooseSubmission(for: baseExercise)
+    let chosenSubmission: Student.ChosenSubmission = student.chooseSubmission(for: baseExercise)
     var grade: Grade
     do throws(LanguageError) {
       var exercise: Exercise = baseExercise
       if let scenario {
-        exercise = try Exercise(scenario, seed: Seed.derivedFromName(choice.label))
+        exercise = try Exercise(scenario, seed: Seed.derivedFromName(chosenSubmission.label))
       }
-      grade = exercise.grade(choice.submission)
+      grade = exercise.grade(chosenSubmission.submission)
     } catch {
       let problem: String = "the exercise does not run with this submission's seed: \(error)"
-      grade = baseExercise.grade(Submission(choice.submission.name, unreadable: problem))
+      grade = baseExercise.grade(Submission(chosenSubmission.submission.name, unreadable: problem))
     }
     grade.student = student.name
-    return StudentResult(grade: grade, label: choice.label, notes: choice.notes)
+    return StudentResult(grade: grade, label: chosenSubmission.label, notes: chosenSubmission.notes)
   }
 
   private func write(_ report: GradeReport, labels: [String]) throws {

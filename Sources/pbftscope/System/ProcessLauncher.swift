@@ -36,9 +36,9 @@ struct ProcessLauncher {
     let argv = (["pbftscope"] + arguments).map { strdup($0) } + [nil]
     let envp = environment.sorted { $0.key < $1.key }.map { strdup("\($0.key)=\($0.value)") }
     defer { (argv + envp).forEach { free($0) } }
-    var process = pid_t()
+    var processID = pid_t()
     let hasStarted =
-      posix_spawn(&process, program, actions, attributes, argv, envp + [nil]) == 0
-    return hasStarted ? process : nil
+      posix_spawn(&processID, program, actions, attributes, argv, envp + [nil]) == 0
+    return hasStarted ? processID : nil
   }
 }

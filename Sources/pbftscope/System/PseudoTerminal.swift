@@ -83,10 +83,10 @@ internal import Platform
       var recentBytes: [UInt8] = []
       var buffer = [UInt8](repeating: 0, count: 1 << 16)
       while true {
-        let remaining = limit - readStart.duration(to: .now)
-        guard remaining > .zero else { return false }
+        let remainingTime = limit - readStart.duration(to: .now)
+        guard remainingTime > .zero else { return false }
         var poll = pollfd(fd: masterDescriptor, events: Int16(POLLIN), revents: 0)
-        let milliseconds = remaining / .milliseconds(1)
+        let milliseconds = remainingTime / .milliseconds(1)
         guard Platform.poll(&poll, 1, Int32(milliseconds.rounded(.up))) > 0 else { continue }
         let count = Platform.read(masterDescriptor, &buffer, buffer.count)
         guard count > 0 else { return false }

@@ -55,11 +55,12 @@ import Testing
 
   @Test(arguments: allowedImports.keys.sorted())
   func `a module imports only what it is allowed to`(module: String) throws {
-    let allowed = Self.allowedImports[module] ?? []
+    let allowedModules = Self.allowedImports[module] ?? []
     for file in try RepositoryFiles.swiftFiles(in: "Sources/\(module)") {
-      for imported in try RepositoryFiles.imports(of: file) where !allowed.contains(imported) {
+      for imported in try RepositoryFiles.imports(of: file) where !allowedModules.contains(imported)
+      {
         Issue.record(
-          "\(file) imports \(imported); \(module) may import \(allowed.sorted().joined(separator: ", "))"
+          "\(file) imports \(imported); \(module) may import \(allowedModules.sorted().joined(separator: ", "))"
         )
       }
     }
@@ -86,16 +87,16 @@ import Testing
         importedModules.formUnion(try RepositoryFiles.imports(of: file))
       }
       importedModules.subtract(Self.toolchainModules)
-      let undeclared = importedModules.subtracting(modules).sorted()
+      let undeclaredModules = importedModules.subtracting(modules).sorted()
       #expect(
-        undeclared == [],
-        "\(target) imports \(undeclared) without declaring it, so it would not be rebuilt after a change there"
+        undeclaredModules == [],
+        "\(target) imports \(undeclaredModules) without declaring it, so it would not be rebuilt after a change there"
       )
-      let unused = modules.subtracting(importedModules).filter {
+      let unusedModules = modules.subtracting(importedModules).filter {
         $0 != "pbftscope" && $0 != "TerminalProbe"
       }
       .sorted()
-      #expect(unused == [], "\(target) declares \(unused) and does not import it")
+      #expect(unusedModules == [], "\(target) declares \(unusedModules) and does not import it")
     }
   }
 

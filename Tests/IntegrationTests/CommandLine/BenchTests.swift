@@ -22,17 +22,18 @@ import Testing
   @Test func `the search benchmarks report a positive time per step`() throws {
     let result = try Program.run("bench --only search-")
     #expect(result.status == 0)
-    let costs = try benchmarkResults(result.output)
-    #expect(costs.count == 2 && costs.allSatisfy { $0.value > 0 })
+    let searchMeasurements = try benchmarkResults(result.output)
+    #expect(searchMeasurements.count == 2 && searchMeasurements.allSatisfy { $0.value > 0 })
   }
 
   @Test func `each frame benchmark draws the requested frames, at the requested size`() throws {
     let result = try Program.run("bench --only frame-200x60 --steps 2000 --frames 10")
     #expect(result.status == 0)
-    let frames = try benchmarkResults(result.output)
+    let frameMeasurements = try benchmarkResults(result.output)
     #expect(
-      frames.count == 2 * Tab.allCases.count && Set(frames.map(\.figure)).count == frames.count)
-    for frame in frames {
+      frameMeasurements.count == 2 * Tab.allCases.count
+        && Set(frameMeasurements.map(\.figure)).count == frameMeasurements.count)
+    for frame in frameMeasurements {
       #expect(frame.cells == 10 * 200 * 60)
       #expect(frame.value > 0 && frame.value <= frame.worst ?? 0)
     }

@@ -35,13 +35,13 @@ import Testing
     #expect(result.output.contains("# stop 2 of 15: "))
     #expect(result.output.contains("saved: "))
     #expect(try scratch.text(of: "saved.pbft").contains("crash R3"))
-    let journals = try FileManager.default.contentsOfDirectory(
+    let autosaveFileNames = try FileManager.default.contentsOfDirectory(
       atPath: "\(scratch.path)/pbftscope")
-    #expect(journals.count == 1)
-    let journal = try scratch.text(of: "pbftscope/\(journals[0])")
-    #expect(journal.contains("crash R3"))
+    #expect(autosaveFileNames.count == 1)
+    let autosaveText = try scratch.text(of: "pbftscope/\(autosaveFileNames[0])")
+    #expect(autosaveText.contains("crash R3"))
     // Input after `quit` is not processed.
-    #expect(!journal.contains("crash R2"))
+    #expect(!autosaveText.contains("crash R2"))
     #expect(try Program.run("run \(sessionPath)").status == 0)
   }
 
@@ -146,9 +146,11 @@ import Testing
       }
       kill(program.processIdentifier, SIGKILL)
       program.waitUntilExit()
-      let journal = try #require(
+      let autosaveFileName = try #require(
         try FileManager.default.contentsOfDirectory(atPath: "\(scratch.path)/pbftscope").first)
-      #expect(try scratch.text(of: "pbftscope/\(journal)").contains("\ncheck \(stepCount + 1) ~"))
+      #expect(
+        try scratch.text(of: "pbftscope/\(autosaveFileName)").contains("\ncheck \(stepCount + 1) ~")
+      )
     }
   }
 

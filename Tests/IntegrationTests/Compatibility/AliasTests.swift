@@ -41,15 +41,21 @@ import Testing
   }
 
   @Test func `scenarios accept both "beside" and "compare", and are saved with "beside"`() throws {
-    let old = try Scenario(parsing: "beside pbft vr paxos\nworld f=1\nshow beside\n")
-    let new = try Scenario(parsing: "compare pbft vr paxos\nworld f=1\nshow compare\n")
-    #expect(new.otherProtocols.count == 2 && new.text == old.text)
-    #expect(new.text.contains("beside pbft vr paxos") && new.text.contains("show beside"))
+    let oldSyntaxScenario = try Scenario(parsing: "beside pbft vr paxos\nworld f=1\nshow beside\n")
+    let newSyntaxScenario = try Scenario(
+      parsing: "compare pbft vr paxos\nworld f=1\nshow compare\n")
+    #expect(
+      newSyntaxScenario.otherProtocols.count == 2
+        && newSyntaxScenario.text == oldSyntaxScenario.text)
+    #expect(
+      newSyntaxScenario.text.contains("beside pbft vr paxos")
+        && newSyntaxScenario.text.contains("show beside"))
   }
 
   @Test(arguments: ["07f9d94", "93a83adb"])
-  func `the settings file accepts the action names that earlier releases used in key bindings`(release: String) throws
-  {
+  func `the settings file accepts the action names that earlier releases used in key bindings`(
+    release: String
+  ) throws {
     let releasedActionNames = try RepositoryFiles.text(
       of: "Tests/Released/\(release)/key-actions.txt"
     )

@@ -101,8 +101,8 @@ import Testing
     let prepares = lines.filter { $0["type"] as? String == "PREPARE" }
     #expect(Set(prepares.compactMap { $0["author"] as? String }) == ["R1", "R2", "R3"])
     for line in prepares {
-      let expected: [String]? = line["author"] as? String == "R3" ? ["R0", "R2"] : nil
-      #expect(line["badMacs"] as? [String] == expected, "\(line)")
+      let expectedReceivers: [String]? = line["author"] as? String == "R3" ? ["R0", "R2"] : nil
+      #expect(line["badMacs"] as? [String] == expectedReceivers, "\(line)")
     }
   }
 

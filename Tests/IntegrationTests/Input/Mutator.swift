@@ -16,7 +16,7 @@ struct Mutator {
       "\\ud800",
     ].map { Array($0.utf8) } + [[0xff], [0xc3], [0xe2, 0x80], [0x93], [0xfe, 0xff]]
 
-  private static let numbers = [
+  private static let numberLiterals = [
     "0", "1", "2", "3", "7", "16", "-1", "255", "4000", "1000000000", "9223372036854775807",
     "-9223372036854775808", "99999999999999999999", "0.5", "1,5",
   ]
@@ -62,7 +62,7 @@ struct Mutator {
       let digits: ClosedRange<UInt8> = 0x30...0x39
       guard let digitIndex = bytes[index...].firstIndex(where: digits.contains) else { return }
       bytes[Self.matchingRange(in: bytes, at: digitIndex, digits.contains)] =
-        Array(pick(Self.numbers).utf8)[...]
+        Array(pick(Self.numberLiterals).utf8)[...]
     }
   }
 

@@ -30,13 +30,14 @@ import Testing
     try player.play()
     let session = SessionWriter.file(scenario, player.history, reached: [], program: "0.1")
 
-    let loaded = try SessionReader.read(session)
+    let loadedSession = try SessionReader.read(session)
 
     #expect(isComposed(session))
-    #expect(loaded.history.world == player.history.world)
-    #expect(loaded.history.branches.map(\.name) == ["主崩溃"])
-    let resaved = SessionWriter.file(loaded.scenario, loaded.history, reached: [], program: "0.1")
-    #expect(resaved.utf8.elementsEqual(session.utf8))
+    #expect(loadedSession.history.world == player.history.world)
+    #expect(loadedSession.history.branches.map(\.name) == ["主崩溃"])
+    let resavedFile = SessionWriter.file(
+      loadedSession.scenario, loadedSession.history, reached: [], program: "0.1")
+    #expect(resavedFile.utf8.elementsEqual(session.utf8))
   }
 
   @Test(arguments: ["cluster", "ladder", "message", "timeline", "start"])

@@ -73,11 +73,11 @@ import Testing
       let ownerField = kind == "receive" ? "to" : kind == "judged" ? "at" : "from"
       if kind == "send" || kind == "receive" || kind == "judged",
         let type = line["type"] as? String, type == "PREPARE" || type == "COMMIT",
-        let owner = line[ownerField] as? String, let author = line["author"] as? String,
+        let voteHolder = line[ownerField] as? String, let author = line["author"] as? String,
         line["signedBy"] as? String == author, line["verdict"] as? String != "refused",
-        kind != "send" || owner == author
+        kind != "send" || voteHolder == author
       {
-        votersByKey[Self.voteKey(type, owner, line), default: []].insert(author)
+        votersByKey[Self.voteKey(type, voteHolder, line), default: []].insert(author)
       }
       guard kind == "phase", let replica = line["replica"] as? String,
         let phase = line["phase"] as? String, let view = line["view"] as? Int

@@ -130,10 +130,10 @@ import Testing
   func `a waiting request gets the expected explanation and at least one suggested fix`(
     situation: Situation
   ) throws {
-    let base = Configuration(
+    let baseConfiguration = Configuration(
       leastLatency: .milliseconds(60), mostLatency: .milliseconds(60), scheme: .ideal)
     let configuration = try Configuration(
-      parsing: situation.settings.isEmpty ? "n=4" : situation.settings, base: base)
+      parsing: situation.settings.isEmpty ? "n=4" : situation.settings, base: baseConfiguration)
     var world = World(configuration)
     for line in situation.commands {
       _ = try world.perform(Command(parsing: line, in: Vocabulary(configuration)))

@@ -6,9 +6,10 @@ import Testing
   @Test func `each alternative wording in the manual gives the command listed for it`() throws {
     var root = URL(fileURLWithPath: #filePath)
     for _ in 0..<4 { root.deleteLastPathComponent() }
-    let page = root.appendingPathComponent("Sources/pbftscope/Manual.docc/Scenario-language.md")
+    let manualPageURL = root.appendingPathComponent(
+      "Sources/pbftscope/Manual.docc/Scenario-language.md")
     let section = try #require(
-      String(contentsOf: page, encoding: .utf8).split(separator: "## Other wordings").last)
+      String(contentsOf: manualPageURL, encoding: .utf8).split(separator: "## Other wordings").last)
     let rows = section.split(separator: "\n").filter { $0.hasPrefix("| `") }
     #expect(rows.count > 15)
     let world = try cluster("scheme=ed25519").world

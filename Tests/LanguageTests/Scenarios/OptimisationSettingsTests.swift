@@ -71,7 +71,7 @@ import Testing
     try player.play()
     #expect(player.passed)
     let text = SessionWriter.file(scenario, player.history, reached: [], program: "0.1")
-    let loaded = try SessionReader.read(text)
-    #expect(loaded.report.lines == [] && loaded.history.world == player.history.world)
+    let loadedSession = try SessionReader.read(text)
+    #expect(loadedSession.report.lines == [] && loadedSession.history.world == player.history.world)
   }
 }

@@ -11,11 +11,11 @@ import Testing
     throws
   {
     let version1Text = header + "session 1 \"0.1\"\npartition R2 R3 | R0 R1 bob\n"
-    let loaded = try SessionReader.read(version1Text)
-    var world = World(loaded.history.world.configuration)
+    let loadedSession = try SessionReader.read(version1Text)
+    var world = World(loadedSession.history.world.configuration)
     _ = try world.perform(
       Command(parsing: "partition R2 R3 alice carol | R0 R1 bob", in: Vocabulary(clientCount: 3)))
-    #expect(loaded.history.world.stateHash == world.stateHash)
+    #expect(loadedSession.history.world.stateHash == world.stateHash)
     // A headless replay reaches the same state.
     var player = ScenarioPlayer(try Scenario(parsing: version1Text))
     try player.play()
@@ -32,15 +32,15 @@ import Testing
     try history.perform(try #require(scenario.commands.first))
     var file = SessionWriter.file(scenario, history, program: "0.1")
     for _ in 0..<2 {
-      let loaded = try SessionReader.read(file)
-      #expect(loaded.history.world == history.world)
-      #expect(loaded.scenario.session?.lines.count == 4)
+      let loadedSession = try SessionReader.read(file)
+      #expect(loadedSession.history.world == history.world)
+      #expect(loadedSession.scenario.session?.lines.count == 4)
       // Repeating the same command at the same step must not create a branch.
-      var replayedHistory = loaded.history
+      var replayedHistory = loadedSession.history
       replayedHistory.seek(0)
       try replayedHistory.perform(try #require(scenario.commands.first))
       #expect(replayedHistory.branches.count == 1)
-      file = loaded.scenario.text
+      file = loadedSession.scenario.text
     }
   }
 }

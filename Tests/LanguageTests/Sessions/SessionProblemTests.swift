@@ -42,8 +42,8 @@ import Testing
         "step 12", "check 13", "goto 5", "crash R2", "name crash-R2", "step 3", "check 9",
         "note \"calm\"", "checksum",
       ])
-    let loaded = try SessionReader.read(Self.text(lines))
-    #expect(loaded.history.step == 9 && loaded.linesPlayed == 11)
+    let loadedSession = try SessionReader.read(Self.text(lines))
+    #expect(loadedSession.history.step == 9 && loadedSession.linesPlayed == 11)
   }
 
   @Test(arguments: [
@@ -132,9 +132,11 @@ import Testing
     for (line, step, playedLineCount) in [
       (1, 0, 0), (4, 0, 0), (5, 0, 0), (7, 1, 2), (10, 5, 5), (11, 6, 6), (99, 9, 11),
     ] {
-      let loaded = try SessionReader.read(text, upTo: line)
-      #expect(loaded.history.step == step && loaded.linesPlayed == playedLineCount, "line \(line)")
-      #expect(loaded.scenario.lines.count == 2)
+      let loadedSession = try SessionReader.read(text, upTo: line)
+      #expect(
+        loadedSession.history.step == step && loadedSession.linesPlayed == playedLineCount,
+        "line \(line)")
+      #expect(loadedSession.scenario.lines.count == 2)
     }
   }
 
@@ -149,16 +151,16 @@ import Testing
         #expect(throws: Never.self) { try SessionReader.read(text) }
         continue
       }
-      let loaded = try SessionReader.read(text)
+      let loadedSession = try SessionReader.read(text)
       let lineCount = text.split(separator: "\n").count
-      guard let ignoredLine = loaded.scenario.session?.ignoredLine else {
+      guard let ignoredLine = loadedSession.scenario.session?.ignoredLine else {
         // If no line was ignored, the last line must be complete.
         #expect(fullText.hasPrefix(text + "\n"), "\(text)")
-        #expect(loaded.linesPlayed == lineCount - 4)
+        #expect(loadedSession.linesPlayed == lineCount - 4)
         continue
       }
-      #expect(ignoredLine.number == lineCount && loaded.linesPlayed == lineCount - 5)
-      #expect(loaded.report.lines == [ignoredLine.warning])
+      #expect(ignoredLine.number == lineCount && loadedSession.linesPlayed == lineCount - 5)
+      #expect(loadedSession.report.lines == [ignoredLine.warning])
       ignoredLineCount += 1
     }
     #expect(ignoredLineCount > 100)
@@ -185,19 +187,19 @@ import Testing
         default: lines.swapAt(index, 10 + generator.integer(below: lines.count - 10))
         }
         do {
-          let loaded = try SessionReader.read(Self.text(lines), limit: 3_000)
-          #expect(loaded.scenario.session != nil)
+          let loadedSession = try SessionReader.read(Self.text(lines), limit: 3_000)
+          #expect(loadedSession.scenario.session != nil)
         } catch {
           let sentence = error.description
           #expect(!sentence.contains("\n") && sentence.hasPrefix("line \(error.line)"))
-          guard let loaded = error.loadedPart else {
+          guard let loadedPart = error.loadedPart else {
             fail("nothing is loaded: \(sentence)", seed)
             continue
           }
           // The part of the file that the error reports as loadable must really load.
-          let reloaded = try SessionReader.read(
+          let reloadedSession = try SessionReader.read(
             Self.text(lines), limit: 3_000, upTo: error.firstUnloadableLine)
-          #expect(reloaded.history.world == loaded.history.world, "PBFT_SEED=\(seed)")
+          #expect(reloadedSession.history.world == loadedPart.history.world, "PBFT_SEED=\(seed)")
         }
       }
     }

@@ -16,21 +16,25 @@ import Testing
       let text = SessionWriter.file(
         user.scenario, user.history, reached: user.reachedStops, program: "0.1")
       do {
-        let loaded = try SessionReader.read(text)
-        #expect(loaded.report.lines == [])
-        if let difference = user.difference(from: loaded.history, loaded.reachedStops) {
+        let loadedSession = try SessionReader.read(text)
+        #expect(loadedSession.report.lines == [])
+        if let difference = user.difference(from: loadedSession.history, loadedSession.reachedStops)
+        {
           fail("\(difference)\n\(text)", seed)
         }
         let scenario = try Scenario(parsing: text)
-        #expect(scenario == loaded.scenario && scenario.text == text)
-        #expect(scenario.session?.lines.count == loaded.linesPlayed)
+        #expect(scenario == loadedSession.scenario && scenario.text == text)
+        #expect(scenario.session?.lines.count == loadedSession.linesPlayed)
         var continuedWriter = SessionWriter(
-          continuing: try #require(scenario.session), loaded.history, reached: loaded.reachedStops,
+          continuing: try #require(scenario.session), loadedSession.history,
+          reached: loadedSession.reachedStops,
           program: "0.1")
-        #expect(continuedWriter.lines(loaded.history, reached: loaded.reachedStops) == [])
+        #expect(
+          continuedWriter.lines(loadedSession.history, reached: loadedSession.reachedStops) == [])
         #expect(
           SessionWriter.file(
-            loaded.scenario, loaded.history, reached: loaded.reachedStops, program: "0.1") == text)
+            loadedSession.scenario, loadedSession.history, reached: loadedSession.reachedStops,
+            program: "0.1") == text)
         var player = ScenarioPlayer(scenario)
         try player.play()
         #expect(player.passed && player.history.world == user.history.world)
@@ -61,9 +65,10 @@ import Testing
       text += writer.lines(user.history, reached: user.reachedStops).map { $0 + "\n" }.joined()
       #expect(lineCountsPerWrite.count > 3, "PBFT_SEED=\(seed)")
       do {
-        let loaded = try SessionReader.read(text)
-        #expect(loaded.report.lines == [])
-        if let difference = user.difference(from: loaded.history, loaded.reachedStops) {
+        let loadedSession = try SessionReader.read(text)
+        #expect(loadedSession.report.lines == [])
+        if let difference = user.difference(from: loadedSession.history, loadedSession.reachedStops)
+        {
           fail("\(difference)\n\(text)", seed)
         }
       } catch {
@@ -144,9 +149,9 @@ import Testing
     let lines = writer.lines(history)
     #expect(lines.contains("name aside-1"))
     text += lines.map { $0 + "\n" }.joined()
-    let loaded = try SessionReader.read(text)
-    #expect(loaded.history.branches.map(\.name) == ["main", "crash-R2", "crash-R1"])
-    #expect(loaded.history.branch == 2 && loaded.history.world == history.world)
+    let loadedSession = try SessionReader.read(text)
+    #expect(loadedSession.history.branches.map(\.name) == ["main", "crash-R2", "crash-R1"])
+    #expect(loadedSession.history.branch == 2 && loadedSession.history.world == history.world)
   }
 
   @Test func `a branch that begins with a wait instead of an event can be saved and loaded`() throws
@@ -155,14 +160,16 @@ import Testing
     let text =
       scenario.text + "session 1 \"0.1\"\n"
       + "request alice get x\nstep 1\ngoto 1\nrun 1ms\nnote \"it waited\"\n"
-    let loaded = try SessionReader.read(text)
-    #expect(loaded.history.branches.map(\.name) == ["main", "wait"])
-    #expect(loaded.history.step == 2 && loaded.history.world.now == Instant(microseconds: 1_000))
-    let reloaded = try SessionReader.read(
-      SessionWriter.file(scenario, loaded.history, program: "0.1"))
-    #expect(reloaded.history.branches.map(\.name) == ["main", "wait"])
-    #expect(reloaded.history.world == loaded.history.world)
-    #expect(reloaded.history.note(at: 2) == "it waited")
+    let loadedSession = try SessionReader.read(text)
+    #expect(loadedSession.history.branches.map(\.name) == ["main", "wait"])
+    #expect(
+      loadedSession.history.step == 2
+        && loadedSession.history.world.now == Instant(microseconds: 1_000))
+    let reloadedSession = try SessionReader.read(
+      SessionWriter.file(scenario, loadedSession.history, program: "0.1"))
+    #expect(reloadedSession.history.branches.map(\.name) == ["main", "wait"])
+    #expect(reloadedSession.history.world == loadedSession.history.world)
+    #expect(reloadedSession.history.note(at: 2) == "it waited")
   }
 
   @Test func `a long session has a hash check every 1,024 steps and at its end`() throws {

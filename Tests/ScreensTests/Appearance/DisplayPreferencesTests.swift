@@ -130,7 +130,7 @@ import Testing
     driver.press(.character("R"), .down, .down, .character("k"))
     #expect(driver.model.tabs[RulesTab.self].selectedIndex == 1)
     driver.press(.character("C"), .character("b"), .down, .down, .character("k"))
-    #expect(driver.model.shown(FaultWindow.self)?.choice == 1)
+    #expect(driver.model.shownWindow(FaultWindow.self)?.choice == 1)
   }
 
   @Test func `rebound letters are still typed as text at the prompt`() throws {
@@ -142,7 +142,7 @@ import Testing
   @Test func `a binding for one tab does not affect that key on other tabs`() throws {
     var driver = try driver("key c ladder-filter")
     driver.press(.character("L"), .character("c"))
-    #expect(driver.model.shown(LadderFilterWindow.self)?.choice == 0)
+    #expect(driver.model.shownWindow(LadderFilterWindow.self)?.choice == 0)
     driver.press(.escape, .character("C"), .character("c"))
     #expect(driver.model.world.isCrashed(ReplicaID(0)))
   }

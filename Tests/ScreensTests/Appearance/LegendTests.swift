@@ -57,11 +57,11 @@ import Testing
   // different meanings.
   @Test
   func `no symbol has two meanings within one section of the legend`() throws {
-    for chapter in LegendDrawing(scene: try ScreenDriver().scene).legend
-    where !chapter.title.hasPrefix("Letters") {
-      let marks = chapter.lines.map(\.mark.text)
+    for legendSection in LegendDrawing(scene: try ScreenDriver().scene).legend
+    where !legendSection.title.hasPrefix("Letters") {
+      let marks = legendSection.lines.map(\.mark.text)
       let duplicates = marks.filter { mark in marks.count { $0 == mark } > 1 }
-      #expect(duplicates.isEmpty, "\(chapter.title): \(duplicates)")
+      #expect(duplicates.isEmpty, "\(legendSection.title): \(duplicates)")
     }
   }
 

@@ -23,7 +23,7 @@ import Testing
     #expect(
       driver.text.containsWords("found `violated agreement` in") && driver.text.containsWords("1. ")
     )
-    guard let lines = driver.model.shown(TextWindow.self)?.lines else {
+    guard let lines = driver.model.shownWindow(TextWindow.self)?.lines else {
       throw CommandError("no window")
     }
     driver.press(.escape)
@@ -158,10 +158,10 @@ import Testing
       driver.text.containsWords("needs 1 of the 2 faults")
         && driver.text.contains(#/Needed:.*\n.*step 4: crash R0.*\n.*Not needed:/#))
     let history = driver.model.history
-    let fork = try #require(history.branches.last?.forkStep)
+    let forkStep = try #require(history.branches.last?.forkStep)
     #expect(branchNames(driver) == ["main", "needed"] && history.world.networkFaults.isEmpty)
     #expect(
-      history.recordedActions(of: 0, after: fork, upTo: fork + 1) == [
+      history.recordedActions(of: 0, after: forkStep, upTo: forkStep + 1) == [
         .command(try Command(parsing: "delay R1>R2 5ms", in: Vocabulary()))
       ])
     driver.press(.escape)

@@ -103,7 +103,7 @@ import Testing
         speed, hasMotion
       )
       driver.type("Nc ")
-      return driver.seconds { $0.model.history.step >= 62 }
+      return driver.tickAndMeasureSeconds { $0.model.history.step >= 62 }
     }
     #expect(times[0] > 0 && abs(times[0] - times[1]) < 0.01)
   }
@@ -139,7 +139,7 @@ import Testing
           && unanimatedDriver.model.tickInterval == nil)
     }
     #expect(driver.text != unanimatedDriver.text)
-    #expect(driver.seconds { _ in false } < 0.25)
+    #expect(driver.tickAndMeasureSeconds { _ in false } < 0.25)
     #expect(driver.text == unanimatedDriver.text)
   }
 
@@ -148,7 +148,7 @@ import Testing
     driver.model.preferences.showsAnimations = true
     driver.type(" ")
     var barLengths: [Int] = []
-    let seconds = driver.seconds {
+    let seconds = driver.tickAndMeasureSeconds {
       barLengths.append($0.words(of: "R1").count { $0 == "■" })
       return $0.model.world.now > Instant(microseconds: 3_000_000)
     }
@@ -161,11 +161,11 @@ import Testing
     )
     playbackDriver.model.preferences.showsAnimations = true
     playbackDriver.type(" ")
-    _ = playbackDriver.seconds { $0.model.history.step >= 20 }
+    _ = playbackDriver.tickAndMeasureSeconds { $0.model.history.step >= 20 }
     steppingDriver.press(.step, times: playbackDriver.model.history.step - 2)
     playbackDriver.type("n ")
     steppingDriver.type("n")
-    _ = playbackDriver.seconds { $0.model.history.step >= 90 }
+    _ = playbackDriver.tickAndMeasureSeconds { $0.model.history.step >= 90 }
     steppingDriver.press(
       .step, times: playbackDriver.model.history.step - steppingDriver.model.history.step)
     #expect(

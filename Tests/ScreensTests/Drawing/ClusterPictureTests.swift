@@ -16,9 +16,9 @@ import Testing
         driver.render(columns, rows), "cluster-\(state.rawValue)-\(columns)x\(rows)")
     }
     driver.press(.character("i"))
-    let ascii = driver.render(80, 24)
-    #expect(ascii.isASCII)
-    try expectGolden(ascii, "cluster-\(state.rawValue)-80x24-ascii")
+    let asciiScreen = driver.render(80, 24)
+    #expect(asciiScreen.isASCII)
+    try expectGolden(asciiScreen, "cluster-\(state.rawValue)-80x24-ascii")
   }
 
   @Test(arguments: [7, 13])

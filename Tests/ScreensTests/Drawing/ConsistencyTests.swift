@@ -54,13 +54,14 @@ import Testing
           // Require five adjacent cells in reverse video. This skips the letters that label
           // requests, which are in reverse video too but shorter.
           guard
-            let first = reverseVideoColumns.first(where: {
+            let highlightStartColumn = reverseVideoColumns.first(where: {
               ($0..<$0 + 5).allSatisfy(reverseVideoColumns.contains)
             })
           else { continue }
           reverseVideoRowCount += 1
           #expect(
-            screen[first - 1, y].glyph == "►", "\(index) \(keys) at \(columns)x\(rows), row \(y)")
+            screen[highlightStartColumn - 1, y].glyph == "►",
+            "\(index) \(keys) at \(columns)x\(rows), row \(y)")
         }
         #expect(reverseVideoRowCount == 1, "\(index) \(keys) at \(columns)x\(rows)")
       }
@@ -103,7 +104,9 @@ import Testing
     #expect(driver.model.isPromptOpen && driver.model.prompt.text.isEmpty)
   }
 
-  @Test func `a step of the guided tour accepts a typed command in place of the suggested key`() throws {
+  @Test func `a step of the guided tour accepts a typed command in place of the suggested key`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.model.toggleTour()
     driver.command("step 1")

@@ -83,8 +83,8 @@ import Testing
             tab == .start && size.columns < 300 ? [] : needlesslyTruncatedRows(screen)
           #expect(truncatedRows.isEmpty, "\(name): there is room for more")
           guard displayKey == nil else { continue }
-          let missing = missingItems(driver.model, size, screen)
-          #expect(missing.isEmpty, "\(name):\n\(screen.text)")
+          let missingItemNames = missingItems(driver.model, size, screen)
+          #expect(missingItemNames.isEmpty, "\(name):\n\(screen.text)")
         }
       }
     }
@@ -103,18 +103,18 @@ import Testing
   private func missingItems(_ model: Model, _ size: Size, _ screen: CellBuffer) -> [String] {
     let (world, text) = (model.world, screen.text)
     let rows = screen.lines(of: screen.region)
-    let replicas = world.replicas.map { "\($0.id)" }
+    let replicaNames = world.replicas.map { "\($0.id)" }
     func missingWords(_ words: [String]) -> [String] { words.filter { !text.contains($0) } }
     switch model.tab {
     case .cluster: return world.replicas.flatMap { missingItems($0, model, size, screen) }
     case .ladder, .quorums:
       // One heading row must name all replicas.
       let headings = rows.map { row in Set(row.matches(of: #/R\d+/#).map { String($0.output) }) }
-      return headings.contains { $0.isSuperset(of: replicas) } ? [] : replicas
+      return headings.contains { $0.isSuperset(of: replicaNames) } ? [] : replicaNames
     case .viewChange:
       let firstWords = Set(
         rows.map { row in String(row.dropFirst().split { $0 == " " }.first ?? "") })
-      return replicas.filter { !firstWords.contains($0) }
+      return replicaNames.filter { !firstWords.contains($0) }
     case .message:
       return missingWords(model.messageTab.sentMessage?.copies.map { "#\($0.id) " } ?? [])
     case .rules:

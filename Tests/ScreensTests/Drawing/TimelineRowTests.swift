@@ -128,7 +128,8 @@ import Testing
     driver.press(.character("?"))
     driver.mouse(.press, right, 22)
     driver.mouse(.drag, left, 3)
-    #expect(driver.model.history.step == 0 && driver.model.shown(HelpWindow.self)?.scroll == 0)
+    #expect(
+      driver.model.history.step == 0 && driver.model.shownWindow(HelpWindow.self)?.scroll == 0)
   }
 
   @Test(arguments: [(60, 18), (160, 45)])

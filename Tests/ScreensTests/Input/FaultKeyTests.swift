@@ -28,7 +28,9 @@ import Testing
   }
 
   @Test(arguments: ["", "n=7", "protocol=vr", "protocol=paxos"], [0, 1, 4, 9, 22, 200])
-  func `the e key causes an equivocation, regardless of the step at which it is pressed`(_ cluster: String, _ steps: Int)
+  func `the e key causes an equivocation, regardless of the step at which it is pressed`(
+    _ cluster: String, _ steps: Int
+  )
     throws
   {
     var driver = try ScreenDriver(cluster)
@@ -71,7 +73,7 @@ import Testing
   {
     var driver = try ScreenDriver("")
     driver.type("c ")
-    #expect((7...9).contains(driver.seconds { $0.model.world.hasChangedView }))
+    #expect((7...9).contains(driver.tickAndMeasureSeconds { $0.model.world.hasChangedView }))
   }
 
   @Test func `the d key makes a message take several times as long to cross its link`() throws {
@@ -79,7 +81,9 @@ import Testing
       var driver = try ScreenDriver("")
       driver.type(keys)
       #expect(driver.shows("slow") == keys.contains("d"))
-      return driver.seconds { $0.model.world.inFlight.contains { $0.message.kind == .prepare } }
+      return driver.tickAndMeasureSeconds {
+        $0.model.world.inFlight.contains { $0.message.kind == .prepare }
+      }
     }
     #expect(crossingSeconds[1] > 3 * crossingSeconds[0])
   }
@@ -103,7 +107,9 @@ import Testing
     #expect(driver.shows("R0 receives COMMIT") && driver.shows("from R1 and steps down."))
   }
 
-  @Test func `skipping routine events stops at a note, a breakpoint or the maximum number of steps`() throws
+  @Test
+  func `skipping routine events stops at a note, a breakpoint or the maximum number of steps`()
+    throws
   {
     var driver = try ScreenDriver("", "crash R0", "step 13", "note \"here\"", "goto 7")
     driver.press(.right)

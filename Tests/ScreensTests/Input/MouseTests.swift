@@ -39,7 +39,7 @@ import Testing
     #expect(driver.model.history.step == step)
     let helpPosition = try #require(driver.firstPosition(of: "help", row: 23))
     driver.click(helpPosition)
-    #expect(driver.model.shown(HelpWindow.self)?.scroll == 0)
+    #expect(driver.model.shownWindow(HelpWindow.self)?.scroll == 0)
     let quitPosition = try #require(driver.firstPosition(of: "quit", row: 23))
     #expect(driver.click(quitPosition) == .none)
     #expect(driver.click(quitPosition) == .quit)

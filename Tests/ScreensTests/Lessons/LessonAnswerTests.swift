@@ -57,7 +57,9 @@ import Testing
   @Test(arguments: [
     "O = {1: A, 2: null}", "{n1 A, n2 null}", "1:A 2:null", "n = 1: a, n = 2: null", "1A 2 null",
   ])
-  func `an answer that lists a NEW-VIEW's proposals can be written in several notations`(_ text: String) throws {
+  func `an answer that lists a NEW-VIEW's proposals can be written in several notations`(
+    _ text: String
+  ) throws {
     let question = Question("O?", kind: .proposals)
     #expect(
       question.text(of: try question.studentAnswer(parsing: text, in: Vocabulary())) == "1:A 2:null"
@@ -70,7 +72,7 @@ import Testing
     driver.type("  ")
     #expect(!driver.model.isRunning)
     driver.type(" ")
-    _ = driver.seconds { _ in false }
+    _ = driver.tickAndMeasureSeconds { _ in false }
     #expect(driver.model.hasSolvedTask)
   }
 }

@@ -116,7 +116,7 @@ import Testing
         var clickedDriver = driver
         clickedDriver.mouse(.press, position.x, position.y)
         return clickedDriver.model.selection == selection
-          && (clickedDriver.model.shown(ActionsMenu.self)?.choice == 0
+          && (clickedDriver.model.shownWindow(ActionsMenu.self)?.choice == 0
             || clickedDriver.model.notice != nil)
       }
       #expect(opensMenu, context)

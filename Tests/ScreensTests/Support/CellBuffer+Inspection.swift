@@ -22,11 +22,11 @@ extension CellBuffer {
       let words = [role] + emphases.filter { style.emphasis.contains($0.0) }.map(\.1)
       legend.append("\(letter) = \(words.joined(separator: " "))")
     }
-    var map = CellBuffer(size: size)
+    var letterGrid = CellBuffer(size: size)
     for y in 0..<size.rows {
-      for x in 0..<size.columns { map[x, y] = Cell(letters[self[x, y].style] ?? " ") }
+      for x in 0..<size.columns { letterGrid[x, y] = Cell(letters[self[x, y].style] ?? " ") }
     }
-    return ([map.text] + legend).joined(separator: "\n")
+    return ([letterGrid.text] + legend).joined(separator: "\n")
   }
 }
 

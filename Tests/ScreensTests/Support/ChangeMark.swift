@@ -49,10 +49,11 @@ extension CellBuffer {
   ///
   /// Lines about rejected messages are left out, because they are always highlighted.
   func newLogLines(in pane: Region) -> [String] {
-    let inside = pane.inset(by: 1)
-    return lines(of: inside).enumerated().drop { !$0.element.hasPrefix(" log ") }.filter {
+    let innerRegion = pane.inset(by: 1)
+    return lines(of: innerRegion).enumerated().drop { !$0.element.hasPrefix(" log ") }.filter {
       row, text in
-      self[inside.x, inside.y + row].style.emphasis.contains(.bold) && !text.hasPrefix("✗")
+      self[innerRegion.x, innerRegion.y + row].style.emphasis.contains(.bold)
+        && !text.hasPrefix("✗")
         && !text.hasPrefix(" ")
     }.map { $0.element.split(separator: " ").joined(separator: " ") }
   }

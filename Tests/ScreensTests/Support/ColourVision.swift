@@ -52,7 +52,7 @@ struct Lab {
 
   /// Converts a colour to CIELAB as it is perceived with the given kind of colour vision.
   init(_ colour: RGB, as vision: ColourVision) {
-    let perceived = vision.matrix.map { row in
+    let perceivedRGB = vision.matrix.map { row in
       min(max(zip(row, colour.linearComponents).map(*).reduce(0, +), 0), 1)
     }
     let toXYZ = [
@@ -61,7 +61,7 @@ struct Lab {
     ]
     let whitePoint = [0.95047, 1, 1.08883]
     let f = zip(toXYZ, whitePoint).map { row, white in
-      let part = zip(row, perceived).map(*).reduce(0, +) / white
+      let part = zip(row, perceivedRGB).map(*).reduce(0, +) / white
       return part > 216.0 / 24389 ? cbrt(part) : (24389.0 / 27 * part + 16) / 116
     }
     self.init(116 * f[1] - 16, 500 * (f[0] - f[1]), 200 * (f[1] - f[2]))

@@ -6,7 +6,7 @@ import Simulation
 
 /// Short names for the parts of a model that tests inspect.
 extension Model {
-  func shown<Kind: Window>(_ kind: Kind.Type) -> Kind? { window as? Kind }
+  func shownWindow<Kind: Window>(_ kind: Kind.Type) -> Kind? { window as? Kind }
 
   /// A textual dump of the open window, which tests compare to detect a change.
   var windowState: String { String(describing: overlay) }

@@ -33,10 +33,11 @@ extension ScreenDriver {
   }
 
   /// Clicks the first cell of some text on the screen.
-  mutating func click(on words: String) throws {
+  mutating func click(on visibleText: String) throws {
     let rows = draw(model, size).text.split(separator: "\n", omittingEmptySubsequences: false)
-    let y = try #require(rows.firstIndex { $0.contains(words) }, "\(words) is not on\n\(text)")
-    let start = try #require(rows[y].firstRange(of: words)).lowerBound
+    let y = try #require(
+      rows.firstIndex { $0.contains(visibleText) }, "\(visibleText) is not on\n\(text)")
+    let start = try #require(rows[y].firstRange(of: visibleText)).lowerBound
     mouse(.press, rows[y].distance(from: rows[y].startIndex, to: start), y)
   }
 

@@ -134,11 +134,11 @@ extension ScreenDriver {
   /// Sends ticks until playback reaches the next event.
   mutating func tickToNextEvent() {
     let step = model.history.step
-    _ = seconds { $0.model.history.step != step }
+    _ = tickAndMeasureSeconds { $0.model.history.step != step }
   }
 
   /// Sends ticks until `isDone` holds, and returns how many seconds they would take in real time.
-  mutating func seconds(until isDone: (ScreenDriver) -> Bool) -> Double {
+  mutating func tickAndMeasureSeconds(until isDone: (ScreenDriver) -> Bool) -> Double {
     var elapsedMicroseconds = 0
     while !isDone(self), let interval = model.tickInterval, elapsedMicroseconds < 60_000_000 {
       elapsedMicroseconds += interval.microseconds

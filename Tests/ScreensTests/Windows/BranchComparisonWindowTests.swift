@@ -52,7 +52,7 @@ import Testing
     driver.press(.character("v"))
     var comparedBranches: Set<Int> = []
     for _ in 0..<6 {
-      guard let window = driver.model.shown(BranchComparisonWindow.self) else {
+      guard let window = driver.model.shownWindow(BranchComparisonWindow.self) else {
         Issue.record("the window has gone")
         return
       }
@@ -63,7 +63,7 @@ import Testing
       comparedBranches
         == Set(driver.model.history.branches.indices.filter { $0 != driver.model.history.branch }))
     driver.press(.home, .right, .right)
-    guard let window = driver.model.shown(BranchComparisonWindow.self) else { return }
+    guard let window = driver.model.shownWindow(BranchComparisonWindow.self) else { return }
     let forkStep = driver.model.history.lastCommonStep(
       driver.model.history.branch, window.otherBranch)
     driver.press(.enter)
@@ -76,7 +76,7 @@ import Testing
   {
     var driver = try ScreenDriver.withBranches()
     driver.press(.up, .character("v"))
-    guard let window = driver.model.shown(BranchComparisonWindow.self) else {
+    guard let window = driver.model.shownWindow(BranchComparisonWindow.self) else {
       Issue.record("there is no window")
       return
     }

@@ -22,7 +22,8 @@ import Testing
     #expect(driver.shows("✗ restart") && driver.shows("unavailable: R0 is running"))
     let step = driver.model.history.end
     driver.press(.enter)
-    #expect(driver.model.history.end == step && driver.model.shown(FaultWindow.self)?.choice == 1)
+    #expect(
+      driver.model.history.end == step && driver.model.shownWindow(FaultWindow.self)?.choice == 1)
     #expect(driver.showsNotice && driver.shows("run `crash R0` first"))
   }
 
@@ -72,12 +73,12 @@ import Testing
       }
       driver.press(.end)
       #expect(
-        driver.model.shown(FaultWindow.self)?.choice == commandsSeen.count - 1,
+        driver.model.shownWindow(FaultWindow.self)?.choice == commandsSeen.count - 1,
         "at \(columns)x\(rows)")
       driver.press(.home)
-      #expect(driver.model.shown(FaultWindow.self)?.choice == 0)
+      #expect(driver.model.shownWindow(FaultWindow.self)?.choice == 0)
       driver.press(.up)
-      #expect(driver.model.shown(FaultWindow.self)?.choice == 0)
+      #expect(driver.model.shownWindow(FaultWindow.self)?.choice == 0)
     }
   }
 

@@ -55,10 +55,10 @@ import Testing
     driver.press(.home, .character("p"), .down, .down)
     driver.press(.right)
     let viewChangeStep = driver.model.history.step
-    #expect(driver.model.shown(JumpWindow.self)?.choice == 2 && viewChangeStep > 0)
+    #expect(driver.model.shownWindow(JumpWindow.self)?.choice == 2 && viewChangeStep > 0)
     #expect(driver.model.history.marks(of: viewChangeStep).contains(.view))
     driver.press(.end, .home, .up, .down)
-    #expect(driver.model.shown(JumpWindow.self)?.choice == 1)
+    #expect(driver.model.shownWindow(JumpWindow.self)?.choice == 1)
     driver.press(.character("p"))
     #expect(driver.model.overlay == nil)
   }

@@ -73,7 +73,7 @@ import Testing
       func voteCount(_ kind: Message.Kind) -> Int {
         sentMessages.count { $0.kind == kind && $0.digest.map(digests.contains) ?? false }
       }
-      let cost = costTracker.cost(of: name, upTo: history.step)
+      let messageCost = costTracker.cost(of: name, upTo: history.step)
       let requestCount = sentMessages.count {
         if case .request(let request) = $0 { RequestName(request) == name } else { false }
       }
@@ -85,7 +85,8 @@ import Testing
         }
       }
       let trackedCounts = [
-        cost.requests, cost.prePrepares, cost.prepares, cost.commits, cost.replies,
+        messageCost.requests, messageCost.prePrepares, messageCost.prepares, messageCost.commits,
+        messageCost.replies,
       ]
       let expectedCounts = [
         requestCount, voteCount(.prePrepare), voteCount(.prepare), voteCount(.commit), replyCount,
@@ -93,7 +94,9 @@ import Testing
       if trackedCounts != expectedCounts {
         fail("\(name) cost \(expectedCounts), and it says \(trackedCounts)", seed)
       }
-      if cost.total != expectedCounts.reduce(0, +) { fail("\(name): \(cost.total) in all", seed) }
+      if messageCost.total != expectedCounts.reduce(0, +) {
+        fail("\(name): \(messageCost.total) in all", seed)
+      }
     }
   }
 
@@ -108,9 +111,9 @@ import Testing
     try testCluster.run(200)
     var costTracker = MessageCostTracker()
     costTracker.follow(testCluster.history)
-    let cost = costTracker.cost(of: request(alice), upTo: testCluster.history.step)
-    #expect(cost == Cost(ofOneRequestIn: cluster))
-    #expect(replicaCount != 4 || cost.total == 29)
+    let messageCost = costTracker.cost(of: request(alice), upTo: testCluster.history.step)
+    #expect(messageCost == Cost(ofOneRequestIn: cluster))
+    #expect(replicaCount != 4 || messageCost.total == 29)
   }
 
   @Test func `the quorum table shows the conflicting votes under an equivocating primary`() throws {

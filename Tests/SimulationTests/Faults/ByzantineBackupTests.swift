@@ -59,9 +59,11 @@ import Testing
     #expect(testCluster.world.clients[0].replies.map(\.result) == ["LIE"])
     #expect(testCluster.acceptedResults(of: alice).isEmpty)
     try testCluster.run(600)
-    let answers = testCluster.acceptedResults(of: alice)
-    #expect(answers.count == 1)
-    #expect(answers.first?.hasPrefix("a from") == true && answers.first?.contains("R3") == false)
+    let acceptedResults = testCluster.acceptedResults(of: alice)
+    #expect(acceptedResults.count == 1)
+    #expect(
+      acceptedResults.first?.hasPrefix("a from") == true
+        && acceptedResults.first?.contains("R3") == false)
   }
 
   @Test func `one replica's repeated VIEW-CHANGE for a high view causes no view change`() throws {
@@ -120,8 +122,8 @@ import Testing
       #expect(testCluster.executedBatches(at: correctReplica) == ["1:alice/1"])
       #expect(testCluster.replica(correctReplica).view == v0)
     }
-    let authors = testCluster.replica(r0).log[n1]?.prepares.map(\.replica).sorted()
-    #expect(authors == [r1, r2, r3])
+    let prepareSenders = testCluster.replica(r0).log[n1]?.prepares.map(\.replica).sorted()
+    #expect(prepareSenders == [r1, r2, r3])
     #expect(testCluster.world.violations.isEmpty)
   }
 }

@@ -90,11 +90,11 @@ import Testing
     let history = try Self.history()
     let moments = Comparison.moments(history, branches: 0, 1, after: nil)
     let original = Comparison(history, moments.left, moments.right)
-    let swapped = Comparison(history, moments.right, moments.left)
+    let swappedComparison = Comparison(history, moments.right, moments.left)
     #expect(
-      original.lastCommonStep == swapped.lastCommonStep
-        && original.summaries.left == swapped.summaries.right)
-    #expect(original.replicas.map(\.left) == swapped.replicas.map(\.right))
+      original.lastCommonStep == swappedComparison.lastCommonStep
+        && original.summaries.left == swappedComparison.summaries.right)
+    #expect(original.replicas.map(\.left) == swappedComparison.replicas.map(\.right))
   }
 
   @Test func `the event flags of a range of steps are the union of the flags of its steps`()

@@ -304,14 +304,14 @@ import Testing
       stepsFound.append(history.step)
       if stepsFound.count > 200 { break }
     }
-    let expected = (1...history.end).filter { step in
+    let expectedSteps = (1...history.end).filter { step in
       history.traceEvents(of: step).contains { traceEvent in
         if case .receive(_, _, _, .replica(r3), _) = traceEvent.kind { return true }
         if case .timerFired(.replica(r3), _) = traceEvent.kind { return true }
         return false
       }
     }
-    #expect(stepsFound == expected && !expected.isEmpty)
+    #expect(stepsFound == expectedSteps && !expectedSteps.isEmpty)
     history.seek(history.end)
     if stepsFound.last == history.end { stepsFound.removeLast() }
     for step in stepsFound.reversed() {

@@ -131,7 +131,9 @@ struct ScenarioHarness {
     #expect((1...2).contains(delayedCount))
   }
 
-  @Test func `a link duplicates the given percentage of messages, and no invariant is violated`() throws {
+  @Test func `a link duplicates the given percentage of messages, and no invariant is violated`()
+    throws
+  {
     var harness = try ScenarioHarness(
       "scheme=ideal seed=3", "duplicate 50% *>*\nload 100ms\nrun 5s\nload off\nrun 2s")
     let duplicateCount = harness.traceEvents.count {
@@ -175,12 +177,12 @@ struct ScenarioHarness {
         let linkText = pick(["R0>*", "*>R1", "R0>R1", "R0<>R2", "*>*"])
         let kindFilterText = pick(["", "REQUEST ", "PRE-PREPARE "])
         let sequenceFilterText = pick(["", " n1", " n1..2"])
-        let delay = pick([0, 5, 10, 20])
-        let text = "delay \(kindFilterText)\(linkText)\(sequenceFilterText) \(delay)ms"
+        let delayMilliseconds = pick([0, 5, 10, 20])
+        let text = "delay \(kindFilterText)\(linkText)\(sequenceFilterText) \(delayMilliseconds)ms"
         let command = try Command(parsing: text, in: Vocabulary())
         guard case .delay(let pattern, _) = command else { continue }
         _ = try world.perform(command)
-        delayCommands.append((text, pattern, delay))
+        delayCommands.append((text, pattern, delayMilliseconds))
       }
       // A delay for all messages on a link overrides any earlier delay that was set for only some
       // messages on that link.

@@ -53,8 +53,10 @@ import Testing
       #expect(files.count == Self.items.count + 2)
       for (file, item) in zip(files.dropFirst(2), Self.items) {
         let document = try XMLDocument(data: Data(file.text.utf8))
-        let letter = try document.nodes(forXPath: "//*[local-name()='value']")[0].stringValue
-        let choice = try document.nodes(forXPath: "//*[@identifier='\(letter ?? "")']")[0]
+        let correctChoiceLetter = try document.nodes(forXPath: "//*[local-name()='value']")[0]
+          .stringValue
+        let choice = try document.nodes(
+          forXPath: "//*[@identifier='\(correctChoiceLetter ?? "")']")[0]
           .stringValue
         #expect(choice == item.answer)
       }

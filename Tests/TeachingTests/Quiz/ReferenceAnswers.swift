@@ -92,9 +92,10 @@ struct ReferenceAnswers {
   func isRejected(by rule: String) -> Bool {
     guard let n = questionParameters.sequence, let sender = questionParameters.otherReplicas.first
     else { return false }
-    let low = replica.stableProof.sequence
+    let lowWatermark = replica.stableProof.sequence
     return switch rule {
-    case "within-watermarks": n <= low || n.number > low.number + world.settings.logSize
+    case "within-watermarks":
+      n <= lowWatermark || n.number > lowWatermark.number + world.settings.logSize
     case "from-primary": questionParameters.messageKind == .prePrepare && sender != replica.primary
     case "not-from-primary": questionParameters.messageKind == .prepare && sender == replica.primary
     case "one-pre-prepare":
@@ -106,8 +107,10 @@ struct ReferenceAnswers {
   private var rejectingRule: String? {
     guard let n = questionParameters.sequence, let sender = questionParameters.otherReplicas.first
     else { return nil }
-    let low = replica.stableProof.sequence
-    if n <= low || n.number > low.number + world.settings.logSize { return "within-watermarks" }
+    let lowWatermark = replica.stableProof.sequence
+    if n <= lowWatermark || n.number > lowWatermark.number + world.settings.logSize {
+      return "within-watermarks"
+    }
     // Use `replica.primary` rather than v mod n, because some runs shuffle the order of primaries.
     // The question's text says which replica is the primary.
     let isFromPrimary = sender == replica.primary

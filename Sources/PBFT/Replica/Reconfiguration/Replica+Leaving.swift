@@ -11,11 +11,13 @@ extension Replica {
   ///
   /// Once a quorum of new members does, the removed replica discards its checkpoints.
   mutating func recordNewMemberWithState(_ sender: Principal, _ effects: inout [Effect]) {
-    guard case .replica(let replica) = sender, var holders = newMembersWithState else { return }
-    if settings.members.contains(replica) { holders.insert(replica) }
-    newMembersWithState = holders
-    let values = Values(.have, holders.count, .need, voteThresholds.quorum)
-    guard settings.members.isQuorum(holders) else {
+    guard case .replica(let replica) = sender, var confirmedMembers = newMembersWithState else {
+      return
+    }
+    if settings.members.contains(replica) { confirmedMembers.insert(replica) }
+    newMembersWithState = confirmedMembers
+    let values = Values(.have, confirmedMembers.count, .need, voteThresholds.quorum)
+    guard settings.members.isQuorum(confirmedMembers) else {
       return reportDetail(.notYet(.stayUntilTakenOver, values), &effects)
     }
     effects.report(.accepted(.stayUntilTakenOver, values))

@@ -92,15 +92,16 @@ extension ClusterDrawing {
   func replicaRowParts(_ region: Region, _ n: SequenceNumber) -> [ScreenPart] {
     let ids: [ReplicaID] = world.machines
     let height: Int = max(region.rows - 1, 1)
-    let blocks: [Region] = region.inset(horizontally: 1).columns(
+    let tableRegions: [Region] = region.inset(horizontally: 1).columns(
       (ids.count + height - 1) / height, gap: 1)
-    let replicasPerBlock: Int = (ids.count + blocks.count - 1) / blocks.count
-    let table: Table = replicaTable(n, width: blocks.last?.columns ?? 0)
-    return blocks.map { block in
+    let replicasPerBlock: Int = (ids.count + tableRegions.count - 1) / tableRegions.count
+    let table: Table = replicaTable(n, width: tableRegions.last?.columns ?? 0)
+    return tableRegions.map { block in
       ScreenPart("heading", block.row(0)) { scene.put(&$0, [table.heading], in: block.row(0)) }
     }
       + ids.map { id in
-        let row: Region = blocks[id.index / replicasPerBlock].row(1 + id.index % replicasPerBlock)
+        let row: Region = tableRegions[id.index / replicasPerBlock].row(
+          1 + id.index % replicasPerBlock)
         return ScreenPart("\(id)", row, hitTest: { _ in .replica(id) }) {
           scene.put(&$0, [table.row(id.index)], in: row)
         }

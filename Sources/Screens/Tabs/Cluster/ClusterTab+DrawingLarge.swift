@@ -30,18 +30,18 @@ extension ClusterDrawing {
     // row.
     let (panel, cardArea): (Region, Region) = body.split(
       left: scene.viewPanelWidths(view).first { rowCount(body.columns - $0) == cardRowCount } ?? 0)
-    let cards: [Region] = cardArea.rows(cardRowCount).flatMap {
+    let replicaBoxes: [Region] = cardArea.rows(cardRowCount).flatMap {
       $0.columns((ids.count + cardRowCount - 1) / cardRowCount)
     }
     // All replica boxes use the content size of the smallest box, so that they are easy to compare.
-    let contentSize: Size = cards[cards.count - 1].inset(by: 1).size
+    let contentSize: Size = replicaBoxes[replicaBoxes.count - 1].inset(by: 1).size
     return [
       scene.viewPanel(view, panel),
       ScreenPart("number", heading) {
         scene.put(&$0, [largeHeading(n, width: heading.columns)], in: heading)
       },
     ]
-      + zip(ids, cards).map { id, card in
+      + zip(ids, replicaBoxes).map { id, card in
         ScreenPart("\(id)", card, hitTest: { _ in .replica(id) }) { buffer in
           scene.drawReplicaFrame(
             &buffer, card, id, footer: scene.linkLabel(id, width: contentSize.columns)

@@ -159,8 +159,8 @@ extension ClusterDrawing {
   private func logEntries(of node: Principal, atMost count: Int) -> [LogEntry] {
     var entries: [LogEntry] = []
     let maxRepeatDistance: Int = 2 * scene.machineCount
-    func foldedLog(isComplete: Bool) -> FoldedLog {
-      FoldedLog(
+    func foldedLog(isComplete: Bool) -> LogWithCollapsedRepeats {
+      LogWithCollapsedRepeats(
         entries, isComplete: isComplete, maxRepeatDistance: maxRepeatDistance,
         showsVerdicts: display.isZoomed)
     }
@@ -198,7 +198,7 @@ extension ClusterDrawing {
       }
       guard entries.count - maxRepeatDistance >= max(count, entryCountAtNextCheck) else { continue }
       guard display.collapsesStatusMessages else { break }
-      let log: FoldedLog = foldedLog(isComplete: false)
+      let log: LogWithCollapsedRepeats = foldedLog(isComplete: false)
       if log.finalEntryCount >= count { return Array(log.entries.prefix(count)) }
       entryCountAtNextCheck = 2 * entries.count
     }

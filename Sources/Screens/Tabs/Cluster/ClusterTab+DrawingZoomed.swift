@@ -23,9 +23,9 @@ extension ClusterDrawing {
   }
 
   private func drawZoomed(_ buffer: inout CellBuffer, _ region: Region, _ replica: ReplicaID) {
-    let inside = drawZoomFrame(
+    let innerRegion = drawZoomFrame(
       &buffer, region, [" ", scene.title(replica, width: region.columns - 6), " "])
-    let layout = zoomLayout(inside, replica)
+    let layout = zoomLayout(innerRegion, replica)
     let tableRegion: Region = layout.sequenceTableRegion
     scene.put(&buffer, layout.statusLines, in: layout.leftRegion)
     let table = Table(sequenceColumns(replica, layout.sequences), width: tableRegion.columns)
@@ -79,13 +79,13 @@ extension ClusterDrawing {
   /// Draws a focused border with the zoom-out hint on its lower edge, and returns the region
   /// inside.
   func drawZoomFrame(_ buffer: inout CellBuffer, _ region: Region, _ title: [Span]) -> Region {
-    let inside = buffer.drawBox(
+    let innerRegion = buffer.drawBox(
       region, title: title, lines: glyphs.heavyLines, style: Style(.focus),
       ellipsis: glyphs.ellipsis)
     buffer.put(
       [Span(" z: zoom out ", .label)], endingAt: region.endX - 2, y: region.endY - 1,
       maxWidth: max(region.columns - 4, 0))
-    return inside
+    return innerRegion
   }
 
   private func sequencesInUse(_ id: ReplicaID) -> [SequenceNumber] {
@@ -219,15 +219,15 @@ extension ClusterDrawing {
 extension ClusterDrawing {
   func drawMessageTable(_ buffer: inout CellBuffer, _ region: Region) {
     let title = [Span(" in flight \(scene.inFlight.count) ", Style(.focus))]
-    let inside = drawZoomFrame(&buffer, region, title)
+    let innerRegion = drawZoomFrame(&buffer, region, title)
     let list: ListViewport = messageViewport(region)
     let visibleMessages = Array(scene.inFlight[list.visibleIndices])
     guard !visibleMessages.isEmpty else {
-      scene.put(&buffer, [[Span("no message is in flight", .muted)]], in: inside)
+      scene.put(&buffer, [[Span("no message is in flight", .muted)]], in: innerRegion)
       return
     }
     let table = Table(messageColumns(visibleMessages), width: list.region.columns)
-    buffer.put(table.heading, at: inside.origin.moved(right: 1), maxWidth: list.region.columns)
+    buffer.put(table.heading, at: innerRegion.origin.moved(right: 1), maxWidth: list.region.columns)
     for (row, envelope) in visibleMessages.enumerated() {
       let line = list.region.row(row)
       scene.put(&buffer, [table.row(row)], in: line)
@@ -270,7 +270,7 @@ extension ClusterDrawing {
           Style(scene.role(of: $0.message.requestDigest)))
       },
       column("content", dropPriority: 4) { Span(content($0.message)) },
-      column(settings.usesMACs ? "author" : "signer", dropPriority: 5) { Span(signer($0)) },
+      column(settings.usesMACs ? "author" : "signer", dropPriority: 5) { Span(authorLabel($0)) },
       column("sent", dropPriority: 2) { Span($0.sent.roundedSecondsText, .muted) },
       column("arrives") { envelope in
         Span(
@@ -306,7 +306,7 @@ extension ClusterDrawing {
   }
 
   /// Returns the message's author if that differs from its sender, and otherwise an empty string.
-  private func signer(_ envelope: Envelope) -> String {
+  private func authorLabel(_ envelope: Envelope) -> String {
     let author = envelope.message.author
     return author == envelope.from ? "" : "\(author)"
   }

@@ -65,7 +65,7 @@ struct LogEntry {
 ///
 /// Interleaved repeats are merged too, such as the resent VIEW-CHANGEs of two replicas. Repeats are
 /// never merged across an event that happened only once.
-struct FoldedLog {
+struct LogWithCollapsedRepeats {
   /// The merged entries, newest first.
   private(set) var entries: [LogEntry] = []
   /// The number of entries, counted from the newest, that are complete: no older event can be

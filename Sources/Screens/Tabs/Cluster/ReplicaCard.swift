@@ -89,11 +89,11 @@ extension ClusterDrawing {
     }
     let checkpointedRangeLines: [[[Span]]] = world.machines.map { id in
       guard let range = world.checkpointedRange(at: id) else { return [] }
-      let numbers: ClosedRange<Int> =
+      let sequenceRange: ClosedRange<Int> =
         range.sequences.lowerBound.number...range.sequences.upperBound.number
       let isListed: Bool =
         range.state == .notExecuted
-        && numbers.allSatisfy { sequencesToShow.contains(SequenceNumber($0)) }
+        && sequenceRange.allSatisfy { sequencesToShow.contains(SequenceNumber($0)) }
       return isListed ? [] : [[rangeLabel(range, width: width)]]
     }
     let checkpointedBlock: ReplicaCard.Block = ReplicaCard.Block(

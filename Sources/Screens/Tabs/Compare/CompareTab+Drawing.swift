@@ -72,7 +72,7 @@ struct CompareDrawing: Drawing {
         "\(world.protocolName), \(messageCountText)",
         "\(world.protocolName), \(world.copiesSent) sent", world.protocolName,
       ])
-    let inside: Region = buffer.drawBox(
+    let innerRegion: Region = buffer.drawBox(
       region, title: [Span(" \(title) ", Style(isChosen ? .focus : .plain, .bold))],
       lines: isChosen ? glyphs.heavyLines : glyphs.lightLines,
       style: Style(isChosen ? .focus : .frame),
@@ -83,12 +83,12 @@ struct CompareDrawing: Drawing {
     let diagramTitle: String = formatter.title(of: diagram.subject)
 
     scene.put(
-      &buffer, [[Span(firstFitting(inside.columns, [" \(diagramTitle) ", ""]), .muted)]],
+      &buffer, [[Span(firstFitting(innerRegion.columns, [" \(diagramTitle) ", ""]), .muted)]],
       in: region.split(bottom: 1).bottom.inset(horizontally: 1))
 
     var lines: [[Span]] = replicaLines(
       conflictingSequence ?? scene.bigModeSequence,
-      Size(columns: inside.columns, rows: inside.rows - 1))
+      Size(columns: innerRegion.columns, rows: innerRegion.rows - 1))
     // Always show the safety verdict; show other remarks only if enough rows remain for the
     // diagram.
     for (kind, remark) in column.remarks {
@@ -96,15 +96,15 @@ struct CompareDrawing: Drawing {
         kind == .safety && world.gravestViolation != nil
         || kind == .guarantee && world.guarantee.exceedsTolerance
       let remarkLines: [[Span]] = [Span(remark, isAlarming ? .fault : .plain)].wrapped(
-        width: inside.columns)
+        width: innerRegion.columns)
       let diagramRows: Int =
         (isAlarming || kind == .inapplicableCommand ? 1 : 2) * diagram.nodes.count
-      if kind == .safety || lines.count + remarkLines.count + diagramRows <= inside.rows {
+      if kind == .safety || lines.count + remarkLines.count + diagramRows <= innerRegion.rows {
         lines += remarkLines
       }
     }
-    scene.put(&buffer, lines, in: inside)
-    let diagramArea: Region = inside.inset(top: lines.count)
+    scene.put(&buffer, lines, in: innerRegion)
+    let diagramArea: Region = innerRegion.inset(top: lines.count)
     guard diagramArea.rows >= 3 else { return }
     drawing.drawDiagram(
       &buffer, diagram, DiagramLayout(diagramArea, diagram, nameWidth: 6, selected: ReplicaID(0)))

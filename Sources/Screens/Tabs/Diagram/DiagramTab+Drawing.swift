@@ -357,16 +357,16 @@ extension DiagramDrawing {
       let (status, extent): (DeliveryStatus.Category, Double) = (
         arrow.status.category, drawnFraction(of: arrow)
       )
-      let colour: Style =
+      let arrowStyle: Style =
         conflictingDigest.map { Style(scene.role(of: $0)) } ?? scene.style(arrow.message)
       let pattern: Segment.Pattern =
         status == .lost ? .dotted : diagram.isConflicting(arrow) ? .dashed : .solid
       buffer.draw(
-        segment, part: 0...extent, pattern, style: status == .rejected ? .fault : colour,
+        segment, part: 0...extent, pattern, style: status == .rejected ? .fault : arrowStyle,
         isASCII: glyphs.isASCII)
-      marks.append((1, segment.start, Span(text(glyphs.received), colour)))
+      marks.append((1, segment.start, Span(text(glyphs.received), arrowStyle)))
       if case .reply(let reply) = arrow.message, reply.isDigest {
-        marks.append((3, segment.start, Span(Scene.digestReplyMark, colour.bold)))
+        marks.append((3, segment.start, Span(Scene.digestReplyMark, arrowStyle.bold)))
       }
       if status == .lost || status == .held || status == .rejected {
         // Draw the rejection symbol slightly before the end of the arrow, because accepted messages
@@ -374,18 +374,18 @@ extension DiagramDrawing {
         marks.append(
           (
             4, segment.cell(at: status == .rejected ? 0.85 * extent : extent),
-            Span(text(scene.glyph(of: status)), scene.style(of: status, colour))
+            Span(text(scene.glyph(of: status)), scene.style(of: status, arrowStyle))
           ))
       } else if extent == 1, arrow.status.hasArrived {
         let isForOtherRequest: Bool = arrow.isVoteForOtherRequest
         marks.append(
           (
             isForOtherRequest ? 1 : 2, segment.end,
-            Span(text(isForOtherRequest ? glyphs.differs : glyphs.arrowRight), colour)
+            Span(text(isForOtherRequest ? glyphs.differs : glyphs.arrowRight), arrowStyle)
           ))
       } else {
         marks.append(
-          (0, segment.cell(at: extent), Span(text(glyphs.delivery.inFlightPosition), colour)))
+          (0, segment.cell(at: extent), Span(text(glyphs.delivery.inFlightPosition), arrowStyle)))
       }
       if arrow.id == selectedMessageID {
         marks.append(

@@ -98,9 +98,10 @@ struct LadderRows: Sendable {
 
   /// Returns whether a chunk is already known to contain no row that matches the filter.
   private func hasNoMatches(_ chunkIndex: Int, _ history: History) -> Bool {
-    guard filter.isActive, let cached = matchCountsByChunk[chunkIndex] else { return false }
-    return cached.count == 0
-      && cached.last == min((chunkIndex + 1) * SequenceDiagramCache.stepsPerChunk, history.step)
+    guard filter.isActive, let cachedMatches = matchCountsByChunk[chunkIndex] else { return false }
+    return cachedMatches.count == 0
+      && cachedMatches.last
+        == min((chunkIndex + 1) * SequenceDiagramCache.stepsPerChunk, history.step)
   }
 
   private mutating func loadRows(_ history: History, _ chunkBudget: inout Int) {

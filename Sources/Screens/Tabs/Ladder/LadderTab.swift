@@ -98,8 +98,8 @@ extension LadderDrawing {
   private var diagramRowMarks: [(mark: Span, meaning: String)] {
     let deliveryGlyphs = glyphs.delivery
     let arrowheadEntries = deliverySymbols.map { mark in
-      let left = mark.left == mark.right ? "" : text(mark.left)
-      return (mark: Span.symbol(word: text(mark.right) + left), meaning: mark.meaning)
+      let leftGlyphText = mark.left == mark.right ? "" : text(mark.left)
+      return (mark: Span.symbol(word: text(mark.right) + leftGlyphText), meaning: mark.meaning)
     }
     let travellingSymbol =
       deliveryGlyphs.inFlightPosition == glyphs.bullet ? "" : text(deliveryGlyphs.inFlightPosition)

@@ -123,9 +123,10 @@ extension LadderDrawing {
       } else if world.isLeading(id) {
         marks.append(text(glyphs.primary))
       }
-      let mark = marks.last ?? "R"
+      let lanePrefix = marks.last ?? "R"
       return [
-        ([id.description] + marks).joined(separator: " "), "\(mark)\(id.index)", "\(id.index)",
+        ([id.description] + marks).joined(separator: " "), "\(lanePrefix)\(id.index)",
+        "\(id.index)",
         "\(id.index % 10)",
       ]
     }

@@ -272,7 +272,7 @@ extension MessageDrawing {
     -> MessageDetailSection
   {
     var section = MessageDetailSection(formatter.hasMACs ? "MACs" : "signature")
-    func mark(_ isValid: Bool) -> [Span] {
+    func validityMark(_ isValid: Bool) -> [Span] {
       isValid
         ? [Span("\(text(glyphs.done)) ", .success)] : [Span("\(text(glyphs.rejected)) ", .fault)]
     }
@@ -284,20 +284,20 @@ extension MessageDrawing {
         Span(summary.headline, summary.isValid ? .plain : .fault), Span(summary.detail),
         Span(formatter.schemeNote, .muted),
       ],
-      after: mark(summary.isValid))
+      after: validityMark(summary.isValid))
     add(authenticator?.entries ?? [], for: recipient, to: &section)
-    if let relay = formatter.relayNote { section.add(relay) }
+    if let relayText = formatter.relayNote { section.add(relayText) }
     for embedded in formatter.embeddedAuthenticators {
       let heading: DeliveryFormatter.SignatureText = embedded.heading
       section.add(
         [Span(heading.headline, heading.isValid ? .plain : .fault), Span(heading.detail)],
-        after: mark(heading.isValid))
+        after: validityMark(heading.isValid))
       add(embedded.entries, for: recipient, to: &section)
     }
     if let embeddedSignatures = formatter.embeddedSignaturesText {
       section.add(
         [Span(embeddedSignatures.headline, embeddedSignatures.isValid ? .plain : .fault)],
-        after: mark(embeddedSignatures.isValid))
+        after: validityMark(embeddedSignatures.isValid))
     }
     for (label, value) in formatter.verificationRows {
       section.add([Span(value)], after: [Span(label.leftAligned(12), .label)])
@@ -315,20 +315,20 @@ extension MessageDrawing {
     let width: Int = entries.map { $0.receiver.description.columns }.max() ?? 0
     for entry in entries {
       let isForRecipient: Bool = entry.receiver == recipient
-      let head: [Span] = [
+      let prefixSpans: [Span] = [
         Span(
           "  " + "\(entry.receiver)".leftAligned(width + 2), isForRecipient ? .plain.bold : .plain),
         Span("key \(entry.keyNumber)".leftAligned(7), .label),
       ]
       let status: Span = Span(entry.status.rawValue, entry.status == .valid ? .success : .fault)
       guard !entry.tag.isEmpty else {
-        section.add([status], after: head)
+        section.add([status], after: prefixSpans)
         continue
       }
       let tag: String = isForRecipient ? entry.tag : entry.tag.prefix(16) + text(glyphs.ellipsis)
       section.add(
         [Span(tag, isForRecipient ? .plain : .muted)],
-        after: head + [Span(status.text.leftAligned(9), status.style)])
+        after: prefixSpans + [Span(status.text.leftAligned(9), status.style)])
     }
   }
 }

@@ -60,21 +60,22 @@ struct NetworkLayout {
         down: (area.rows - size.rows) * corner.y / 100)
       return Node(name: .replica(id), region: Region(origin: origin, size: size))
     }
-    let top: Int = region.y + region.rows / 2 - clients.count + 1
+    let firstClientRow: Int = region.y + region.rows / 2 - clients.count + 1
     for (index, id) in clients.enumerated() {
       nodes.append(
         Node(
           name: .client(id),
-          region: Region(x: region.x, y: top + 2 * index, columns: Self.clientWidth, rows: 1)))
+          region: Region(
+            x: region.x, y: firstClientRow + 2 * index, columns: Self.clientWidth, rows: 1)))
     }
     // The links between replicas come first.
     for (index, other) in nodes.enumerated() {
       for replicaNode in nodes.prefix(min(index, replicas.count)) {
-        let ends: [Position] = [replicaNode, other].map {
+        let nodeCentres: [Position] = [replicaNode, other].map {
           $0.region.centred(Size(columns: 1, rows: 1)).origin
         }
         guard
-          let segment = Segment(from: ends[0], to: ends[1]).between(
+          let segment = Segment(from: nodeCentres[0], to: nodeCentres[1]).between(
             replicaNode.region, and: other.region)
         else { continue }
         links.append(Edge(pair: NodePair(replicaNode.name, other.name), segment: segment))

@@ -89,13 +89,13 @@ extension NetworkDrawing {
     addMessages(to: &picture)
     for edge in picture.layout.links where picture.showsFault(of: edge.pair) {
       guard let (condition, onlyDirection) = picture.faults[edge.pair] else { continue }
-      let mark: String = condition.kind >= .cut ? text(glyphs.rejected) + " " : ""
+      let symbolPrefix: String = condition.kind >= .cut ? text(glyphs.rejected) + " " : ""
       let texts: [String] =
         (onlyDirection.map { ["\(condition.text) to \($0.to)"] } ?? []) + [
           condition.text, condition.kindName,
         ]
       _ = picture.add(
-        texts.map { [Span(mark + $0, style(condition))] },
+        texts.map { [Span(symbolPrefix + $0, style(condition))] },
         over: edge.segment.cells(near: 0.5, within: 0.5), lead: 0.5, edge.pair, [])
     }
     return picture

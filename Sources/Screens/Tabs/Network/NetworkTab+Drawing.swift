@@ -90,12 +90,12 @@ struct NetworkDrawing: Drawing {
         in: region)
     case .replica(let id):
       let width: Int = region.columns - 2
-      let timer: Span = scene.timerBar(id, width: width - (region.rows < 5 ? 8 : 6))
+      let timerBarSpan: Span = scene.timerBar(id, width: width - (region.rows < 5 ? 8 : 6))
       // A box with few rows shows a running timer in its bottom border, unless the replica is
       // changing view.
       let timerFooters: [[Span]] =
-        region.rows < 5 && !timer.text.isEmpty && world.summary(of: id).isActive
-        ? [["timer ", timer]] : []
+        region.rows < 5 && !timerBarSpan.text.isEmpty && world.summary(of: id).isActive
+        ? [["timer ", timerBarSpan]] : []
       scene.drawReplicaFrame(
         &buffer, region, id,
         footer: firstFitting(width, timerFooters + [[scene.viewLabel(id, width: width)], []])
@@ -108,7 +108,7 @@ struct NetworkDrawing: Drawing {
           firstFitting(
             width, [[sequenceLabel] + phase, phase, [scene.badge(world.progress(of: n, at: id))]]),
           [scene.quorumLabel(n, at: id, width: width)],
-          timer.text.isEmpty || region.rows < 5 ? [] : ["timer ", timer],
+          timerBarSpan.text.isEmpty || region.rows < 5 ? [] : ["timer ", timerBarSpan],
         ]
         scene.put(&buffer, lines.filter { (1...width).contains($0.columns) }, in: inside)
       }

@@ -33,7 +33,7 @@ extension QuorumsTab {
     let (world, replica): (World, ReplicaID) = (context.world, context.cursor.replica)
     guard world.supports(.certificates) else {
       if case .move(let distance) = action {
-        return moveCrashTolerantSequence(by: distance, &context)
+        return moveSelectionInVROrPaxos(by: distance, &context)
       }
       return context.showError(
         "this key inspects PBFT certificates, and \(world.protocolName) has none")
@@ -62,8 +62,10 @@ extension QuorumsTab {
 
   private mutating func moveSequence(by distance: Int, _ context: inout ActionContext) {
     let sequences = QuorumTable.sequenceNumbers(in: context.world)
-    let current = drawing(context.scene).shownSequence
-    let next = distance < 0 ? sequences.last { $0 < current } : sequences.first { $0 > current }
+    let currentSequence = drawing(context.scene).shownSequence
+    let next =
+      distance < 0
+      ? sequences.last { $0 < currentSequence } : sequences.first { $0 > currentSequence }
     if let next {
       context.cursor.sequence = next
       selectedVoteRow = nil
@@ -76,8 +78,8 @@ extension QuorumsTab {
     } else {
       context.showError(
         distance < 0
-          ? "\(current.label) is the lowest sequence number in any log"
-          : "\(current.label) is the highest sequence number in any log; \(context.scene.hint(.request))"
+          ? "\(currentSequence.label) is the lowest sequence number in any log"
+          : "\(currentSequence.label) is the highest sequence number in any log; \(context.scene.hint(.request))"
       )
     }
   }
@@ -94,8 +96,7 @@ extension QuorumsTab {
   ///
   /// Moving past the highest number clears the selection, so that the tab shows whichever number is
   /// in progress.
-  private mutating func moveCrashTolerantSequence(by distance: Int, _ context: inout ActionContext)
-  {
+  private mutating func moveSelectionInVROrPaxos(by distance: Int, _ context: inout ActionContext) {
     let n = (context.cursor.sequence ?? context.world.sequenceInProgress).number + distance
     context.cursor.sequence =
       n > context.world.lastSequence.number ? nil : SequenceNumber(max(n, 1))

@@ -39,11 +39,11 @@ extension QuorumsDrawing {
     }
     if table.digests.isEmpty { spans.append(Span("   no messages yet", .muted)) }
     // If the operations do not fit, identify the requests by name alone.
-    let texts = [true, false].map { isLong in
+    let titleAlternatives = [true, false].map { isLong in
       (spans + table.digests.flatMap { [Span("  ")] + legend($0, table, isLong: isLong) }).wrapped(
         width: width)
     }
-    let lines = texts[0].count <= rows ? texts[0] : texts[1]
+    let lines = titleAlternatives[0].count <= rows ? titleAlternatives[0] : titleAlternatives[1]
     guard lines.count > rows else { return lines }
     return Array(lines.prefix(rows - 1))
       + [lines[rows - 1] + [Span(" " + lines[rows].text)]]
@@ -150,21 +150,25 @@ extension QuorumsDrawing {
         "in the normal case, a request costs \(normalCaseCost.total) messages",
       ]
     }
-    let costs = names.map { ($0, scene.lookups.costs.cost(of: $0, upTo: world.step)) }
-    if let batchCost: Cost = costs.first?.1, batchCost.batchSize > 1,
-      batchCost.batchSize == costs.count
+    let messageCostsByRequest = names.map {
+      ($0, scene.lookups.costs.cost(of: $0, upTo: world.step))
+    }
+    if let batchCost: Cost = messageCostsByRequest.first?.1, batchCost.batchSize > 1,
+      batchCost.batchSize == messageCostsByRequest.count
     {
       let sharedMessageCount: Int = batchCost.prePrepares + batchCost.prepares + batchCost.commits
       let sharedCostText: String =
         "\(batchCost.batchSize) requests shared \(sharedMessageCount) messages"
       return ["\(sharedCostText) (PRE-PREPARE, PREPARE and COMMIT)", sharedCostText]
     }
-    let detailedText: String = costs.map { "\($0.0) used \($0.1.label)" }.joined(separator: ", ")
-    let perPhaseText: String = costs.map {
+    let detailedText: String = messageCostsByRequest.map { "\($0.0) used \($0.1.label)" }.joined(
+      separator: ", ")
+    let perPhaseText: String = messageCostsByRequest.map {
       "\($0.0) used \($0.1.total) messages (\(phaseBreakdown($0.1)))"
     }
     .joined(separator: ", ")
-    let shortText: String = costs.map { "\($0.0) used \($0.1.total)" }.joined(separator: ", ")
+    let shortText: String = messageCostsByRequest.map { "\($0.0) used \($0.1.total)" }.joined(
+      separator: ", ")
     let normalCaseText: String = "normal case: \(normalCaseCost.total)"
     return [
       "\(detailedText); normal case: \(normalCaseCost.label)", "\(detailedText); \(normalCaseText)",

@@ -36,7 +36,7 @@ extension QuorumsDrawing {
       }
   }
 
-  var tallies: [TextTable] {
+  var tallyTables: [TextTable] {
     formatter.voteTables(of: sequence ?? world.sequenceInProgress, in: world)
   }
 }

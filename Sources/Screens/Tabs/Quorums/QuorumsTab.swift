@@ -58,7 +58,11 @@ struct QuorumsTab: TabDefinition {
     // In PBFT, every replica collects votes. In VR and Multi-Paxos, only the leader counts them.
     return scene.world.supports(.certificates)
       ? [drawing.part(tabRegion)]
-      : [ScreenPart("page", tabRegion) { drawing.drawTextTables(&$0, tabRegion, drawing.tallies) }]
+      : [
+        ScreenPart("page", tabRegion) {
+          drawing.drawTextTables(&$0, tabRegion, drawing.tallyTables)
+        }
+      ]
   }
 
   func drawing(_ scene: Scene) -> QuorumsDrawing {

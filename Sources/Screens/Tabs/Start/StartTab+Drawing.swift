@@ -51,17 +51,17 @@ extension StartDrawing {
   /// The regions of the tab: one column, or two if it is wide enough.
   func startLayout(_ region: Region) -> (columns: [StartColumn], detail: Region) {
     let detailRows = min(4, max(region.rows * 2 / 5, 0))
-    let (below, above) = region.split(bottom: detailRows)
-    let list = above.split(bottom: detailRows > 0 ? 1 : 0).rest.inset(horizontally: 2)
+    let (detailRegion, upperRegion) = region.split(bottom: detailRows)
+    let listRegion = upperRegion.split(bottom: detailRows > 0 ? 1 : 0).rest.inset(horizontally: 2)
     let sections = startLines
-    guard list.columns >= 156, sections.count > 2 else {
-      return ([column(list, sections)], below.inset(horizontally: 2))
+    guard listRegion.columns >= 156, sections.count > 2 else {
+      return ([column(listRegion, sections)], detailRegion.inset(horizontally: 2))
     }
-    let (left, right) = list.split(left: (list.columns - 4) / 2)
+    let (left, right) = listRegion.split(left: (listRegion.columns - 4) / 2)
     let rightColumn = right.split(left: 4).rest
     return (
       [column(left, sections.dropLast()), column(rightColumn, sections.suffix(1))],
-      below.inset(horizontally: 2)
+      detailRegion.inset(horizontally: 2)
     )
   }
 

@@ -47,8 +47,8 @@ extension TimelineTab {
 
   private func cachedSummary(_ branch: Int, in scene: Scene) -> BranchSummary? {
     guard summaries.indices.contains(branch), let cached = summaries[branch] else { return nil }
-    let current = scene.history.branches[branch]
-    return cached.id == current.id && cached.endStep == current.end ? cached.summary : nil
+    let branchState = scene.history.branches[branch]
+    return cached.id == branchState.id && cached.endStep == branchState.end ? cached.summary : nil
   }
 
   /// Validates the selection and caches the summaries of the visible branches; called after every

@@ -19,12 +19,12 @@ struct TimelineDrawing: ClickableDrawing {
   let tab: TimelineTab
 
   func timelineTabLayout(_ region: Region, _ tree: BranchTree) -> TimelineLayout {
-    let inside = region.inset(horizontally: 2)
-    let (heading, below) = inside.split(top: 1)
+    let innerRegion = region.inset(horizontally: 2)
+    let (heading, below) = innerRegion.split(top: 1)
     let (list, rest) = below.split(top: min(tree.rows.count, max(below.rows - 5, 1)))
     let nameWidths = tree.rows.map { history.branches[$0.branch].name.columns + $0.depth + 3 }
     // Keep the column wide enough for its heading even if all names are short.
-    let width = min(max(nameWidths.max() ?? 0, 9), max(inside.columns / 4, 12))
+    let width = min(max(nameWidths.max() ?? 0, 9), max(innerRegion.columns / 4, 12))
     let (left, remainingRegion) = list.split(left: width)
     let (right, middle) = remainingRegion.split(right: summaryWidth)
     let bars = middle.inset(right: 1)
@@ -112,9 +112,9 @@ struct TimelineDrawing: ClickableDrawing {
     let (list, firstVisibleRow): (Region, Int) = (layout.list.region, layout.list.firstVisibleIndex)
     var junctionRows: Set<Int> = []
     for (rowIndex, row) in tree.rows.enumerated() {
-      guard let parent = row.parentRowIndex, rowIndex > firstVisibleRow else { continue }
+      guard let parentRowIndex = row.parentRowIndex, rowIndex > firstVisibleRow else { continue }
       let cell = layout.bar.cell(of: history.branches[row.branch].forkStep)
-      let top = max(parent + 1 - firstVisibleRow, 0)
+      let top = max(parentRowIndex + 1 - firstVisibleRow, 0)
       for y in top..<max(min(rowIndex - firstVisibleRow, list.rows), top) {
         buffer[layout.barsRegion.x + cell, list.y + y] = Cell(
           glyphs.lightLines.vertical, Style(.frame))

@@ -239,8 +239,8 @@ struct ViewChangeGrid {
   /// Returns the separator below the replicas' rows, showing `remark` and each recipient's count of
   /// view-change messages.
   func separator(remark: String) -> ViewChangeLine {
-    let lines: LineGlyphs = scene.glyphs.lightLines
-    let text: String = remark.isEmpty ? "" : Screens.text(lines.horizontal) + " \(remark) "
+    let lineGlyphs: LineGlyphs = scene.glyphs.lightLines
+    let text: String = remark.isEmpty ? "" : Screens.text(lineGlyphs.horizontal) + " \(remark) "
     let voteCountPieces: [Piece] = columns.deliveries.compactMap { column, span in
       guard column.kind == table.deliveryColumns[0].kind,
         let votes = table.voteCounts[column.recipient]
@@ -264,10 +264,10 @@ struct ViewChangeGrid {
       : firstFitting(
         availableWidth - 1, [" \(table.deliveryColumns[0].kind.pluralName) held ", " held ", ""])
     let horizontalLine: String = String(
-      repeating: Screens.text(lines.horizontal), count: max(availableWidth - label.columns, 0))
+      repeating: Screens.text(lineGlyphs.horizontal), count: max(availableWidth - label.columns, 0))
     let spans: [Span] = [
       Span(text, .label), Span(horizontalLine, Style(.frame)), Span(label, .label),
-      Span(Screens.text(lines.teeLeft), Style(.frame)),
+      Span(Screens.text(lineGlyphs.teeLeft), Style(.frame)),
     ]
     return ViewChangeLine(
       [Piece(columns: 0..<columns.dividerX + 1, spans: spans)] + voteCountPieces)
@@ -367,10 +367,10 @@ extension ViewChangeDrawing {
   fileprivate func statusSymbols(of id: ReplicaID, in table: ViewChangeTable) -> [String] {
     let fault: Unicode.Scalar? =
       world.isCrashed(id) ? glyphs.crashed : world.isFaulty(id) ? glyphs.faulty : nil
-    let marks: String = [id == table.primary ? glyphs.primary : nil, fault].compactMap {
+    let symbolsText: String = [id == table.primary ? glyphs.primary : nil, fault].compactMap {
       $0.map(text)
     }.joined()
-    return marks.isEmpty ? [] : [marks]
+    return symbolsText.isEmpty ? [] : [symbolsText]
   }
 
   fileprivate func symbol(of delivery: ViewChangeTable.Delivery) -> String {

@@ -156,11 +156,11 @@ extension ViewChangeTab {
   ///
   /// If it is the latest view change, the tab will switch to each new view change as it begins.
   fileprivate mutating func show(_ view: View, in scene: Scene) {
-    let latest: View = ViewChangeTable(
+    let latestView: View = ViewChangeTable(
       of: nil, viewChangeEvents.pastEvents(of: scene.history), in: scene.world
     )
     .view
-    self.view = view == latest ? nil : view
+    self.view = view == latestView ? nil : view
   }
 
   fileprivate mutating func showDetails(of table: ViewChangeTable, _ context: inout ActionContext) {

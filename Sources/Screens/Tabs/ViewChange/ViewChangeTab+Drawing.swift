@@ -83,7 +83,8 @@ struct ViewChangeDrawing: Drawing {
     var reportCount: Int = min(table.reportRows.count, 4, max(freeRows - 2, 1))
     freeRows -= reportCount + 2
     let heading: [ViewChangeLine] = allocate([grid.headings[0]]) + [grid.headings[1]]
-    let stages: [ViewChangeLine] = allocate(text: stageLine(table, captions, width: size.columns))
+    let stageLines: [ViewChangeLine] = allocate(
+      text: stageLine(table, captions, width: size.columns))
     let footer: [ViewChangeLine] = allocate([grid.footer])
     // If the table already highlights the selected replica, the important notes take priority over
     // the "Selected:" caption when rows are allocated.
@@ -112,7 +113,7 @@ struct ViewChangeDrawing: Drawing {
       (firstVisibleIndex, glyphs.arrowUp),
       (table.reportRows.count - firstVisibleIndex - reportCount, glyphs.arrowDown),
     ]
-    let remark: String = hiddenCountsAndArrows.filter { $0.0 > 0 }.map {
+    let hiddenCountsText: String = hiddenCountsAndArrows.filter { $0.0 > 0 }.map {
       "\(text($0.1)) \($0.0) more"
     }.joined(
       separator: " ")
@@ -121,9 +122,11 @@ struct ViewChangeDrawing: Drawing {
     ].map(
       grid.line(ofReport:))
     let body: [ViewChangeLine] =
-      heading + reportLines + [grid.separator(remark: remark)] + newViewLines + footer + legend
+      heading + reportLines + [grid.separator(remark: hiddenCountsText)] + newViewLines + footer
+      + legend
     let padding: [ViewChangeLine] = Array(repeating: ViewChangeLine(), count: max(freeRows, 0))
-    return [title, stages, gapAbove, body, gapBelow, notes.lines, padding, caption].flatMap(\.self)
+    return [title, stageLines, gapAbove, body, gapBelow, notes.lines, padding, caption].flatMap(
+      \.self)
   }
 
   /// Returns the index of the replica row that scrolling must keep visible.

@@ -31,7 +31,7 @@ import Testing
     var driver = try Self.driver(Self.scenarios[index])
     for _ in 0..<3 { driver.press(.character(" ")) }
     let end = driver.model.history.end
-    var tallies: Set<String> = []
+    var checkpointTallyTexts: Set<String> = []
     for step in stride(from: 1, through: end, by: max(end / 250, 1)) {
       driver.model.goTo(step: step)
       let (world, scene) = (driver.model.world, Scene(driver.model))
@@ -71,7 +71,7 @@ import Testing
               $0 < matchingCount ? "●" : "○"
             }.joined()
           #expect(label.hasPrefix(tally), "step \(step), \(replica.id): \(label), not \(tally)")
-          tallies.insert(tally)
+          checkpointTallyTexts.insert(tally)
         } else {
           #expect(
             label.isEmpty || label == "checkpoint \(replica.lowWatermark.number) stable ✓",
@@ -79,7 +79,7 @@ import Testing
         }
       }
     }
-    #expect(index == 4 || tallies.count > 3, "\(tallies)")
+    #expect(index == 4 || checkpointTallyTexts.count > 3, "\(checkpointTallyTexts)")
   }
 
   @Test

@@ -45,7 +45,7 @@ import Testing
         paneRegion.y
         + (try #require(driver.lines(of: "\(id)").firstIndex { $0.contains("prepared") }))
       driver.click(Position(x: paneRegion.x + 9, y: y))
-      guard let cell = driver.model.shown(WhyWindow.self)?.cell else {
+      guard let cell = driver.model.shownWindow(WhyWindow.self)?.cell else {
         Issue.record("no window for \(id)")
         continue
       }
@@ -71,7 +71,7 @@ import Testing
       for n in [2, 1] {
         let y = try #require(driver.firstPosition(of: "┃    \(n) ", below: " seq req ")).y
         driver.click(Position(x: x, y: y))
-        guard let cell = driver.model.shown(WhyWindow.self)?.cell else {
+        guard let cell = driver.model.shownWindow(WhyWindow.self)?.cell else {
           Issue.record("the window is gone")
           return
         }

@@ -38,19 +38,19 @@ import Testing
   ) {
     for (diagramRow, outcomes) in model.visibleLadderRows(rows) {
       for (copy, outcome) in zip(diagramRow.copies, outcomes) {
-        let expected = expectedDeliveries[copy.id]
+        let expectedDelivery = expectedDeliveries[copy.id]
         #expect(
-          outcome.category == expected?.status && copy.to == expected?.to
-            && diagramRow.from == expected?.from
-            && diagramRow.message == expected?.message,
-          "seed \(seed): #\(copy.id) \(outcome.category), really \(expected?.description ?? "unknown")"
+          outcome.category == expectedDelivery?.status && copy.to == expectedDelivery?.to
+            && diagramRow.from == expectedDelivery?.from
+            && diagramRow.message == expectedDelivery?.message,
+          "seed \(seed): #\(copy.id) \(outcome.category), really \(expectedDelivery?.description ?? "unknown")"
         )
-        #expect(outcome.isOvertaken == expected?.isOvertaken, "seed \(seed): #\(copy.id)")
+        #expect(outcome.isOvertaken == expectedDelivery?.isOvertaken, "seed \(seed): #\(copy.id)")
         if outcome.category.isFinal {
-          #expect(outcome.time == expected?.time, "seed \(seed): #\(copy.id)")
+          #expect(outcome.time == expectedDelivery?.time, "seed \(seed): #\(copy.id)")
         }
         if case .duplicate(_, let original) = diagramRow.content {
-          #expect(expected?.originalID == original)
+          #expect(expectedDelivery?.originalID == original)
         }
       }
     }

@@ -77,7 +77,9 @@ import Testing
     #expect(driver.press(.enter) == .open("/lectures/monday.pbft"))
   }
 
-  @Test func `with no demos, the Start tab says so and the / key prompts for a file to open`() throws {
+  @Test func `with no demos, the Start tab says so and the / key prompts for a file to open`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.press(.character("S"))
     #expect(driver.shows("No scenarios were found") && driver.shows("►n "))
@@ -102,13 +104,13 @@ import Testing
     driver.press(.enter)
     driver.goToRow("Start the new cluster")
     #expect(driver.shows("Start the new cluster with n=7 K=2 L=10 "))
-    var expected = driver.model.world.configuration
-    expected.settings.cluster = try #require(Cluster(replicaCount: 7))
-    expected.settings.checkpointInterval = 2
-    expected.seed = 2
-    expected.leastLatency = .milliseconds(20)
-    expected.mostLatency = .milliseconds(300)
-    #expect(driver.press(.enter) == .startCluster(expected))
+    var expectedConfiguration = driver.model.world.configuration
+    expectedConfiguration.settings.cluster = try #require(Cluster(replicaCount: 7))
+    expectedConfiguration.settings.checkpointInterval = 2
+    expectedConfiguration.seed = 2
+    expectedConfiguration.leastLatency = .milliseconds(20)
+    expectedConfiguration.mostLatency = .milliseconds(300)
+    #expect(driver.press(.enter) == .startCluster(expectedConfiguration))
   }
 
   @Test(arguments: [
@@ -151,9 +153,11 @@ import Testing
     #expect(driver.shows("replies        quorum") && driver.shows("key-refresh    10s"))
     driver.goToRow("Start the new cluster")
     #expect(driver.render(80, 24).text.contains("auth=macs reads=fast"))
-    var expected = driver.model.world.configuration
-    (expected.settings.usesMACs, expected.settings.hasFastReads) = (true, true)
-    #expect(driver.press(.enter) == .startCluster(expected))
+    var expectedConfiguration = driver.model.world.configuration
+    (expectedConfiguration.settings.usesMACs, expectedConfiguration.settings.hasFastReads) = (
+      true, true
+    )
+    #expect(driver.press(.enter) == .startCluster(expectedConfiguration))
   }
 
   @Test func `a change of playback speed takes effect at once`() throws {
@@ -171,7 +175,10 @@ import Testing
     #expect(driver.model.history.step == 2 && driver.model.tab == .cluster)
   }
 
-  @Test func `the "open" command loads a demo or file, and the "world" command starts a new cluster`() throws {
+  @Test
+  func `the "open" command loads a demo or file, and the "world" command starts a new cluster`()
+    throws
+  {
     var driver = try ScreenDriver.onStartTab()
     driver.type(":open cra")
     #expect(driver.shows("crash") && driver.shows("The primary crashes"))
@@ -190,10 +197,10 @@ import Testing
     #expect(driver.shows("n = 17 is not a valid cluster size"))
     driver.press(.control("u"))
     driver.type("world n=7 K=2 seed=9")
-    var expected = Configuration(seed: 9)
-    expected.settings.cluster = try #require(Cluster(replicaCount: 7))
-    expected.settings.checkpointInterval = 2
-    #expect(driver.press(.enter) == .startCluster(expected))
+    var expectedConfiguration = Configuration(seed: 9)
+    expectedConfiguration.settings.cluster = try #require(Cluster(replicaCount: 7))
+    expectedConfiguration.settings.checkpointInterval = 2
+    #expect(driver.press(.enter) == .startCluster(expectedConfiguration))
     // With no file open, `open again` restarts the simulation with the same configuration.
     driver.model.openFile = nil
     driver.press(.control("u"))

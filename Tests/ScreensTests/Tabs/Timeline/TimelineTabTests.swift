@@ -19,10 +19,10 @@ import Testing
         let parent = try #require(bars.first { $0.name == names[branch.parent ?? 0] })
         #expect(bar.start > parent.start && bar.start <= parent.end)
       }
-      let ends = bars.sorted { $0.end < $1.end }.map { bar in
+      let lastSteps = bars.sorted { $0.end < $1.end }.map { bar in
         driver.model.history.branches.first { $0.name == bar.name }?.end ?? 0
       }
-      #expect(ends == ends.sorted())
+      #expect(lastSteps == lastSteps.sorted())
     }
     var asciiDriver = driver
     asciiDriver.press(.character("i"))

@@ -27,16 +27,18 @@ import Testing
               comparisonCounts.stored += checkStoredViewChanges(record, replica, context)
             }
             for viewChange in record.viewChanges {
-              let arrival = viewChange.deliveryRecord(at: replica.id)
+              let deliveryRecord = viewChange.deliveryRecord(at: replica.id)
               let lastEvent = fuzzer.lastEvent(of: viewChange.content, at: replica.id)
-              switch arrival.status {
-              case .onItsWay(let arrives):
-                let envelope = world.inFlight.first { $0.id == arrival.id }
-                #expect(envelope?.due == arrives && envelope?.to == .replica(replica.id), context)
+              switch deliveryRecord.status {
+              case .onItsWay(let arrivalTime):
+                let envelope = world.inFlight.first { $0.id == deliveryRecord.id }
+                #expect(
+                  envelope?.due == arrivalTime && envelope?.to == .replica(replica.id), context)
                 #expect(envelope?.message == .viewChange(viewChange.content), context)
                 comparisonCounts.inFlight += 1
               case .held:
-                #expect(world.inFlight.first { $0.id == arrival.id }?.isHeld == true, context)
+                #expect(
+                  world.inFlight.first { $0.id == deliveryRecord.id }?.isHeld == true, context)
               case .judged(let result) where result.verdict == .refused:
                 // A rejected VIEW-CHANGE stays rejected, however often it is resent.
                 let results = fuzzer.results(for: viewChange.content, at: replica.id)
