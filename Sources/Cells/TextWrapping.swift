@@ -51,7 +51,9 @@ extension [Span] {
     return (Swift.max(end - start, 1), 0)
   }
 
-  /// Whether a space is next to an operator, as in `2f + 1 = 3`, which should stay on one line.
+  /// Whether the space at `position` is next to an operator.
+  ///
+  /// Such a space is part of a formula like `2f + 1 = 3`, which should stay on one line.
   private static func isInFormula(_ position: Int, of graphemes: ArraySlice<Grapheme>) -> Bool {
     func isNonBlank(_ index: Int) -> Bool {
       graphemes.indices.contains(index) && !graphemes[index].firstCell.isBlank

@@ -67,8 +67,8 @@ public struct Guarantee: Hashable, Sendable {
     return faults.count { $0.isCrashed || $0.isRecovering } > faultsTolerated
       ? .noProgress : .mayStall
   }
-  /// Whether crashes and Byzantine faults are counted separately, because no Byzantine fault is
-  /// tolerated.
+  /// Whether crashes and Byzantine faults are counted separately, which is the case if the cluster
+  /// tolerates no Byzantine fault.
   package var countsByzantineSeparately: Bool {
     faultsTolerated != nil && byzantineFaultsTolerated == 0
   }

@@ -14,7 +14,7 @@ struct Term {
   /// Whether the term is punctuation that a pattern may skip.
   var isPunctuation: Bool
 
-  /// The longest line that is interpreted, in bytes of UTF-8.
+  /// The maximum length of a line that can be interpreted, in UTF-8 bytes.
   private static let maxLineLength: Int = 400
   private static let maxTerms: Int = 80
 

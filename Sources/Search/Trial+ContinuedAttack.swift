@@ -24,7 +24,7 @@ extension Trial {
       attempt(.honestClient(faultyClient.id))
     }
     var attackRun: RandomWalk = RandomWalk(attacking: self)
-    // First let the timers and messages left over from the fault phase take effect.
+    // First process the timers and messages that remain from before the network healed.
     for _ in 0..<10 { attackRun.attack(for: .seconds(1)) }
     let startTime: Instant = attackRun.world.now
     let deadline: Instant = startTime + attackRun.trial.recoveryTimeLimit
@@ -63,9 +63,9 @@ extension Trial {
   /// Returns the view by which a request must execute: normally f + 1 views after `first`.
   ///
   /// More views are allowed in two cases:
-  /// - A random order of primaries puts more than f faulty primaries in a row.
-  /// - A view's proposal arrived so late that the backups reject its clock value, which resending
-  ///   does not update.
+  /// - Primaries are chosen in random order, and more than f faulty ones come in a row.
+  /// - A PRE-PREPARE arrived so late that the backups reject its timestamp as stale. Resending it
+  ///   does not update the timestamp.
   private func lastViewAllowed(after first: View) -> View {
     var (view, viewCount, includesViewThatMustSucceed): (View, Int, Bool) = (first, 0, false)
     let members: Membership = world.members

@@ -12,8 +12,8 @@ extension Trial {
 
   /// Stops the faults, and checks that lagging replicas catch up and pending requests complete.
   ///
-  /// A PBFT run then isolates one replica for a while and checks again that it catches up. Runs of
-  /// `soak --mixed` skip this last step.
+  /// For PBFT, the method then isolates one replica for a while and checks that this replica
+  /// catches up. The `soak --mixed` command skips the isolation.
   mutating func recover(until isOver: () -> Bool = { false }) {
     stopFaults()
     if !world.supports(.certificates) { return checkCrashTolerantLiveness(until: isOver) }
@@ -43,8 +43,9 @@ extension Trial {
   /// days, while the other nodes keep running.
   package static let maxSteps = 100_000
 
-  /// The step limit for `soak --mixed`, whose larger clusters need more steps to show that they are
-  /// stuck.
+  /// The step limit for the random runs of `soak --mixed`.
+  ///
+  /// These runs use larger clusters, so detecting a stall takes more steps.
   package static let maxMixedSteps: Int = 3_000_000
 
   var stepLimit: Int { isMixed ? Self.maxMixedSteps : Self.maxSteps }

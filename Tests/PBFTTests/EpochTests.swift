@@ -82,7 +82,7 @@ import Testing
     #expect(replica.primary == ReplicaID(3) && replica.voteThresholds.quorum == 4)
   }
 
-  @Test func `a CHECKPOINT counts only if its sender is a member at that sequence number`() {
+  @Test func `a CHECKPOINT counts only if its sender was a member at the checkpoint's sequence number`() {
     var replica = Self.restoredReplica()
     func decidingRule(_ message: Message) -> Rule? { replica.deliver(message)?.rule }
     let digest = Self.fixture.batchA.digest
@@ -91,7 +91,7 @@ import Testing
     #expect(decidingRule(.checkpoint(Self.checkpoint(6, digest, from: 4))) == .checkpointCounts)
   }
 
-  @Test func `a CHECKPOINT counts only if signed for the epoch of its sequence number`() {
+  @Test func `a CHECKPOINT signed for the wrong membership epoch does not count`() {
     var replica = Self.restoredReplica()
     #expect(
       replica.deliver(.checkpoint(Self.checkpoint(6, Self.state.digest, from: 2, in: 0)))?.rule
@@ -109,7 +109,7 @@ import Testing
     }
   }
 
-  @Test func `a checkpoint certificate needs a quorum of the members at its sequence number`() {
+  @Test func `a checkpoint certificate needs a quorum of the membership in force at that checkpoint`() {
     let replica = Self.restoredReplica()
     func rejectingRule(_ stable: StableProof) -> Rule? {
       replica.rejection(of: Self.fixture.viewChange(1, from: 2, stable: stable))?.rule

@@ -16,7 +16,7 @@ extension RealProgram {
     }
 
     @Test(arguments: ["Space", "PageDown"])
-    func `pressing only Space or only Page Down plays every lesson to its end`(
+    func `every lesson can be played to its end with the Space key or the Page Down key alone`(
       key: String
     ) async throws {
       let lessons = try Self.lessons()

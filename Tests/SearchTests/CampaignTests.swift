@@ -102,7 +102,7 @@ import Testing
     #expect(player.outcomes.count == 1 && !player.passed)
   }
 
-  @Test func `random runs find a lagging replica if catching up on reconnection is disabled`()
+  @Test func `random runs detect a replica left behind when catch-up after reconnecting is disabled`()
     throws
   {
     var campaign = Campaign(rulesOff: [.reconnect])
@@ -112,7 +112,7 @@ import Testing
     #expect(RandomWalk.outcome(of: failure.seed).isSuccess)
   }
 
-  @Test func `minimising a failed run ends when the stop condition becomes true`() throws {
+  @Test func `the minimisation of a failing run can be stopped early`() throws {
     var campaign = Campaign(rulesOff: [.committed])
     campaign.run(seeds: 1...300) { $0.failure != nil }
     let failure = try #require(campaign.failure)

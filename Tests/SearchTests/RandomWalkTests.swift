@@ -9,8 +9,9 @@ import Testing
     var clientFaults: Set<String> = []
     var alterations: Set<String> = []
     var otherFaults: Set<String> = []
-    // Try extra seeds until a run alters the set O of a NEW-VIEW. That is rare, because only every
-    // fifth seed alters entries inside messages, and there is seldom an O to alter.
+    // Try extra seeds until a run tampers with the PRE-PREPAREs (the set O) in a NEW-VIEW. Such
+    // runs are rare: only every fifth seed alters entries inside messages, and there is seldom an O
+    // to alter.
     for seed in Array(UInt64(1)...400) + stride(from: 404, to: 30_000, by: 5)
     where seed <= 400 || !alterations.contains("O") {
       var randomRun = RandomWalk(seed: seed)

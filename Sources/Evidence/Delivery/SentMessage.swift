@@ -17,8 +17,7 @@ public struct SentMessage: Hashable, Sendable {
   public func copy(_ id: Int) -> SentCopy? { copies.first { $0.id == id } }
 }
 
-/// The copy of a message that goes to one recipient, with every event that concerns it since it was
-/// sent.
+/// One recipient's copy of a sent message, together with the events that have affected the copy.
 public struct SentCopy: Hashable, Sendable {
   public let id: Int
   public let to: Principal
@@ -43,8 +42,8 @@ public struct SentCopy: Hashable, Sendable {
   /// The current delivery status of the copy.
   public var status: DeliveryStatus { state.status }
 
-  /// The result and time of processing the message after the recipient had buffered it; nil if that
-  /// has not happened.
+  /// The outcome and time of the message's delayed processing; nil unless the recipient buffered
+  /// the message and processed it later.
   public var judgedLater: (finding: RuleResult, time: Instant)? {
     state.laterVerdict.map { ($0, state.time) }
   }
@@ -73,7 +72,10 @@ public struct SentCopy: Hashable, Sendable {
 }
 
 extension TraceEvent.Kind {
-  /// The message copy that this event sends, creates as a duplicate, or withholds at its sender.
+  /// The message that this event creates, whether it is sent, duplicated by the network or withheld
+  /// by its sender.
+  ///
+  /// For a duplicate, `of` is the ID of the original message.
   var outgoingCopy: (id: Int, of: Int?, message: Message, from: Principal, to: Principal)? {
     switch self {
     case .send(let id, let message, let from, let to, _): (id, nil, message, from, to)

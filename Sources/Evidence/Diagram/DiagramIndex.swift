@@ -23,8 +23,8 @@ package struct DiagramIndex: Sendable {
 
   package init(_ log: MessageLog, in world: World) {
     (records, step) = (log.pastRecords, log.step)
-    // Maps a request or a checkpoint to the sequence number in whose diagram its messages appear.
-    // Replies go with their request.
+    // Requests and checkpoints are drawn in the diagram of a sequence number; this maps each of
+    // them to that diagram. Replies appear in the same diagram as their request.
     var parentSubjects: [Subject: Subject] = [:]
     var batches: [Digest: Batch] = [:]
     var (activeSubjects, subjectsWithActiveReplies): (Set<Subject>, Set<Subject>) = ([], [])
@@ -99,7 +99,8 @@ package struct DiagramIndex: Sendable {
         where: subjectsWithActiveReplies.contains) ?? subjects.last
   }
 
-  /// Groups consecutive messages into one diagram until there is a pause or the diagram is full.
+  /// Groups consecutive messages into one diagram, until the time between two messages exceeds
+  /// `maxGap` or the diagram is full.
   private struct Burst {
     static let maxMessages: Int = 200
 
@@ -162,8 +163,8 @@ package struct DiagramIndex: Sendable {
       if subject.isBackgroundTraffic { continue }
       if let digest = message.requestDigest, !digests.contains(digest) { digests.append(digest) }
     }
-    // The diagram draws every digest except the first as conflicting. Move the digests that all
-    // recipients rejected to the end of the list.
+    // The diagram treats the first digest as the main request and all others as conflicting. Move
+    // digests that every recipient rejected to the end, so that they do not come first.
     let rejectedDigests: [Digest] =
       digests.count < 2
       ? []

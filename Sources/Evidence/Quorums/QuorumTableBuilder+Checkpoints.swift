@@ -28,8 +28,8 @@ extension QuorumTableBuilder {
       return
     }
     voteStatus.digest = vote.digest
-    // Votes count only once the replica has taken the checkpoint itself, since h cannot advance
-    // earlier (TOCS 2002, §4.4).
+    // CHECKPOINTs count only after the replica has taken the checkpoint itself, because its low
+    // watermark cannot advance before then (TOCS 2002, §4.4).
     voteStatus.state =
       ownDigest == nil
       ? .early

@@ -6,7 +6,7 @@ package import Simulation
 /// A replica sends STATUS to ask for messages that it missed. These exchanges recur until it has
 /// caught up, and seldom carry new information.
 package struct StatusGroup: Hashable, Sendable {
-  /// The role of a row in a STATUS exchange.
+  /// The part that a sequence-diagram row plays in a STATUS exchange.
   package enum Role: UInt8, Hashable, Sendable {
     /// The expiry of the resend timer, which triggers a STATUS.
     case timer

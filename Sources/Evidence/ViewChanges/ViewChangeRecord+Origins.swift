@@ -6,13 +6,13 @@ extension ViewChangeRecord {
   package enum Origin: Hashable, Sendable {
     /// The replica created the VIEW-CHANGE when it left its view.
     case replica(Initiation)
-    /// The replica runs twice, and its second copy (the twin) sent the VIEW-CHANGE.
+    /// The VIEW-CHANGE came from the replica's twin, a second running copy with the same identity.
     ///
-    /// A twin changes view independently, so this is not a forgery.
+    /// A twin changes view independently, so the message is not a forgery.
     case twin
     /// The VIEW-CHANGE is not from its stated sender, or misreports that sender's state.
     case forged
-    /// The VIEW-CHANGE merely omits part of the replica's genuine VIEW-CHANGE.
+    /// The message is the replica's genuine VIEW-CHANGE with some of its contents removed.
     case altered
   }
 

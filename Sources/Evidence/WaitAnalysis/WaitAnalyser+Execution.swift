@@ -23,7 +23,8 @@ extension WaitAnalyser {
     return Reason(.rolledBack(id, n, rollback.view), [reason])
   }
 
-  /// Extends `voteReason` with the missing DECIDED messages, if enough replicas can send them.
+  /// Extends the explanation `voteReason` with the DECIDED messages that the replica lacks, if
+  /// enough other replicas can send them.
   ///
   /// A DECIDED message reports a batch as committed. A replica that has f + 1 of them needs no
   /// votes for that batch.

@@ -1,8 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// Explains why a client is still waiting when an optimisation from §5.1 is enabled: tentative
-/// execution, reply quorums, digest replies or read-only requests.
+/// Explains why a client is still waiting for its result when optimisations (§5.1) are enabled.
+///
+/// The cases are tentative execution, larger reply quorums, digest replies and read-only requests.
 extension WaitAnalyser {
   /// The correct members that have executed a request tentatively.
   func tentativeExecutors(of request: Request) -> [Replica] {
@@ -21,7 +22,7 @@ extension WaitAnalyser {
       || hasExecutedTentatively(request, replica)
   }
 
-  /// Explains why a client has no result for a request that needs ordering.
+  /// Explains why a client has no result for a request that goes through the three-phase protocol.
   ///
   /// `finalExecutors` are the correct replicas that have both committed and executed the request.
   mutating func whyNoResult(_ request: Request, _ client: Client, finalExecutors: [ReplicaID])
@@ -54,8 +55,8 @@ extension WaitAnalyser {
       client.id, have: bestReplies?.replies.count ?? 0, need: requiredCount)
     if let reason = whyInEarlierEpoch(client, request) { return Reason(fact, [reason]) }
     var causes: [Reason] = quorumCause(rule, need: requiredCount, of: client) + mixedViewCauses
-    // Include the replicas that have not executed the request in the explanation in two cases: too
-    // few replicas have executed it, or the replies of those that have are not arriving.
+    // The client also depends on the replicas that have not executed the request yet if too few
+    // replicas have executed it, or if no further reply is on its way.
     let needsLaggingReplicas: Bool =
       finalExecutors.count + tentativeReplicas.count < requiredCount
       || (requiredCount > quorumSizes.replies && pendingReply == nil)
@@ -161,8 +162,8 @@ extension WaitAnalyser {
     return [Reason(.mixedViews(client.id, views))]
   }
 
-  /// Explains that a replica's reply does not count towards `bestReplies`, the matching replies
-  /// closest to a quorum.
+  /// Returns a reason which says that a replica's reply differs from `bestReplies`, the group of
+  /// matching replies closest to a quorum.
   ///
   /// Returns nil if the replica has not replied, or if it will replace its reply later.
   private func mismatchedReplyReason(

@@ -10,7 +10,8 @@ package import Simulation
 package struct Narrator {
   let world: World
   let formatter: EventFormatter
-  /// Whether the "Waiting for" texts may suggest a command that would end the wait.
+  /// Whether a description of what the cluster is waiting for may suggest a command that would end
+  /// the wait.
   let suggestsCommands: Bool
 
   /// Creates a narrator for events up to the current step of `world`.
@@ -90,7 +91,7 @@ package struct Narrator {
 
   /// Names a message, as in `PREPARE for A` or `VIEW-CHANGE for view 1`.
   ///
-  /// The name of a forwarded message includes its author.
+  /// For a forwarded message, the text also names the original sender.
   package func name(_ message: Message, sentBy sender: Principal) -> String {
     let kind: String =
       (message.author == sender ? "" : "\(message.author)'s ") + message.kind.rawValue
@@ -135,8 +136,8 @@ package struct Narrator {
       where stepEvents.contains(where: { Self.confirmsTentative(n, $0) }):
         candidate = (3, "commits its tentative execution of seq \(n.number)")
       case .observed(actor, .phase(_, _, let n, let digest, _)) where isProposing:
-        // A faulty primary may send a different proposal from the one that it logs, so do not
-        // report the logged one.
+        // Do not report the proposal in a faulty primary's log, because the primary may have sent a
+        // different one.
         if !isFaulty {
           candidate = (2, "proposes \(formatter.name(of: digest)) as seq \(n.number)")
         }

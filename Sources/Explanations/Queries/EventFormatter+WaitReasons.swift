@@ -44,8 +44,9 @@ extension EventFormatter {
     }
   }
 
-  /// Describes a request's progress at the second copy of a replica that runs twice, as in `R0' has
-  /// proposed the request as seq 1`.
+  /// Describes a request's progress at a twin, as in `R0' has proposed the request as seq 1`.
+  ///
+  /// A twin is a second running copy of a replica.
   package func sentence(_ twinProgress: TwinProgress) -> String {
     let progressText =
       switch twinProgress.progress {
@@ -87,8 +88,7 @@ extension EventFormatter {
     if let suggestedCommand = reason.remedy, Self.isWorthSuggesting(suggestedCommand) {
       text += " (try `\(suggestedCommand.text)`)"
     }
-    // Skip a clause that has already appeared, unless this occurrence is the first that lists its
-    // causes.
+    // Skip a repeated clause, unless it has causes here and had none where it appeared before.
     guard !clauses.contains(where: { $0.text == text && ($0.isExplained || reason.causes.isEmpty) })
     else { return }
     clauses.append((text, depth, !reason.causes.isEmpty))
@@ -288,8 +288,10 @@ extension EventFormatter {
     }
   }
 
-  /// Describes a missing message; the name is shortened to `R2's COMMIT` if the enclosing reason
-  /// `parent` already names the recipient.
+  /// Describes a missing message.
+  ///
+  /// If the enclosing reason `parent` already names the recipient, the text omits the recipient, as
+  /// in `R2's COMMIT`.
   private func clause(
     _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ problem: Reason.DeliveryProblem,
     under parent: Reason.Fact?

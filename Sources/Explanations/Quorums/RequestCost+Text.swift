@@ -9,8 +9,9 @@ extension RequestCost {
       ?? (isAccepted ? "delayed by a view change" : "not accepted yet")
   }
 
-  /// One text each for the signatures and the MACs, if any were used, as in `13 signatures made, 32
-  /// checked`.
+  /// Summaries of the cryptographic work, such as `13 signatures made, 32 checked`.
+  ///
+  /// There is one for signatures and one for MACs; an unused kind is omitted.
   package var operationTexts: [String] {
     usedOperations.map {
       "\(pluralised($0.counts.computed, $0.noun)) made, \($0.counts.verified) checked"

@@ -11,8 +11,10 @@ package enum RuleCatalogue {
     }
   }
 
-  /// Returns a rule's full catalogue entry for a terminal, worded for `protocol`, or by default for
-  /// the first protocol that has the rule.
+  /// Returns a rule's full catalogue entry as lines for a terminal.
+  ///
+  /// The entry uses the terminology of `protocol`, which defaults to the first protocol that has
+  /// the rule.
   package static func entry(of rule: Rule, in protocol: ReplicationProtocol? = nil) -> [String] {
     let effectiveProtocol =
       `protocol` ?? ReplicationProtocol.allCases.first(where: rule.applies) ?? .pbft

@@ -9,7 +9,7 @@ package struct ExportOptions: Hashable, Sendable {
   package var sequence: SequenceNumber?
   package var view: View?
   package var branch: String?
-  /// The screen size of a recording, as in `80x24`.
+  /// The screen size for an exported terminal recording, such as `80x24`.
   package var size: String?
   /// Whether the export includes STATUS messages and retransmissions.
   package var includesHousekeeping: Bool = false

@@ -12,8 +12,9 @@ extension Completer {
     Message.Kind(rawValue: word.uppercased()) != nil
   }
 
-  /// Returns the completions for a traffic pattern such as `COMMIT R1>R2 v0 n1..3`, plus
-  /// `continuations` once the pattern is complete.
+  /// Returns the completions for a pattern that selects messages, such as `COMMIT R1>R2 v0 n1..3`.
+  ///
+  /// Once the pattern is complete, `continuations` are offered too.
   func trafficCompletions(_ rest: [String], _ continuations: [Completion] = []) -> [Completion] {
     var rest = rest[...]
     let hasKind = rest.first.map(Self.isMessageKind) ?? false
@@ -22,8 +23,9 @@ extension Completer {
     return filters(&rest) + (rest.isEmpty ? continuations : [])
   }
 
-  /// Removes leading view and sequence filters (`v0`, `n1`) from `rest`, and offers the unused
-  /// filters if no words remain.
+  /// Consumes the view and sequence filters (such as `v0` and `n1`) at the start of `rest`.
+  ///
+  /// If no words remain, returns completions for the filters that have not been typed.
   func filters(_ rest: inout ArraySlice<String>) -> [Completion] {
     var filters = [
       Completion("v0", "a view, or a range of views: v0..2"),

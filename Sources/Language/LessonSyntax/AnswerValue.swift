@@ -66,8 +66,8 @@ extension AnswerValue {
   package var text: String {
     switch self {
     case .truth(let isTrue): isTrue ? "yes" : "no"
-    // Use the formatting of `View`, because the number may encode a Paxos ballot or a view after a
-    // reconfiguration, which print as `1.2`. Ordinary numbers print as usual.
+    // Format the number as a `View`, because it may encode a two-part value such as `1.2` (a Paxos
+    // ballot, or a view after a reconfiguration). Ordinary numbers print as usual.
     case .number(let number): View(number).name
     case .replica(let replica): "\(replica)"
     case .replicas(let replicas):

@@ -51,8 +51,9 @@ extension LinkPattern {
 }
 
 extension MessageFilter {
-  /// The view and sequence filters to print after a link, with a leading space, such as ` v0
-  /// n1..3`.
+  /// The view and sequence filters as text with a leading space, such as ` v0 n1..3`.
+  ///
+  /// The text is printed after the sender and recipient.
   var suffix: String {
     func text(_ low: Int, _ high: Int) -> String { low == high ? "\(low)" : "\(low)..\(high)" }
     func text(_ views: ClosedRange<View>) -> String {

@@ -13,8 +13,9 @@ extension Configuration {
     }
   }
 
-  /// The settings as text, such as `n=7 seed=3`, for the `world` line that configures a scenario's
-  /// cluster.
+  /// The settings in scenario syntax, such as `n=7 seed=3`.
+  ///
+  /// A scenario lists them after the keyword `world`.
   package var text: String {
     func assignmentText(_ setting: Setting) -> String? {
       setting.writtenValue(in: self).map { "\(setting.keyword)=\($0)" }
@@ -69,8 +70,8 @@ extension Parser {
       try expect(sign: "=", "= after \(setting.keyword)")
       try set(setting, in: &configuration)
     }
-    // Cap the proposal window (how far the primary may propose ahead of execution) at the log size,
-    // unless the line sets the window explicitly.
+    // Unless the line sets the proposal window explicitly, limit it to the log size. The window is
+    // how far the primary may propose ahead of execution.
     if !settingTokens.contains(where: { Setting(named: $0.text) == .proposalWindow }) {
       let settings = configuration.settings
       configuration.settings.assignAhead = max(1, min(settings.assignAhead, settings.logSize))
@@ -242,8 +243,8 @@ extension Parser {
     let validRangeText =
       "\(`protocol`.supportedSizes.lowerBound) to \(`protocol`.supportedSizes.upperBound)"
     let token = try word("\(validRangeText) replicas")
-    // Accept 3 replicas for now, because a later `without=` on the line may disable the
-    // cluster-size rule.
+    // Accept 3 replicas provisionally, because a later `without=` setting may disable the rule that
+    // requires 3f + 1 replicas.
     if naturalNumber(token.text) == 3, Rule.clusterSize.applies(to: `protocol`) { return .three }
     guard let number = naturalNumber(token.text),
       let cluster = Cluster(replicaCount: number, of: `protocol`)

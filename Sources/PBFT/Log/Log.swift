@@ -1,8 +1,8 @@
-/// A replica's message log: one slot for each sequence number between the watermarks that it has
-/// heard of, in order.
+/// A replica's message log, with one slot for each sequence number in use between the watermarks,
+/// in order.
 ///
-/// The log rarely has gaps, so a slot is usually found by its offset from h. If the user disables
-/// the watermark check, sequence numbers outside the watermarks get slots too.
+/// The log rarely has gaps, so a slot is usually found by its offset from the low watermark. If the
+/// user disables the watermark check, sequence numbers outside the watermarks get slots too.
 public struct Log: Hashable, Sendable {
   /// *h*, the last stable checkpoint.
   public private(set) var lowWatermark = SequenceNumber.zero

@@ -1,7 +1,7 @@
 /// The messages that one replica has logged for one sequence number (§4.2).
 ///
-/// The phase is derived from those messages, like the paper's predicates, so the two cannot
-/// disagree. Matching votes are tallied as they arrive, and debug builds check the tallies by
+/// The slot's phase is computed from these messages, as in the paper, so it is always consistent
+/// with them. Matching votes are tallied as they arrive, and debug builds check the tallies by
 /// recounting.
 public struct Slot: Hashable, Sendable {
   public let sequence: SequenceNumber
@@ -170,8 +170,8 @@ public struct Slot: Hashable, Sendable {
 
   /// Stores a vote without counting it.
   ///
-  /// This function is never inlined, so that its caller `add` is small enough to be inlined and
-  /// does not copy the settings.
+  /// Keeping this function out of line makes its caller `add` small enough to inline, which avoids
+  /// copying the settings.
   @inline(never)
   private mutating func append(_ vote: Vote, in round: Round) {
     if round == .prepare { prepareVotes.append(vote) } else { commitVotes.append(vote) }

@@ -31,8 +31,9 @@ extension Message {
   /// The number of MACs on the message.
   public var macCount: Int { authenticator.count }
 
-  /// Returns each MAC on the message with the result of verifying it, even if the receiver has
-  /// since replaced that MAC's key.
+  /// Returns each MAC on the message with the result of verifying it.
+  ///
+  /// A MAC is verified even if its receiver has since switched to a newer key.
   package func macChecks(in directory: KeyDirectory) -> [MACCheck] {
     guard let content = signedContent else { return [] }
     let client: ClientID? = if case .reply(let reply) = self { reply.client } else { nil }

@@ -11,8 +11,8 @@ public struct Coverage: Hashable, Sendable {
 
   /// Creates coverage counts that start at zero.
   ///
-  /// If PBFT `settings` are given, their check against the cluster-size rule is counted at once.
-  /// The settings need not be valid.
+  /// If PBFT `settings` are given, the first result counted is whether they satisfy the
+  /// cluster-size rule. The settings need not be valid.
   public init(of settings: Settings? = nil) {
     if let settings, settings.protocol == .pbft {
       count(settings.clusterSizeResult, without: settings.rulesOff)
@@ -28,8 +28,8 @@ public struct Coverage: Hashable, Sendable {
   /// Counts a rule result; `kind` is the kind of message that was checked, or nil if there was
   /// none.
   ///
-  /// Every rule that the message passed before it reached `result.rule` counts as accepted.
-  /// Disabled rules are not counted.
+  /// Rules are checked in order, so each rule before `result.rule` is counted as having accepted
+  /// the message. Disabled rules are not counted.
   public mutating func count(
     _ result: RuleResult, of kind: Message.Kind? = nil, without rulesOff: RuleSet = []
   ) {
@@ -38,7 +38,7 @@ public struct Coverage: Hashable, Sendable {
         add(rule, true, rulesOff)
       }
     }
-    // A buffered message counts as not accepted by the rule that buffered it.
+    // If a rule buffered the message for later, count that rule's verdict as "not accepted".
     result.forEachConclusion(of: kind) { conclusion in
       add(conclusion.rule, conclusion.verdict == .accepted, rulesOff)
       if conclusion.verdict == .notYet { rulesWithNotYetVerdict.insert(conclusion.rule) }
@@ -126,7 +126,7 @@ extension Rule {
     case .viewChangeAck: CheckOrder.senderChecks + [.viewChangeAck]
     case .newKey: CheckOrder.senderChecks + [.keyCurrent]
     case .decided: CheckOrder.senderChecks + [.decisionVouched]
-    // Each VR or Multi-Paxos message is decided by a single rule.
+    // VR and Multi-Paxos check each message with a single rule, so there is no order to list.
     default: []
     }
   }

@@ -60,10 +60,10 @@ extension Rule {
   package var feature: OptionalFeature? { definition.feature }
   package var enablingSettings: String? { feature?.settingsText }
 
-  /// The labels of the numbers that are reported with the rule's results; some results carry only a
-  /// subset.
+  /// The names of the numbers that can be reported when the rule is checked; a result may include
+  /// only some of them.
   ///
-  /// The list is empty for a rule whose results are only derived from those of other rules: see
+  /// The list is empty if the rule's results are only derived from other rules' results: see
   /// ``RuleResult/forEachConclusion(of:_:)``.
   public var quantities: [Quantity] { definition.quantities }
 

@@ -1,15 +1,16 @@
 /// The keys that one principal signs with, and the directory that its signatures are verified against.
 final class KeyRing: Sendable {
-  /// The directory that supplies the owner's private keys.
+  /// The key directory that supplies the owner's private keys.
   ///
-  /// Signatures verify only if it equals `publicKeyDirectory`.
+  /// The owner's signatures are valid only if this directory equals `publicKeyDirectory`.
   let privateKeyDirectory: KeyDirectory
   /// The directory of public keys that receivers verify against.
   let publicKeyDirectory: KeyDirectory
   /// The master keys from which the sender's and the receivers' MAC keys derive.
   let masterKeys: (sender: [UInt8], receiver: [UInt8])
-  /// The owner's key pair for the current membership epoch and its long-term key pair, each with
-  /// the public key that receivers expect.
+  /// The owner's cached key pairs: one for the current membership epoch and one for long-term use.
+  ///
+  /// Each entry also holds the public key that receivers verify against.
   private let cache: [(name: KeyName, pair: KeyPair, publicKey: [UInt8])]
 
   init(

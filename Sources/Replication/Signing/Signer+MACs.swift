@@ -1,6 +1,7 @@
 /// A signer that authenticates messages with MACs instead of signatures (§5.2).
 extension Signer {
-  /// Returns a copy that shares an initial MAC key with each of `replicas` except its owner.
+  /// Returns a copy of the signer that shares an initial MAC key with every other replica in
+  /// `replicas`.
   ///
   /// A signer that already uses MACs keeps its keys.
   package func usingMACs(for replicas: [ReplicaID]) -> Signer {

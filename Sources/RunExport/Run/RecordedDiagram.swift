@@ -11,11 +11,12 @@ struct RecordedDiagram {
   let arrowHistories: [ArrowHistory]
   /// The steps from the diagram's first message to the last change of any of its arrows.
   let steps: ClosedRange<Int>
-  /// The diagram shows crashes and restarts up to this step, which is normally just before the next
+  /// The last step whose crashes and restarts the diagram shows; normally the step before the next
   /// diagram begins.
   var lastShownStep: Int
-  /// The view that the diagram belongs to; a diagram that is about no particular view takes the
-  /// previous diagram's view.
+  /// The view that the diagram belongs to.
+  ///
+  /// If the diagram is not tied to a view, this is the previous diagram's view.
   let view: View
 
   init(_ diagram: MessageDiagram, in log: MessageLog, view: View, emptyAt step: Int) {
@@ -40,8 +41,9 @@ struct RecordedDiagram {
         && view.epoch == requestedView.numberInEpoch
   }
 
-  /// The step at which ordering begins: that of the first message other than a client's request or
-  /// read.
+  /// The step at which the replicas begin to order the request.
+  ///
+  /// It is the step of the first message that is not a client's REQUEST or READ.
   var proposalStep: Int {
     guard case .sequence = diagram.subject else { return steps.lowerBound }
     let firstOrderingArrow: ArrowHistory? = arrowHistories.first {

@@ -1,4 +1,6 @@
-/// A file from `Assets`, in which `{{name}}` stands for a value or for another such file.
+/// A text template from the `Assets` folder.
+///
+/// Each `{{name}}` placeholder is replaced by a value or by another file from that folder.
 struct Template {
   private let text: String
 

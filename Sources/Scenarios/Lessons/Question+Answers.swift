@@ -2,10 +2,10 @@ package import Language
 
 /// Listing a question's choices and parsing a student's answer.
 extension Question {
-  /// Whether the choices are numbered 1, 2, 3 for the student to pick from.
+  /// Whether the choices are listed as 1), 2), 3) for the student to pick from.
   ///
-  /// Choices that contain a number, such as `5` or `R2`, are not numbered, and the student types
-  /// that number. The exception is a list in which two choices contain the same number.
+  /// If the choices themselves contain numbers, such as `5` or `R2`, the student types that number
+  /// instead, provided that no two choices contain the same one.
   package var hasNumberedChoices: Bool {
     let values: [String] = numbersInChoices.compactMap { $0 }
     return !choices.isEmpty && (values.isEmpty || Set(values).count < values.count)
@@ -69,8 +69,8 @@ extension Question {
 
   /// Parses a student's answer, which is either a choice or a value.
   ///
-  /// If `acceptsPosition` is true, as it is for scripts, `2` also selects the second choice of an
-  /// unnumbered list. A choice whose value is 2 takes precedence.
+  /// If `acceptsPosition` is true, as in scripts, a choice can also be selected by position even in
+  /// an unnumbered list: `2` means the second choice, unless some choice has the value 2.
   ///
   /// - Throws: A `LanguageError` that describes the expected input if the answer is of the wrong
   ///   kind.

@@ -2,12 +2,12 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The timeline branches of a saved session, reconstructed from its lines without running the
+/// The timeline branches of a saved session, reconstructed from the file without running the
 /// simulation.
 ///
-/// This is possible because, in a saved file, `step 12` takes twelve steps and every other command
-/// takes one. The cost of the reconstruction therefore depends only on the file's length, not on
-/// the cluster or the engine version.
+/// The file determines the number of steps: `step N` takes N steps, and every other command takes
+/// one. The running time therefore depends only on the file's length, not on the cluster or the
+/// engine version.
 struct SessionTree {
   private struct Branch {
     let parent: Int?

@@ -4,8 +4,9 @@ internal import Simulation
 
 /// Playback of saved sessions and timeline commands.
 extension ScenarioPlayer {
-  /// Replays a saved session and compares its hashes with the saved ones, recording a pass or a
-  /// failure for each.
+  /// Replays a saved session and checks that the replay reproduces the hashes in the file.
+  ///
+  /// Each check is recorded as a pass or a failure.
   mutating func play(
     _ session: Session, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(LanguageError) {

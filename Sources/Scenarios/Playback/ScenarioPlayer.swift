@@ -15,8 +15,10 @@ package struct ScenarioPlayer: Sendable {
   package internal(set) var outcomes: [Outcome] = []
   /// The correct answer to each question, keyed by the index of its `reveal` line.
   package internal(set) var solutions: [Int: Solution] = [:]
-  /// The indices of the lines that highlight an item (`point` and `show message`), to be checked
-  /// when the lesson next pauses.
+  /// The indices of the scenario lines that highlight something on screen and are not yet
+  /// validated.
+  ///
+  /// These `point` and `show message` lines are validated when the lesson next pauses.
   var pendingHighlights: [Int] = []
   /// Whether this is a control run: the same scenario with every rule enabled.
   package let isControlRun: Bool
@@ -29,8 +31,9 @@ package struct ScenarioPlayer: Sendable {
   let replayPlan: SessionReplay.Plan
   package internal(set) var report: ReplayReport = ReplayReport()
 
-  /// The result of an `expect`, `control`, `run until` or `check` line, or the reason why a command
-  /// was skipped.
+  /// The result of checking one assertion in a scenario, or the reason why a command was skipped.
+  ///
+  /// The assertions are the `expect`, `control`, `run until` and `check` lines.
   package struct Outcome: Hashable, Sendable {
     /// The line number, counted from one.
     package let line: Int
@@ -154,8 +157,8 @@ package struct ScenarioPlayer: Sendable {
 
   /// Records whether an expected condition holds.
   ///
-  /// If `isSkipped` is true, the condition is only validated, not evaluated. A control run, which
-  /// has every rule enabled, omits that validation too.
+  /// If `isSkipped` is true, the method checks only that the condition is valid for this cluster.
+  /// In a run with every rule enabled (`isControlRun`), a skipped condition is ignored entirely.
   private mutating func check(
     _ condition: Condition, _ line: Scenario.Line, unless isSkipped: Bool
   ) {
@@ -177,8 +180,10 @@ package struct ScenarioPlayer: Sendable {
     }
   }
 
-  /// Checks an expectation in the cluster of a compared protocol, unless the condition does not
-  /// apply to that cluster.
+  /// Checks an expectation in the simulation of another protocol that runs alongside for
+  /// comparison.
+  ///
+  /// A condition that does not apply to that protocol's cluster is ignored.
   private mutating func check(_ condition: Condition, _ line: Scenario.Line, in index: Int) {
     comparedSimulations[index].follow(history)
     let world = comparedSimulations[index].world

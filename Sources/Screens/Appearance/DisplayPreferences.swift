@@ -51,7 +51,8 @@ package struct DisplayPreferences: Sendable {
         }
       }
     }
-    // Check for actions without a key only at the end, because a later line may bind them again.
+    // Rebinding a key can leave its old action without a key. Check for this only after the last
+    // line, because a later line may give that action a new key.
     for (key, line, column) in boundKeys { reportUnboundActions(of: key, line, column) }
     parseErrors.sort { ($0.line, $0.column) < ($1.line, $1.column) }
   }

@@ -11,9 +11,9 @@ extension Model {
     do throws(LanguageError) {
       return execute(try PromptCommand(parsing: line, in: Vocabulary(world.configuration)))
     } catch {
-      // Typing the name of a key binding performs its action. The exception is `run`, the name of
-      // the Space key's binding: Space also advances the tour and lessons, but typing `run` should
-      // only run the simulation.
+      // The line is not a command, so try it as the name of a key binding. Exclude the Space key's
+      // binding, named `run`: Space also advances the guided tour and lessons, whereas typing `run`
+      // should only run the simulation.
       if let binding = bindingWithoutCommand(line), binding.action != .advance {
         return perform(binding, typed: line)
       }

@@ -71,7 +71,7 @@ package let minimumScreenSize = Size(columns: 60, rows: 18)
 package let minimumBigModeSize = Size(columns: 44, rows: 16)
 
 extension Model {
-  /// The drawing of the text rows below the tab, which describe the current step.
+  /// The component that draws the description of the current step below the tab.
   var commentary: CommentaryDrawing { CommentaryDrawing(scene: Scene(self), notice: notice) }
 
   /// Returns a copy of the model with this screen size.

@@ -57,9 +57,10 @@ extension CommentaryDrawing {
       ? [appendingHint(idleText + "; ", .request), idleText] : [idleText]
   }
 
-  /// Whether the row that describes the next event also shows the hint on what the user can do.
+  /// Whether the hint that suggests the user's next action is appended to the description of the
+  /// next event.
   ///
-  /// Outside a lesson, an earlier row shows the hint instead.
+  /// Outside a lesson, the hint appears in a row further up instead.
   var hasHintInNextEvent: Bool { scene.lesson != nil && !hasHintAbove }
 
   /// Whether a hint on what to do next already appears in an error message or in the opening text

@@ -41,8 +41,9 @@ package struct KeyMap: Sendable {
   /// Returns the first binding for an action.
   func binding(_ action: Action) -> KeyBinding? { table.first { $0.action == action } }
 
-  /// Translates a user-bound key to its default equivalent, because windows handle only the default
-  /// keys.
+  /// Returns the default key that has the same action as a key that the user has rebound.
+  ///
+  /// Pop-up windows need this translation because they recognise only the default keys.
   func defaultKey(_ key: Key) -> Key { defaultKeys[key] ?? key }
 
   /// Whether all keys still have their default bindings.
@@ -73,7 +74,8 @@ extension KeyMap {
         table[index].remove(key)
       }
     }
-    // In a window, a key bound to stepping forward or back acts like the right or left arrow.
+    // In a pop-up window, the user's keys for stepping forward and back act like the right and left
+    // arrows.
     defaultKeys[key] =
       binding.action == .forward ? .right : binding.action == .back ? .left : originalKey
     rebuildLookupTables()
@@ -155,7 +157,8 @@ extension KeyMap {
     guard !replacements.isEmpty else { return text }
     var words = text.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
     for index in words.indices {
-      // A command such as `:hint` starts with the key that opens the prompt.
+      // Text such as `:hint` means "press `:`, then type the command". If the user has rebound `:`,
+      // show the new key instead.
       if let name = replacements[":"], words[index].hasPrefix(":"),
         words[index].dropFirst().first?.isLetter == true
       {

@@ -7,8 +7,10 @@ internal import Simulation
 
 /// Tracks the user's progress on the assignments of a lesson.
 extension Model {
-  /// Updates the answer to the lesson's current question and the user's progress on its current
-  /// assignment; called after every input.
+  /// Updates the solution of the lesson's current question and the progress of the current
+  /// assignment.
+  ///
+  /// This method is called after every user input.
   mutating func refreshLesson() {
     guard let lesson, let stopIndex = lesson.lastPassedStop(in: history) else {
       self.lesson?.attempt = nil
@@ -77,8 +79,8 @@ extension Model {
 }
 
 extension LessonDrawing {
-  /// Returns the lines below an assignment: the latest feedback that the user's actions triggered,
-  /// the goals, and the status of the attempt.
+  /// Returns the lines shown below an assignment: the latest feedback, the goals, and the status of
+  /// the user's attempt.
   func assignmentLines(_ attempt: Attempt, width: Int) -> [[Span]] {
     let assignment = attempt.assignment
     var spans: [Span] = []

@@ -44,7 +44,8 @@ package struct Lesson: Sendable {
     skipStopDetailLines()
   }
 
-  /// Skips scenario lines, such as hints and answers, that belong to the lesson's previous pause.
+  /// Skips the scenario lines, such as hints and answers, that only add detail to the pause just
+  /// reached.
   ///
   /// If such lines remained after the last pause, the lesson would appear unfinished.
   private mutating func skipStopDetailLines() {
@@ -89,8 +90,9 @@ package struct Lesson: Sendable {
   let stopLineIndices: [Int]
   /// The user's responses, keyed by the index of the scenario line that asks the question.
   var answers: [Int: QuestionResponse] = [:]
-  /// The user's progress on the current exercise task, with the index of the lesson's pause at
-  /// which the task was given.
+  /// The user's progress on the current exercise task.
+  ///
+  /// `stop` is the index of the lesson pause that introduced the task.
   var attempt: (stop: Int, attempt: Attempt)?
   /// The index of the pause that the user is jumping ahead to; non-nil while the lesson is being
   /// played up to that pause.
@@ -233,8 +235,8 @@ extension Model {
       let end = stop.branchEnd, history.branch != branch, history.branches.indices.contains(branch),
       history.branches[branch].end > end
     else { return }
-    // Do not treat a single added step as a change by the user. The `search` command adds one step
-    // to this branch before it puts the attack that it finds on a new branch.
+    // A single added step does not count as a change by the user, because the `search` command adds
+    // one such step before it creates a branch for the attack.
     let addedActions: [RecordedAction] = history.recordedActions(
       of: branch, after: end, upTo: history.branches[branch].end)
     let hasChanges: Bool =

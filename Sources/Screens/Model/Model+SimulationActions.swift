@@ -72,7 +72,8 @@ extension World {
     }
   }
 
-  /// Returns a remark for the notice if the command acts on only one of several matching messages.
+  /// Returns a remark for the user if several in-flight messages match the command but it acts on
+  /// only one.
   func remarkOnOtherMatchingMessages(_ command: Command) -> String? {
     guard case (let action, .described(let pattern))? = command.messageAction else { return nil }
     let matchingMessages: [Envelope] = inFlightMessages(matching: pattern, for: action)

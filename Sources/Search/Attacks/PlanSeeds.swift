@@ -1,7 +1,7 @@
-/// The random seeds from which one attack plan is generated, one for each decision.
+/// The random seeds from which an attack plan is generated, with a separate seed for each random
+/// choice in the plan.
 ///
-/// Replacing only some of the seeds gives a similar plan, in which the other decisions stay the
-/// same.
+/// Replacing only some of the seeds gives a similar plan, in which the other choices stay the same.
 struct PlanSeeds: Hashable, Sendable {
   /// A random decision that has its own seed, either for the whole plan or for each view.
   enum Decision: Int, CaseIterable {
@@ -12,10 +12,10 @@ struct PlanSeeds: Hashable, Sendable {
 
   private var seeds: [UInt64]
 
-  /// The number of views that have their own seeds.
+  /// The number of views in an attack plan that have their own seeds.
   ///
-  /// Later views reuse these seeds, adding the view's index in the plan to get different random
-  /// numbers.
+  /// A later view reuses an earlier view's seed plus its own index, so it still gets different
+  /// random numbers.
   private static let seededViewCount: Int = 4
 
   init(_ random: inout RandomSource) {

@@ -20,9 +20,9 @@ struct SearchSpace: Sendable {
 
   static let faultFreePlanCount: Int = 2
 
-  /// The plans that are tried first.
+  /// The attack plans that the search tries first.
   ///
-  /// They contain no faults, because waiting or sending many requests may be enough to reach the
+  /// They inject no faults, because merely waiting or sending many requests may reach the search's
   /// goal.
   var plansWithoutFaults: [Plan] {
     [

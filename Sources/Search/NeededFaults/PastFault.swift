@@ -1,10 +1,10 @@
 internal import PBFT
 package import Simulation
 
-/// A fault that was injected on a history branch, as a group of commands that are undone together.
+/// An injected fault, represented by the commands that caused it, which are undone together.
 ///
-/// Blocking one kind of message takes several commands: `cut` for future messages and `drop each`
-/// for those in flight. If consecutive, they form one fault. Every other fault is a single command.
+/// Most faults are a single command. Blocking one kind of message takes several consecutive
+/// commands: `cut` for future messages and `drop each` for those in flight.
 package struct PastFault: Hashable, Sendable {
   /// The step at which the fault's first command was performed.
   package let step: Int

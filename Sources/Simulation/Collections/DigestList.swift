@@ -1,9 +1,9 @@
 public import PBFT
 
-/// The distinct batch digests in order of first proposal, which determines the letters (A, B, …)
-/// that label them on screen.
+/// The distinct batch digests, in the order in which they were first proposed.
 ///
-/// Finding a digest's index needs no linear search. Copies of the list share unchanged storage.
+/// A digest's index determines its on-screen label (A, B, …). Finding the index needs no linear
+/// search. Copies of the list share unchanged storage.
 public struct DigestList: Sendable {
   private var digests = ChunkedList<Digest>()
   private var positions = PositionIndex()

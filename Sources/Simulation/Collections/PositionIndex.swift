@@ -9,10 +9,10 @@ struct PositionIndex: Sendable {
   private var buckets = ChunkedList<UInt32>()
   private(set) var count = 0
 
-  /// Adds the list's next position, which equals `count`, to the index.
+  /// Indexes the next element of the list, whose position is `count`.
   ///
-  /// The `key` closure must also work for all earlier positions, because they are rehashed when the
-  /// table grows.
+  /// `key` returns the key for a position. It must also work for all earlier positions, because
+  /// they are rehashed when the table grows.
   mutating func append(_ key: (Int) -> UInt64) {
     if 2 * count >= buckets.count {
       buckets = ChunkedList(repeatElement(0, count: Swift.max(32, 4 * count)))

@@ -1,9 +1,9 @@
 public import PBFT
 
-/// The Byzantine behaviour of a faulty client, which replaces the requests that the honest client
-/// code sends.
+/// A Byzantine behaviour of a client.
 ///
-/// A faulty client signs only with its own key. Clients do not count against f.
+/// The fault replaces the requests that an honest client would send. A faulty client signs only
+/// with its own key, and does not count towards the limit of f faults.
 public enum ClientFault: Hashable, Sendable {
   /// `only-to R2`: sends requests to this replica only.
   case onlyTo(ReplicaID)

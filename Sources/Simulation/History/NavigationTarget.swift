@@ -2,8 +2,8 @@ public import PBFT
 
 /// A kind of event that the `next` and `back` commands can jump to.
 public enum NavigationTarget: Hashable, Sendable {
-  /// A replica is the first to reach a phase for a sequence number or to execute it, or a client
-  /// accepts a result.
+  /// A request makes progress: the first replica reaches a new phase or executes the request, or
+  /// the client accepts the result.
   case phase
   /// Any notable event: a view change, refused message, invariant violation, checkpoint, fault or
   /// timeout.
@@ -32,7 +32,7 @@ public enum NavigationTarget: Hashable, Sendable {
     .phase, .event, .view, .refusal, .violation, .checkpoint, .fault, .timeout, .note,
   ]
 
-  /// The word that selects this case in a command, such as `view` in `next view`.
+  /// The name of this kind of event in commands, such as `view` in `next view`.
   public var keyword: String {
     switch self {
     case .phase: "phase"
@@ -143,7 +143,8 @@ extension World {
     machines.compactMap(viewStatus).filter(\.isActive).map(\.view).max() ?? View(0)
   }
 
-  /// Whether no other replica has been in this phase for this digest in this view.
+  /// Whether `replica` is the only replica so far to have reached this phase for the given view,
+  /// sequence number and digest.
   fileprivate func isFirstToReach(
     _ replica: ReplicaID, _ phase: Phase, _ view: View, _ n: SequenceNumber, _ digest: Digest
   ) -> Bool {

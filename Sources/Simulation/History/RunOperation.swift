@@ -38,8 +38,9 @@ struct RunOperation: Sendable {
     monitor = ConditionMonitor(breakpoints, history.world)
   }
 
-  /// Advances by at most `steps` steps, deducts them from `steps`, and returns whether the run has
-  /// finished.
+  /// Continues the run and returns whether it has finished.
+  ///
+  /// `steps` is the remaining budget of simulation steps; each step taken reduces it.
   mutating func proceed(
     in history: inout History, for steps: inout Int, _ onEvents: ([TraceEvent]) -> Void
   ) throws(CommandError) -> Bool {

@@ -22,8 +22,8 @@ struct ClientRequestLog: Sendable {
   private(set) var entries = ChunkedList<Entry>()
   /// The positions in `entries`, indexed by request timestamp.
   private var positionIndex = PositionIndex()
-  /// Whether a request was executed at two places in the order, with two results, or without the
-  /// client having sent it.
+  /// Whether any request was executed at two different log positions, produced two different
+  /// results, or was executed although the client never sent it.
   private(set) var hasAnomaly = false
   /// The highest timestamp whose entries may have been discarded.
   private(set) var discardedUpTo = Timestamp(0)

@@ -38,7 +38,8 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
   /// A decided value keeps its sequence number in every later view or higher ballot (VR and
   /// Multi-Paxos).
   case decidedSurvives
-  /// The results that correct clients accept fit one order of their operations that respects real time.
+  /// The results that correct clients accept are consistent with a single order of all their
+  /// operations, and that order respects real time.
   case linearizable
 
   /// The invariant's name in the scenario language.

@@ -18,18 +18,20 @@ public struct Violation: Hashable, Sendable {
   public let acceptedResult: String?
   /// The replica's watermarks, if the violation is a sequence number outside them.
   public let window: Window?
-  /// The kind of message in which a restarted replica contradicted itself; nil for a vote.
+  /// The kind of message in which a restarted replica contradicted what it sent before the restart;
+  /// nil if that message was a vote.
   public let contradictingMessageKind: Message.Kind?
   /// The operation whose accepted result is not linearizable.
   public private(set) var operation: Operation?
-  /// The last operation on the same key whose result a client had accepted before ``operation`` was
-  /// sent.
+  /// The operation that precedes ``operation`` in real time.
+  ///
+  /// It is the last operation on the same key to complete before ``operation`` was sent.
   public private(set) var predecessor: Call?
 
-  /// Whether the violation has no view of its own, and is labelled with the view in which it was
-  /// detected.
+  /// Whether `view` is simply the view in which the violation was detected.
   ///
-  /// This applies to executions, results and checkpoints.
+  /// This is true for violations about executions, results and checkpoints, which are not tied to a
+  /// view.
   var takesViewOfDetection: Bool {
     switch invariant {
     case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .checkpointsEqual, .stableHeld,

@@ -76,8 +76,9 @@ struct LinkFault: Hashable, Sendable {
 
 /// The state of all one-way links in the network.
 ///
-/// Every replica, client and twin (second copy of a replica) has a link to every other. A twin's
-/// links behave like the original's unless a fault distinguishes them.
+/// Links connect every pair of nodes: replicas, clients and twins (second copies of replicas). A
+/// twin's links behave like those of the original replica, unless a fault applies to only one of
+/// the two copies.
 package struct Links: Hashable, Sendable {
   let replicaCount: Int
   let clientCount: Int
@@ -173,7 +174,7 @@ package struct Links: Hashable, Sendable {
     return faults.contains { $0.affectedLinks[linkIndex] && $0.effect.blocksAllMessages }
   }
 
-  /// Adds a fault from now on; where a link already has a fault of this kind, the new one replaces it.
+  /// Adds a fault to the selected links, replacing any fault of the same kind on those links.
   mutating func add(
     _ effect: LinkEffect, only: MessageFilter = .everything, by command: Command,
     where isSelected: (Link) -> Bool
@@ -185,7 +186,8 @@ package struct Links: Hashable, Sendable {
         faults[index].affectedLinks[linkIndex] = false
       }
     }
-    // A zero effect, such as `lose R1>R2 0%`, is stored only if it overrides an overlapping fault.
+    // A fault with an amount of zero, such as 0% message loss, is stored only if it overrides
+    // another fault on the same messages.
     let overridesAnotherFault = faults.contains { fault in
       fault.effect.kindID == effect.kindID && fault.filter.overlaps(only)
         && affectedLinks.indices.contains { affectedLinks[$0] && fault.affectedLinks[$0] }
@@ -256,8 +258,9 @@ package struct Links: Hashable, Sendable {
     }
   }
 
-  /// The links that have a fault on all their messages, excluding the links of twins (second copies
-  /// of replicas).
+  /// The links with a fault that applies to all messages.
+  ///
+  /// The links of twins (second copies of replicas) are excluded.
   var faultyLinks: [(from: Principal, to: Principal, state: LinkState)] {
     guard hasFaults else { return [] }
     return states.indices.compactMap { linkIndex in

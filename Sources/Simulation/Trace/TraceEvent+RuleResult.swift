@@ -1,17 +1,16 @@
 public import PBFT
 
 extension TraceEvent.Kind {
-  /// The verdict of the protocol rule that was applied in this event, and the kind of message that
-  /// it checked, if any.
+  /// The result of the protocol rule that this event applied; nil if the event involves no rule.
   ///
-  /// It is nil for an event that involves no rule.
+  /// `kind` is the kind of message that the rule checked, if any.
   public var decision: (result: RuleResult, kind: Message.Kind?)? {
     switch self {
     case .receive(_, let message, _, _, let result): (result, message.kind)
     case .write(_, let record): record.ruleResult.map { ($0, nil) }
     case .timerStopped(let owner, _):
-      // Report a stopped timer as the verdict `nothingNew` (no effect) of the rule `timerCurrent`,
-      // because the timer can no longer fire (§4.4).
+      // A stopped timer can no longer fire (§4.4), so report that it has no effect (`nothingNew`)
+      // under the rule `timerCurrent`.
       (.nothingNew(.timerCurrent, Self.values(of: owner)), nil)
     case .observed(let owner, let observation): observation.decision(at: owner)
     case .ofTwin(let kind): kind.decision
@@ -28,8 +27,9 @@ extension TraceEvent.Kind {
 }
 
 extension Observation {
-  /// Returns the verdict of the protocol rule that led to this observation, and the kind of message
-  /// that it checked, if any.
+  /// Returns the result of the protocol rule that led to this observation.
+  ///
+  /// `kind` is the kind of message that the rule checked, if any.
   fileprivate func decision(at owner: Principal) -> (result: RuleResult, kind: Message.Kind?)? {
     switch self {
     case .judgedLater(let message, let result): (result, message.kind)

@@ -67,7 +67,7 @@ public struct TraceEvent: Hashable, Sendable {
     indirect case violation(Violation)
     /// An event at a twin (the second copy of a replica).
     ///
-    /// The messages that a twin sends are not wrapped in this case.
+    /// A twin's `send` events are not wrapped in `ofTwin`.
     indirect case ofTwin(Kind)
 
     /// The event without its `ofTwin` wrapper, if it has one.
@@ -107,8 +107,9 @@ public struct TraceEvent: Hashable, Sendable {
 }
 
 extension TraceEvent.Kind {
-  /// The replica or client at which the event occurred, which for a sent message is its sender; nil
-  /// for network and cluster-wide events.
+  /// The replica or client at which the event occurred; nil for network and cluster-wide events.
+  ///
+  /// For a `send` event, this is the sender.
   public var participant: Principal? {
     switch self {
     case .receive(_, _, _, let owner, _), .send(_, _, let owner, _, _), .observed(let owner, _),

@@ -7,12 +7,14 @@ internal import PBFT
 /// simulation share it by copy-on-write.
 struct RunRecord: Equatable, Sendable {
   var invariantChecker: InvariantChecker
-  /// The proposed digests in order of first proposal, which gives them their labels A, B and so on.
+  /// The proposed digests, in the order in which they were first proposed.
+  ///
+  /// They are labelled A, B and so on in this order.
   var requestLabels = DigestList()
   /// The requests that each client has sent, in timestamp order.
   var requests: [ChunkedList<Request>]
   var acceptedResults: [ChunkedList<String?>]
-  /// The rules under which each replica has ever refused a message.
+  /// For each replica, the protocol rules that have caused it to refuse a message at least once.
   var refusedRules: [RuleSet]
   /// How often each protocol rule has given each verdict: one entry per replica, then one for all
   /// other events.
@@ -49,6 +51,8 @@ extension World {
     @inline(__always) _modify { yield &sharedRunRecord.wrappedValue.invariantChecker }
   }
 
-  /// The proposed digests in order of first proposal, which gives them their labels A, B and so on.
+  /// The proposed digests, in the order in which they were first proposed.
+  ///
+  /// They are labelled A, B and so on in this order.
   public var requestLabels: DigestList { runRecord.requestLabels }
 }

@@ -21,8 +21,9 @@ extension World {
       ? settings : settings(for: invariantChecker.memberHistory.members(of: view))
   }
 
-  /// Returns the settings for the membership that orders sequence number `n`, based on the
-  /// membership changes executed so far.
+  /// Returns the settings with the membership that is in force at sequence number `n`.
+  ///
+  /// Only the membership changes executed so far are taken into account.
   public func settings(at n: SequenceNumber) -> Settings {
     settings(for: invariantChecker.memberHistory.members(at: n))
   }

@@ -1,7 +1,8 @@
 package import PBFT
 
 extension World {
-  /// The replica that `primary` refers to in commands and that the status line shows.
+  /// The current primary, as shown in the status line and as meant by the word `primary` in
+  /// commands.
   ///
   /// During a view change this is the old primary until it stops leading, and then the next
   /// primary.

@@ -57,8 +57,8 @@ extension World {
 }
 
 extension Condition {
-  /// Whether the condition refers to the verdicts of protocol rules, which are counted from the
-  /// trace events.
+  /// Whether evaluating the condition requires trace events, because it counts how often protocol
+  /// rules gave a verdict such as accepted or refused.
   fileprivate var needsTraceEvents: Bool {
     switch self {
     case .refused, .notYet, .nothingNew, .acceptedRule: true

@@ -2,7 +2,7 @@ internal import FileFormats
 internal import Language
 internal import Scenarios
 
-/// The formats that Moodle imports.
+/// Exports a quiz in the formats that the Moodle learning platform can import.
 extension QuizSheet {
   /// The questions in GIFT format, as specified at docs.moodle.org/en/GIFT_format.
   var gift: String {

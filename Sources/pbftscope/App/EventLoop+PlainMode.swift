@@ -57,8 +57,8 @@ extension EventLoop {
     // Write the journal before printing, so that every answered command is saved however the
     // program ends.
     writeJournal()
-    // Ctrl-C normally stops the printing. If it was pressed earlier, while the command ran, a
-    // response of up to 100 lines is still printed in full.
+    // Ctrl-C normally stops the printing. But if the user pressed Ctrl-C to interrupt the command
+    // itself, still print the whole response, provided that it has at most 100 lines.
     let printsDespiteInterrupt = model.pending.isInterruptRequested() && responseLines.count <= 100
     for line in responseLines {
       if !printsDespiteInterrupt, model.pending.isInterruptRequested() {

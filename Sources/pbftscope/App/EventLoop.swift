@@ -16,7 +16,9 @@ struct EventLoop {
   /// The scenario on which the current session is based.
   private var scenario: Scenario
   private var journal: Journal?
-  /// The file that the program was started with, whose folder is searched for demos.
+  /// The file given on the command line.
+  ///
+  /// Its folder is searched for demos.
   private let launchFile: String?
   /// The maximum number of steps in a history.
   let maxSteps: Int
@@ -63,7 +65,7 @@ struct EventLoop {
       }
       model.pending.runsWorkInSlices = true
       let reason = runUntilQuit(&console)
-      // An error message from this call is deferred until the terminal has been restored.
+      // If this final autosave fails, the error is printed after the terminal has been restored.
       flushJournal()
       console.close()
       reason?.terminateProcess()
@@ -74,8 +76,9 @@ struct EventLoop {
     }
   }
 
-  /// Loads the list of demos, which is a separate step because it takes longer than drawing the
-  /// first frame.
+  /// Loads the list of demos.
+  ///
+  /// Loading is slow, so it happens after the first frame has been drawn.
   mutating func loadDemoList() {
     model.library.demos = findDemos(beside: launchFile)
     model.openFile = launchFile.map { demoPath(of: $0, among: model.library.demos) }

@@ -71,10 +71,10 @@ extension Bench {
         + "\"memoryGrowth\":\((MemoryUsage.residentBytes ?? 0) - residentBytesBefore)")
   }
 
-  /// Reports, for each rule outside `forkingRules`, whether a search finds the violation that the
-  /// rule's demo expects.
+  /// Reports whether the search can rediscover the violation that each rule's demo scenario shows.
   ///
-  /// The search uses the demo's configuration, but none of its commands.
+  /// The rules in `rulesPreventingForks` are skipped. The search uses the demo's configuration, but
+  /// none of its commands.
   private func measureOtherRules(_ name: String) throws {
     guard isSelected(name) else { return }
     for rule in Rule.allCases where !Self.forkingRules.contains(rule) {

@@ -2,7 +2,8 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// Benchmarks for expanding states in a search, and for running random simulations.
+/// Benchmarks for generating successor states in a state-space search, and for running random
+/// simulations.
 extension Bench {
   /// Measures the microseconds to copy a simulation and deliver one of its twelve in-flight
   /// messages.

@@ -6,11 +6,11 @@ internal import Screens
 struct CourseFolder {
   let path: String
 
-  /// Writes a web page for each lesson, the index and the redirects, and returns the number of
+  /// Writes a web page for each lesson, an index page and redirect pages, and returns the number of
   /// lessons.
   ///
-  /// All pages are generated before any is written. Nothing is written if that would overwrite a
-  /// file other than an earlier export or an empty file.
+  /// All pages are generated before any is written. Only empty files and earlier exports may be
+  /// overwritten; if another file is in the way, nothing is written.
   func write(_ options: ExportOptions) throws -> Int {
     let site: CourseSite = CourseSite(
       try BuiltInScenario.lessons.map {

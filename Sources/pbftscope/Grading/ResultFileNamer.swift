@@ -14,9 +14,10 @@ struct ResultFileNamer {
   /// of a file name.
   private static let maxNameBytes: Int = 240
 
-  /// Creates a namer that names each result after its submitted file, as given in `labels`.
+  /// Creates a namer that names each result file after the student's submitted file.
   ///
-  /// If several files have the same label, the student's name is used instead.
+  /// `labels` holds the names of the submissions. If several submissions share a name, the
+  /// student's name is used instead.
   init(in folder: String, labels: [String], students: [String]) {
     var labelCounts: [String: Int] = [:]
     for label in labels { labelCounts[label, default: 0] += 1 }

@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import Simulation
 
-/// The command-line options for the history limit and the journal.
+/// The command-line options for the maximum length of the history and for autosaving (the journal).
 struct HistoryOptions: ParsableArguments {
   @Option(
     help: "The maximum number of steps in the history, including alternatives that you tried.")

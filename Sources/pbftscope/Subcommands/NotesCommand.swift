@@ -117,8 +117,9 @@ struct SpeakerNotes {
     return lines
   }
 
-  /// Returns a question's solution, which is stored with the later pause in the lesson that reveals
-  /// the answer.
+  /// Returns a question's solution.
+  ///
+  /// The solution is not stored where the question is asked, but at a later pause in the lesson.
   private func answer(to question: Question) -> Solution? {
     outline.stops.first { $0.question == question && $0.solution != nil }?.solution
   }

@@ -7,7 +7,7 @@ import Simulation
 extension RuleCatalogue {
   /// Returns the text of the manual's Rules.md.
   ///
-  /// `scenarios` are the demos that show what happens without a rule.
+  /// `scenarios` are the paths of the demos that each show the effect of disabling a rule.
   static func markdown(_ examples: CatalogueExamples, scenarios: [String]) -> String {
     var lines: [String] = [introduction]
     lines += rules(examples, scenarios)

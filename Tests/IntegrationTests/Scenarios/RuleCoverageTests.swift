@@ -8,7 +8,7 @@ import Simulation
 import Testing
 
 @Suite struct `Rule coverage of the test scenarios` {
-  @Test func `the scenarios make every protocol rule's check both pass and fail`() {
+  @Test func `every protocol rule's check passes in some scenario and fails in some scenario`() {
     let coverage = ScenarioCorpus.all.coverage
     for rule in Rule.allCases {
       let (acceptedCount, heldBackCount) = coverage[rule]
@@ -17,7 +17,7 @@ import Testing
     }
   }
 
-  @Test func `each rule's check reports exactly the named values that the rule declares`() {
+  @Test func `each protocol rule reports exactly the quantities listed in its definition`() {
     var reportedQuantities = ScenarioCorpus.all.observedQuantities
     for seed in UInt64(1)...60 {
       var walk = RandomWalk(seed: seed, keepingTraceEvents: true)
@@ -37,7 +37,7 @@ import Testing
     #expect(ScenarioCorpus.all.failures == [])
   }
 
-  @Test func `every rule explains each outcome of its check in a sentence of its own`() {
+  @Test func `each outcome of a protocol rule's check has its own explanatory sentence`() {
     let examples = ScenarioCorpus.all.examples
     for rule in Rule.allCases {
       let heldBackSentences = [Verdict.kept, .refused, .notYet, .nothingNew].compactMap {

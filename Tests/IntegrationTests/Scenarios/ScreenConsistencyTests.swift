@@ -10,7 +10,7 @@ import Testing
 /// disabled.
 @Suite struct `Consistency of displayed text with the cluster's state` {
   static let shardCount = 4
-  /// Only one in `stride` combinations of scenario and rule is tested, because testing all of them
+  /// Only one in this many combinations of scenario and rule is tested, because testing all of them
   /// takes too long.
   ///
   /// `PBFT_SEED` selects other combinations; the seeds 0 to 15 together cover them all.

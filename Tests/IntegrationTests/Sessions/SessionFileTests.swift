@@ -161,7 +161,7 @@ import Testing
     #expect(!result.output.contains("0 of 0"), "\(result.output)")
   }
 
-  @Test func `diff reports branches that only one of two sessions has`() throws {
+  @Test func `comparing two sessions reports the branches that only one of them has`() throws {
     var lines = try Self.sessionLines()
     let pathA = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
     lines.append("name other")
@@ -174,7 +174,7 @@ import Testing
         + "only A has crash-R1; only B has other\n")
   }
 
-  @Test func `diff reports a difference in a branch other than the current one`()
+  @Test func `comparing two sessions finds differences outside the current branch too`()
     throws
   {
     let lines = try Self.sessionLines()
@@ -195,7 +195,7 @@ import Testing
     #expect(try Program.run("diff \(pathA) \(pathB)").status == 1)
   }
 
-  @Test func `diff rejects a session whose hash check fails`() throws {
+  @Test func `the diff command rejects a session whose saved hash does not match its replay`() throws {
     var lines = try Self.sessionLines()
     let pathA = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
     let (line, _) = try Damage.wrongHash.apply(to: &lines)
@@ -208,7 +208,7 @@ import Testing
     }
   }
 
-  @Test func `a last line that may be truncated is ignored with a warning`() throws {
+  @Test func `a session file's last line is ignored with a warning if it may be incomplete`() throws {
     let lines = try Self.sessionLines()
     let index = try #require(lines.firstIndex { $0.wholeMatch(of: #/step \d+/#) != nil })
     let path = try scratch.file(lines[...index].joined(separator: "\n"), "torn.pbft")
@@ -268,7 +268,7 @@ import Testing
     #expect(try Program.run("run \(forwardOnlyPath) --history-limit 7").status == 0)
   }
 
-  @Test func `resume rejects a path that is not a session and does not modify it`() throws {
+  @Test func `the resume command rejects a file that is not a session, and leaves it unchanged`() throws {
     let scenarioPath = try scratch.file("request alice get x\n")
     for (path, words) in [
       (scenarioPath, "this file holds no session to resume"), ("/nowhere", "cannot be opened"),
@@ -282,7 +282,7 @@ import Testing
     #expect(try scratch.text(of: "page.pbft") == "request alice get x\n")
   }
 
-  @Test func `the --without option is rejected for a saved session`() throws {
+  @Test func `protocol rules cannot be disabled from the command line for a saved session`() throws {
     let path = try scratch.file(
       try Self.sessionLines().joined(separator: "\n") + "\n", "session.pbft")
     let result = try Program.run("\(path) --without join")

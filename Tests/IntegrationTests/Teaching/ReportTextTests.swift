@@ -22,7 +22,7 @@ import Testing
     try #require(JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
   }
 
-  @Test func `a JUnit report is well-formed XML with a zero-width joiner after an ampersand`()
+  @Test func `a JUnit report stays well-formed XML if a zero-width joiner follows an ampersand`()
     throws
   {
     let xml = try report("junit", of: "a&\u{200d}\n", named: "b\"\u{301}.txt")
@@ -33,7 +33,7 @@ import Testing
     #expect(name?.contains("b\"\u{301}") == true)
   }
 
-  @Test func `a file name cannot turn TAP failures into passes`() throws {
+  @Test func `a crafted file name cannot turn failures into passes in a TAP test report`() throws {
     let tap = try report("tap", of: "run 30s\n", named: ##"a\# TODO.txt"##)
     #expect(tap.contains(##"a\\\# TODO"##), "\(tap)")
     let proveResult = try Program.shell("prove -e cat '\(try scratch.file(tap, "all.tap"))'")
@@ -42,7 +42,7 @@ import Testing
       "\(proveResult.output)")
   }
 
-  @Test func `Gradescope shows a learner's markup as text`() throws {
+  @Test func `a Gradescope report shows HTML from a student's submission as plain text`() throws {
     let result = try jsonObject(report("gradescope", of: "\"<img src=x>\"\n"))
     let tests = try #require(result["tests"] as? [[String: Any]])
     #expect((result["output"] as? String)?.contains("<img src=x>") == true)

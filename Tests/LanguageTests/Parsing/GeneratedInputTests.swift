@@ -13,7 +13,7 @@ import Testing
 /// Randomly generated input must either work or be rejected with a readable error message.
 ///
 /// It must never crash the program, which would abort the test run.
-@Suite struct `Every input in every kind of cluster` {
+@Suite struct `Randomly generated input in every kind of cluster` {
   private static let clusters = [
     "world scheme=ideal", "world protocol=vr scheme=ideal", "world protocol=paxos scheme=ideal",
     "beside pbft vr paxos\nworld scheme=ideal",
@@ -22,7 +22,9 @@ import Testing
   ]
   private let size = Size(columns: 80, rows: 24)
 
-  /// Returns a scenario that ends with two branches, one request executed and another in progress.
+  /// Returns scenario text that leaves the history with two branches.
+  ///
+  /// At its end, one request has executed and another is in progress.
   private func setUpScenario(_ cluster: String) -> String {
     "\(cluster)\nrequest alice append x a\nrun 500ms\ncrash R1\nback 1\nrequest bob append x b\nrun 120ms\n"
   }
@@ -99,8 +101,8 @@ import Testing
   @Test(arguments: clusters)
   func `random lesson statements work or give a readable error`(cluster: String) throws {
     var (generator, playedKeywords) = (try model(cluster).1, Set<String>())
-    // Forms 0, 3 and 7 (`show`, `point` and `answer`) are generated more often, because each has
-    // many variants.
+    // Generate the lesson statements `show`, `point` and `answer` (numbered 0, 3 and 7) more often,
+    // because each has many variants.
     let forms = (0..<5).flatMap { _ in
       Array(0..<SyntaxGenerator.lessonFormCount) + [0, 0, 3, 3, 3, 7, 7, 7, 7, 7, 7]
     }

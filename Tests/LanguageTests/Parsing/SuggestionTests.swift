@@ -98,7 +98,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     #expect(suggestionCount > 1_000)
   }
 
-  @Test func `a "did you mean" suggestion fixes the error in a mistyped history command`() {
+  @Test func `a "did you mean" suggestion fixes a mistyped command for navigating the history`() {
     var generator = SyntaxGenerator(seed: 13)
     var suggestionCount = 0
     for round in 0..<2_000 {

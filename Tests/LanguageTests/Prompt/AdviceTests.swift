@@ -39,7 +39,7 @@ import Testing
     ("request admin members 0: +R4", "spare="), ("request alice members 0: +R4", "spare="),
     ("add R4", "spare="), ("carol put x 1", "clients=3"), ("kill R6", "n=7"),
   ])
-  func `a command that needs a larger cluster names the setting to change`(
+  func `the error for a command that needs a larger cluster names the setting to change`(
     line: String, setting: String
   ) throws {
     #expect(try rejection(of: line, in: cluster().world).message.contains("the setting \(setting)"))
@@ -53,7 +53,7 @@ import Testing
     ("request admin members 0: +R4", "the setting spare=; try `world spare=2`"),
     ("crash primary", "\"primary\" is not a replica (expected a replica: R0, R1, R2, R3)"),
   ])
-  func `a scenario file rejects informal wording and suggests the exact command`(
+  func `informal wording in a scenario file is rejected, and the exact command is suggested`(
     line: String, ending: String
   ) {
     let error = #expect(throws: LanguageError.self) {
@@ -80,7 +80,7 @@ import Testing
   }
 
   @Test(arguments: ["n=4", "n=7 spare=1", "protocol=vr"])
-  func `every suggested command is itself accepted`(settings: String) throws {
+  func `every command that an error message suggests is valid`(settings: String) throws {
     let world = try cluster(settings).world
     let lines = `Other wordings of a command`.wordings.flatMap(\.1).map { $0.split(separator: " ") }
     let words = lines.flatMap { $0 }
@@ -107,7 +107,7 @@ import Testing
 }
 
 @Suite struct `The prompt's tables of alternative wordings and command help` {
-  @Test func `wording patterns refer only to placeholders and help topics that exist`() throws {
+  @Test func `the patterns for informal commands use only existing placeholders and help topics`() throws {
     let context = PromptContext(try cluster().world)
     #expect(Phrasing.all.map(\.helpTopic).filter { CommandGuide(meaning: $0)?.name != $0 } == [])
     for form in Phrasing.all.flatMap(\.patterns) + Phrase.all.values.joined() {
@@ -133,7 +133,7 @@ import Testing
   }
 
   @Test(arguments: ["n=4", "n=7"])
-  func `the first example in each command's help entry runs`(settings: String) throws {
+  func `the first example in each command's help can be run without error`(settings: String) throws {
     let setUpCommandsByName = [
       "restart": ["crash R2"], "honest": ["silence R2"], "release": ["hold #1"],
       "corrupt": ["run 1s"],
@@ -151,7 +151,7 @@ import Testing
     }
   }
 
-  @Test func `only an error about a missing replica or client suggests a cluster setting`() {
+  @Test func `an error suggests changing a cluster setting only if a replica or client does not exist`() {
     func problem(_ line: String) -> String? {
       #expect(throws: LanguageError.self) {
         try Scenario(parsing: line, advice: LanguageError.advice)

@@ -123,7 +123,7 @@ private let completionsOfParenthesis = completionTexts("expect ").map { "(" + $0
     #expect(parsedCount > 1_000)
   }
 
-  @Test func `completing nonsense never traps and offers only non-empty, one-line words`() {
+  @Test func `completion of garbage input never crashes and offers only non-empty, one-line words`() {
     let parts = [
       "run", "until", " ", "  ", "(", ")", "not", ">", "<>", ",", "R1", "as", "forge", "\"", "#",
       "within", "at", "é\u{301}", "\u{0}", "equivocate", "|",

@@ -2,7 +2,7 @@ import PBFT
 import Simulation
 
 extension SyntaxGenerator {
-  /// The number of forms that `command(form:)` can generate.
+  /// The number of command variants that `command(form:)` can generate.
   static let commandFormCount = 37
 
   mutating func command(form: Int) -> Command {

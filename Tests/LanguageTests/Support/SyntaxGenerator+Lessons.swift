@@ -4,7 +4,7 @@ import PBFT
 import Simulation
 
 extension SyntaxGenerator {
-  /// The number of forms that `lessonLine(form:)` can generate.
+  /// The number of kinds of lesson statement that `lessonLine(form:)` can generate.
   static let lessonFormCount = 20
 
   mutating func lessonLine(form: Int) -> LessonLine {

@@ -14,7 +14,7 @@ import Testing
     driver.model.history.branches.map(\.name)
   }
 
-  @Test func `the F key finds an attack, adds it as a branch and explains it`() throws {
+  @Test func `the F key finds an attack, adds it to the history as a new branch and explains it`() throws {
     var driver = try ScreenDriver("", "rule committed off", "break R1 view 1")
     driver.press(.character("F"))
     #expect(
@@ -38,7 +38,7 @@ import Testing
     #expect(notes.count > 2 && notes.joined(separator: " ") == sentences.joined(separator: " "))
   }
 
-  @Test func `an attack search from an earlier step adds one branch, even when repeated`() throws {
+  @Test func `repeating an attack search from an earlier step adds only one history branch`() throws {
     var driver = try ScreenDriver("without=committed", "run 100ms", "crash R3", "run 2s")
     let originalEndStep = driver.model.history.end
     for _ in 0..<2 {
@@ -122,7 +122,7 @@ import Testing
     ("search view 2 --depth 3", "expected an option"), ("search --moves", "a number after --moves"),
     ("needed view 1", "does not become true on this branch"),
   ])
-  func `an invalid 'search' or 'needed' command shows an error and starts no work`(
+  func `an invalid command to find an attack or the necessary faults only shows an error`(
     line: String, expectedError: String
   ) throws {
     var driver = try ScreenDriver("")
@@ -141,7 +141,7 @@ import Testing
     ("search alice/1 accepted seed", "search alice/1 accepted seed"),
     ("needed", "needed violated agreement"),
   ])
-  func `search commands parse to a canonical form with options after the condition`(
+  func `a search command is normalised so that its options follow its goal condition`(
     line: String, canonicalText: String
   ) throws {
     let command = try PromptCommand(parsing: line, in: Vocabulary())
@@ -150,7 +150,7 @@ import Testing
         && PromptCommand(parsing: canonicalText, in: Vocabulary()) == command)
   }
 
-  @Test func `the 'needed' command creates a branch without the unnecessary faults`() throws {
+  @Test func `minimising the injected faults creates a history branch without the unnecessary ones`() throws {
     var driver = try ScreenDriver(
       "", "run 10ms", "run 10ms", "crash R0", "run 1s", "delay R1>R2 5ms", "run 5s")
     driver.command("needed view 1")
@@ -169,7 +169,7 @@ import Testing
     #expect(driver.text.containsWords("needs the only fault") && branchNames(driver).count == 2)
   }
 
-  @Test func `'needed' adds no branch if its condition holds before any unnecessary fault`()
+  @Test func `minimising faults adds no branch if the goal was reached before any unnecessary fault`()
     throws
   {
     var driver = try ScreenDriver("", "crash R3", "run 1s", "crash R2")

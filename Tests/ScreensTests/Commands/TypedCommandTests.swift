@@ -12,7 +12,7 @@ import Testing
     ("crash 1 and 2", "crash R1; crash R2"), ("set theme=light", "theme light"),
     ("send 3 requests", "request alice append x a (3 times)"), ("tab ladder", "show ladder"),
   ])
-  func `an alternative wording is echoed and run as its canonical command`(
+  func `a command typed in other words is shown and run in its standard form`(
     line: String, expectedEcho: String
   ) throws {
     var (driver, canonicalDriver) = (try ScreenDriver(), try ScreenDriver())
@@ -47,7 +47,7 @@ import Testing
     #expect(driver.shows("running"))
   }
 
-  @Test func `in --plain mode, a command synonym is echoed in its standard form`() throws {
+  @Test func `the text-only mode prints the standard form of a command typed as a synonym`() throws {
     var conversation = `Plain mode`.Conversation(try ScreenDriver())
     for (line, echo) in [
       ("kill primary", "crash R0"), ("state 1", "state R1"), ("tab 2", "show network"),
@@ -65,7 +65,7 @@ import Testing
     #expect(conversation.enter(":q!").response == .quit)
   }
 
-  @Test func `a command for several replicas changes nothing if one part fails`() throws {
+  @Test func `a command for several replicas changes nothing if it fails for one of them`() throws {
     var driver = try ScreenDriver()
     driver.command("crash R2")
     driver.command("crash R1 R2")
@@ -130,7 +130,7 @@ import Testing
     ("save lecture", .save("lecture.pbft")),
     ("lesson 6", .open("6")), ("screenshot", .screenshot),
   ])
-  func `the quit, save, lesson and screenshot commands each return the matching UpdateEffect`(
+  func `the quit, save, lesson and screenshot commands request the right side effect`(
     line: String, effect: UpdateEffect
   ) throws {
     var driver = try ScreenDriver()
@@ -139,7 +139,7 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `the Vim-style ':wq' command quits only if the session is autosaved`(
+  func `the save-and-quit command quits only if the session is autosaved`(
     isAutosaved: Bool
   ) throws {
     var driver = try ScreenDriver()

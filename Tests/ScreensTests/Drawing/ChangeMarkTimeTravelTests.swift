@@ -6,7 +6,7 @@ import Simulation
 import Testing
 
 @Suite
-struct `Change highlights do not depend on how a step was reached` {
+struct `The highlighting of changes does not depend on how a step was reached` {
   /// Draws the current step; to keep the test fast, extra sizes and windows are drawn only at every
   /// 11th step.
   private static func screens(_ driver: ScreenDriver) -> [CellBuffer] {
@@ -57,7 +57,7 @@ struct `Change highlights do not depend on how a step was reached` {
   }
 
   @Test
-  func `a lesson's steps have the same highlights when first played and revisited`() throws {
+  func `a lesson step highlights the same changes on the first visit and on later visits`() throws {
     for demo in Demo.allCases {
       // Use real signatures, which the first run computes and a replay does not.
       let lesson = try demo.lesson
@@ -76,7 +76,7 @@ struct `Change highlights do not depend on how a step was reached` {
   }
 
   @Test(arguments: 1...8)
-  func `highlights after random navigation match those of a freshly built model`(_ seed: UInt64)
+  func `after random navigation, the highlighted log lines match those computed from scratch`(_ seed: UInt64)
     throws
   {
     var random = SplitMix64(seed)
@@ -101,7 +101,7 @@ struct `Change highlights do not depend on how a step was reached` {
   }
 
   @Test(arguments: Demo.allCases)
-  func `a replica's log has no highlight if the last step did not involve it`(_ demo: Demo) throws {
+  func `a replica's log highlights nothing if the last step did not involve that replica`(_ demo: Demo) throws {
     var driver = try demo.driverAtEnd()
     driver.press(.home)
     var (uninvolvedCount, highlightedCount) = (0, 0)

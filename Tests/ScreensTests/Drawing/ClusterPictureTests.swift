@@ -49,7 +49,7 @@ import Testing
     try expectGolden(driver.render(120, 36), "lesson-120x36")
   }
 
-  @Test func `the Ladder tab matches its golden files`() throws {
+  @Test func `the sequence diagram (Ladder tab) matches its golden files`() throws {
     var driver = try GoldenState.changed.driver()
     driver.press(.character("L"))
     try expectGolden(driver.render(100, 28), "ladder-100x28")

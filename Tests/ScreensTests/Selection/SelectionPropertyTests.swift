@@ -11,7 +11,7 @@ import Testing
   private static let actionKeys: [Key] = "crdeuf&gxwGXW".map(Key.character) + [.control("x")]
 
   @Test(arguments: ["", "auth=macs", "n=7 spare=1", "protocol=vr", "protocol=paxos"])
-  func `action keys act on the highlighted item, for every selectable item on every tab`(
+  func `keyboard shortcuts act on the highlighted item on every tab`(
     _ settings: String
   ) throws {
     var coveredSelections: Set<String> = []

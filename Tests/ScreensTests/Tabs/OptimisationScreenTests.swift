@@ -75,7 +75,7 @@ import Testing
     #expect(driver.plainOutput("R1 rolled-back 1") == ["yes: R1 rolled-back 1"])
   }
 
-  @Test func `the screen shows that a replica executed a committed request forwarded by others`()
+  @Test func `the screen shows when a replica executes a request forwarded as already committed`()
     throws
   {
     let driver = try ScreenDriver("auth=macs", "cut PRE-PREPARE R0>R3", "run 3s")
@@ -153,7 +153,7 @@ import Testing
       text.containsWords("REPLY alice/1 2/3") && text.contains("○ \"a\" tentative v1"), "\(text)")
   }
 
-  @Test func `the diagram shows the shorter paths of tentative execution and fast reads`() throws {
+  @Test func `the diagram shows that tentative execution and read-only requests take fewer phases`() throws {
     var driver = try ScreenDriver("tentative=on digest-replies=on reads=fast", "run 1s")
     driver.type("D")
     try expectGolden(driver.render(80, 24), "diagram-tentative-80x24")
@@ -218,7 +218,7 @@ import Testing
     #expect(text.contains(#/alice/1 \d digests/#) && text.contains("✓ dig"), "\(text)")
   }
 
-  @Test func `the Ladder tab does not abbreviate the word REPLY for a tentative, digest-only reply`()
+  @Test func `the sequence diagram labels a tentative, digest-only reply with the full word REPLY`()
     throws
   {
     let text = textAfterKeys(
@@ -226,7 +226,7 @@ import Testing
     #expect(text.contains("REPLY tent. digest") && !text.contains("RE tent"), "\(text)")
   }
 
-  @Test func `a link cut for one kind of message is labelled with that kind`() throws {
+  @Test func `a link that blocks only one message type is labelled with that type`() throws {
     var driver = try ScreenDriver("", "cut COMMIT *>* v0", "rule join-weak off")
     #expect(driver.text.ranges(of: "COMMITs cut").count == 5, "\(driver.text)")
     driver.command("cut R0>R1")
@@ -234,7 +234,7 @@ import Testing
       driver.shows("COMMITs cut, link cut") && driver.text.ranges(of: "COMMITs cut").count == 3)
   }
 
-  @Test func `every tab keeps its layout with a duplicated, a restarted and an added replica`()
+  @Test func `every tab has a valid layout after replicas are duplicated, restarted and added`()
     throws
   {
     var driver = try ScreenDriver(
@@ -247,8 +247,8 @@ import Testing
       #expect(driver.model.tab == tab)
       expectValidLayout(driver.model, Size(columns: 80, rows: 24), "\(tab)")
     }
-    // The Quorums tab must not show reply counts for bob's finished read. When queried, that read
-    // must still report the reply quorum from before the reconfiguration.
+    // Bob's read has finished, so the Quorums tab must not show its reply counts. The read's quorum
+    // size must remain the one that applied before the reconfiguration.
     #expect(
       !textAfterKeys("Q", driver).containsWords("bob/1 has")
         && !textAfterKeys("Q", driver).containsWords("alice/2 has"))
@@ -258,7 +258,7 @@ import Testing
       })
   }
 
-  @Test func `the legend and the message filter list only message kinds that the settings enable`()
+  @Test func `the legend and the message filter omit the message types of disabled features`()
     throws
   {
     func optionalKindsListed(_ settings: String) throws -> [Bool] {

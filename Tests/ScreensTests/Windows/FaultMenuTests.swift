@@ -16,7 +16,7 @@ import Testing
     #expect(driver.model.overlay == nil && driver.shows("R2 ✗ CRASHED"))
   }
 
-  @Test func `an unavailable fault shows the reason, and Enter on it changes nothing`() throws {
+  @Test func `an unavailable fault shows why it is unavailable and cannot be applied`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("b"), .down)
     #expect(driver.shows("✗ restart") && driver.shows("unavailable: R0 is running"))
@@ -36,7 +36,7 @@ import Testing
   }
 
   @Test(arguments: [Key.character(":"), .tab])
-  func `a colon or Tab copies the selected fault's command to the prompt`(_ key: Key) throws {
+  func `the colon and Tab keys copy the selected fault's command to the prompt`(_ key: Key) throws {
     var driver = try ScreenDriver()
     driver.press(.character("1"), .character("b"), key)
     #expect(driver.shows(": crash R1█"))
@@ -46,7 +46,7 @@ import Testing
     #expect(driver.model.world.isCrashed(ReplicaID(2)))
   }
 
-  @Test func `the menu marks an active fault until the "honest" command ends it`() throws {
+  @Test func `the menu marks a fault as active until the replica is made honest again`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("u"), .character("b"))
     #expect(driver.render(120, 50).text.contains("● silence"))
@@ -57,7 +57,7 @@ import Testing
   }
 
   @Test
-  func `every fault menu item can be selected and shows its command, at every size`() throws {
+  func `every fault menu item can be selected and shows its command, at every screen size`() throws {
     for (columns, rows) in PictureTests.sizes {
       var driver = try ScreenDriver()
       driver.press(.step, times: 9)

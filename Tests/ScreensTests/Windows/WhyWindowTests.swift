@@ -4,8 +4,8 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `The Why window` {
-  @Test func `the y key explains the first unreached phase of the first sequence number`() throws {
+@Suite struct `The Why window, which explains what a replica is waiting for` {
+  @Test func `the y key explains why sequence number 1 has not reached its next phase`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("1"), .character("y"))
     #expect(driver.shows("Why: progress at R1"))
@@ -31,7 +31,7 @@ import Testing
   }
 
   @Test
-  func `stepping works while the Why window is open, and a digit switches the replica`() throws {
+  func `the user can step and switch replicas while the Why window is open`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("1"), .character("y"), .left)
     let step = driver.model.history.step
@@ -65,7 +65,7 @@ import Testing
   }
 
   @Test
-  func `the Why window skips a crashed replica on opening, but a digit key can select it`() throws {
+  func `the Why window opens on a running replica, but a crashed one can still be selected`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("0"), .character("c"), .character("y"))
     #expect(driver.model.world.isCrashed(ReplicaID(0)) && driver.shows("Why: progress at R1"))
@@ -73,7 +73,7 @@ import Testing
     #expect(driver.shows("Why: progress at R0"))
   }
 
-  @Test func `a why command typed at the prompt is answered in the Why window`() throws {
+  @Test func `typing a "why" question at the prompt shows the answer in the Why window`() throws {
     var driver = try GoldenState.request.driver()
     driver.command("why R3 committed 1")
     #expect(driver.shows("Why: progress at R3") && driver.shows("R3 has not committed seq 1"))

@@ -32,7 +32,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a client in a partition reaches only its own side and is served after healing`()
+  @Test func `a client reaches only its side of a partition, and gets its result once that heals`()
     throws
   {
     var testCluster = TestCluster()
@@ -112,8 +112,8 @@ import Testing
     for text in ["g", "h"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .executed(8, by: r3))
 
-    // R3 fetches one checkpoint when its links heal and may fetch a later one too, so ignore
-    // duplicates.
+    // R3 fetches one checkpoint when its links heal and may fetch a later one too, so use a set to
+    // count R3 only once.
     #expect(Set(testCluster.replicas(thatTriggered: .stateTransfer)) == [r3])
     #expect(testCluster.replica(r3).state == testCluster.replica(r0).state)
     try testCluster.request(alice, "i")
@@ -144,7 +144,7 @@ import Testing
   }
 
   @Test
-  func `a lagging replica adopts a stable checkpoint although one of its signers is silent`()
+  func `a lagging replica adopts a stable checkpoint even if a replica that signed it is silent`()
     throws
   {
     var testCluster = TestCluster()

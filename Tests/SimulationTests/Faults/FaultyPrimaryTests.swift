@@ -73,7 +73,7 @@ import Testing
     }
   }
 
-  @Test func `a silent primary is replaced after all three backups time out, and nothing is re-proposed`() throws {
+  @Test func `a silent primary is replaced after all three backups time out`() throws {
     // Messages take longer than the gap between the backups' deadlines, so each backup times out
     // before any other backup's VIEW-CHANGE arrives.
     var testCluster = TestCluster(latency: 120...120)

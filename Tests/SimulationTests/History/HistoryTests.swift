@@ -38,7 +38,7 @@ import Testing
     ) { try history.perform(.goTo(step: nil, branch: "drop-9")) }
   }
 
-  @Test func `repeating a command at the same step re-enters its existing branch`() throws {
+  @Test func `repeating a command at the same step reuses the branch that it created before`() throws {
     var history = try makeHistory()
     history.seek(4)
     try history.perform(.crash(r0))
@@ -171,7 +171,7 @@ import Testing
     #expect(history.step == step + World.defaultRunEventLimit)
   }
 
-  @Test func `a time-limit error uses milliseconds if the limit is under a second`()
+  @Test func `the error for an exceeded time limit shows a sub-second limit in milliseconds`()
     throws
   {
     var history = try makeHistory()
@@ -296,7 +296,7 @@ import Testing
     #expect(throws: CommandError.self) { try history.perform(.next(.at(ReplicaID(9)))) }
   }
 
-  @Test func `navigation finds every event at a replica, forwards and backwards`() throws {
+  @Test func `navigating forwards or backwards visits every event at a chosen replica`() throws {
     var history = try makeHistory()
     var stepsFound: [Int] = []
     history.seek(0)

@@ -15,8 +15,8 @@ import Testing
     try testCluster.perform(.lose(links(nil, nil), percent: percent))
     for text in ["a", "b", "c"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .accepted(alice, 3), within: 600)
-    // The network never heals, so retransmissions are lost too. Keep adding requests, because a
-    // replica that has left the view on its own catches up only at the next checkpoint.
+    // The network never heals, so retransmissions are lost too. Keep sending requests to produce
+    // checkpoints: a replica that started a view change alone can catch up only at a checkpoint.
     try testCluster.perform(.load(every: .seconds(1)))
     try testCluster.run(until: .executed(3), within: 600)
     #expect(testCluster.replica(r3).state.store["x"] == "abc")
@@ -186,7 +186,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `if one backup leaves the view and another crashes, requests wait for a view change`()
+  @Test func `requests stall until a view change if one backup has timed out and another crashes`()
     throws
   {
     var testCluster = TestCluster()

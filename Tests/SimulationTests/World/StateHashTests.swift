@@ -100,7 +100,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `two steps have the same hash only if their visible state is equal`(part: Int) throws {
+  func `simulation states with the same hash have the same observable contents`(part: Int) throws {
     var (stepCount, repeatedHashCount) = (0, 0)
     for seed in Seeds.part(part, of: 4, outOf: 24) {
       let worlds = try randomHistory(seed, rounds: 90).worlds
@@ -185,7 +185,7 @@ import Testing
   /// Update this value after a deliberate change to the protocol or to what the state hash covers.
   private let expectedHash = "~84f9f2b6058300cd"
 
-  @Test func `a fixed script gives the recorded hash in every process`() throws {
+  @Test func `a fixed list of commands always gives the same known state hash`() throws {
     var world = World(Configuration(seed: 7, scheme: .ideal))
     var combinedHash = Fingerprint()
     for command in script {

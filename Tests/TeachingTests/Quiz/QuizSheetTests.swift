@@ -25,7 +25,7 @@ import Testing
     QuizSheet(title: "A <sheet> & \"more\"", items: Self.items, hasAnswerKey: hasAnswerKey)
   }
 
-  @Test func `a GIFT export marks exactly the correct answer of each question`() throws {
+  @Test func `a quiz exported in Moodle's GIFT format marks only the correct answers as right`() throws {
     let text = sheet().files(.gift)[0].text
     // Moodle's GIFT syntax is `::title:: question { =right#feedback ~wrong#feedback }`.
     let pattern = #/::(?<name>[^\n]*?):: (?<question>[^\n]*) \{\n(?<answers>(?:  [=~][^\n]*\n)+)\}/#
@@ -92,7 +92,7 @@ import Testing
     }
   }
 
-  @Test func `a GIFT export keeps a multi-line title inside one comment line`() {
+  @Test func `a multi-line quiz title becomes a single comment line in Moodle's GIFT format`() {
     let text = QuizSheet(title: "a\n\n::b:: c {=d}", items: [], hasAnswerKey: false).files(.gift)[0]
       .text
     #expect(text == "// a\\n\\n::b:: c {=d}\n")

@@ -14,7 +14,8 @@ extension Replica {
   /// Returns a rejection if a request's timestamp is too far ahead of its client's last executed
   /// timestamp, otherwise nil.
   ///
-  /// The limit bounds the last-reply table, and a client that skips timestamps blocks only itself.
+  /// The limit bounds the size of the last-reply table. A client that skips timestamps blocks only
+  /// its own requests.
   func checkTimestampJump(_ request: Request, _ effects: inout [Effect]) -> RuleResult? {
     let lastTimestamp: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
     assert(settings.maxOutstanding > 1)
@@ -67,9 +68,9 @@ extension Replica {
 
   /// Whether the replica should ask for retransmissions because requests are waiting to execute.
   ///
-  /// Every waiting request may be blocked by a missing earlier request from its client. The replica
-  /// then still asks, in case other replicas have executed the missing request, but gives up after
-  /// three periods of the resend timer.
+  /// If all waiting requests are blocked because an earlier request of their client is missing, the
+  /// replica asks for only three periods of the resend timer. Asking is still useful, because other
+  /// replicas may have executed the missing request.
   @inline(__always)
   var waitsForRequests: Bool {
     !waitingRequests.isEmpty && (periodsWithoutProgress < 3 || !oldestExecutable.isNil)
@@ -100,8 +101,8 @@ extension Replica {
       && !settings.usesLegacy(.waitingOnUnexecutableRequests)
   }
 
-  /// Requeues a request that was ordered ahead of its client's earlier requests, so that it gets a
-  /// new sequence number.
+  /// Puts a request back in the queue to get a new sequence number, because it was ordered before
+  /// an earlier request of the same client.
   ///
   /// All replicas skip the request at the same point.
   mutating func postpone(_ request: Request) {

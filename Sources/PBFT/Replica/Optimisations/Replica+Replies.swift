@@ -1,4 +1,5 @@
-/// Replies that may be tentative, answer a read-only request, or hold only a digest (§5.1).
+/// Sending of optimised replies (§5.1): tentative replies, replies to read-only requests, and
+/// digest-only replies.
 extension Replica {
   /// Sends a reply to the client.
   ///

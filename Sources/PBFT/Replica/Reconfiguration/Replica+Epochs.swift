@@ -34,7 +34,8 @@ extension Replica {
     if isOff(.stayUntilTakenOver), newMembersWithState != nil { stopServingState() }
   }
 
-  /// Begins an epoch in view 0, whether or not this replica is a member.
+  /// Starts a new membership epoch at its view 0, whether or not this replica belongs to the new
+  /// membership.
   ///
   /// A member adopts `checkpoint`, the previous epoch's last checkpoint, before it proposes or
   /// votes.
@@ -66,8 +67,9 @@ extension Replica {
       return
     }
     if settings.usesLegacy(.keepingSlotsAcrossEpochs) {
-      // Release 0.2 adopted the checkpoint only after processing the buffered messages. To make
-      // that order safe, drop the buffered messages for the old epoch's sequence numbers.
+      // Emulate release 0.2, which processed the buffered messages before it adopted the
+      // checkpoint. To make that safe, drop the buffered messages for the old epoch's sequence
+      // numbers.
       bufferedMessages.removeAll {
         $0.kind != .viewChange && $0.sequence ?? nextMembers.since.next <= nextMembers.since
       }
@@ -116,8 +118,9 @@ extension Replica {
     lastExecuted >= n && (transfer.map { $0.sequence > n } ?? true)
   }
 
-  /// Builds and stores an epoch's proof if the preceding checkpoint is stable at this replica, and
-  /// returns whether it did.
+  /// Builds and stores the proof of an epoch's membership, and returns whether it succeeded.
+  ///
+  /// The previous epoch's last checkpoint must be stable at this replica.
   @discardableResult
   private mutating func buildEpochProof(_ members: Membership, _ effects: inout [Effect]) -> Bool {
     guard stableProof.sequence == members.since,

@@ -4,10 +4,11 @@ internal import Simulation
 
 /// Loads a saved session by trying these ways of replaying it, until one succeeds.
 ///
-/// 1. Replay it exactly as written.
-/// 2. Emulate each earlier release that may have written it; only the saved hashes reveal which
-///    release did.
-/// 3. Tolerate differences from the saved run, if a changed engine can explain them.
+/// 1. Replay the session exactly as written.
+/// 2. Emulate each earlier release that may have written the file; only the saved hashes reveal
+///    which release did.
+/// 3. Tolerate differences from the saved run, if changes to the simulation engine since it was
+///    saved can explain them.
 struct SessionLoader: Sendable {
   /// A replay pass that failed, with its verification results up to the failure.
   private struct FailedPass {
@@ -21,7 +22,7 @@ struct SessionLoader: Sendable {
     var failedOnHashOnly: Bool { if case .hashMismatch = failure { true } else { false } }
   }
 
-  /// The engine revision of release 0.3.
+  /// The version number of the simulation engine in release 0.3.
   private static let thirdReleaseEngineRevision: Int = 2
 
   let scenario: Scenario
@@ -133,17 +134,19 @@ struct SessionLoader: Sendable {
     return restoresLinks
   }
 
-  /// Returns whether the session has a saved hash (`check` or `state`) at or after this line.
+  /// Returns whether the session has a saved hash (a `check` or `state` line) at or after this
+  /// line.
   ///
-  /// If it has none, the line was added by hand, so a changed engine cannot explain an error in it.
+  /// A line with no hash after it was added by hand, so an error in that line cannot be blamed on a
+  /// change to the simulation engine.
   private func isChecked(_ line: Int) -> Bool {
     session.lines.contains { $0.number >= line && $0.entry.checkedStep != nil }
   }
 
   /// Returns whether the line sets a breakpoint.
   ///
-  /// Such a line may come from an earlier release even though no hash follows it: breakpoints are
-  /// saved after the last hash, and earlier releases accepted conditions that can never be true.
+  /// Breakpoints are saved after the last hash, so an invalid one is not necessarily a manual edit.
+  /// It may come from an earlier release, which accepted conditions that can never be true.
   private func setsBreakpoint(_ line: Int) -> Bool {
     session.lines.contains {
       if case .time(.breakAt) = $0.entry { $0.number == line } else { false }

@@ -37,7 +37,8 @@ extension DiagramDrawing {
     return DiagramIndex(log, in: world)
   }
 
-  /// The diagram of a sequence number in its latest view; nil if no recent message is about it.
+  /// Returns the message diagram for sequence number `n`, in the latest view that used `n`; nil if
+  /// no recent message concerns `n`.
   func diagram(of n: SequenceNumber) -> MessageDiagram? {
     let index: DiagramIndex = diagramIndex
     return index.subjects.last { if case .sequence(n, _) = $0 { true } else { false } }.map {

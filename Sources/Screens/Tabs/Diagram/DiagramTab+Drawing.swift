@@ -98,10 +98,11 @@ struct DiagramDrawing: Drawing {
     }
   }
 
-  /// Returns alternative summaries of the message delays and messages that the diagram's first
-  /// request needed, from longest to shortest.
+  /// Returns texts that say how many message delays and messages the diagram's first request
+  /// needed.
   ///
-  /// The list is empty until the client has accepted a result.
+  /// The texts are alternatives, from longest to shortest. The list is empty until the client has
+  /// accepted a result.
   private func costSummaries(_ diagram: MessageDiagram) -> [String] {
     let requests: [RequestName] = diagram.arrows.compactMap {
       if case .reply(let reply) = $0.message {
@@ -174,7 +175,8 @@ struct DiagramDrawing: Drawing {
   private func drawHeadings(
     _ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout
   ) {
-    // When two requests conflict, colours tell them apart, so the headings are left uncoloured.
+    // If the diagram shows conflicting requests, colour is used to distinguish them, so leave the
+    // headings uncoloured.
     let names: [String] = formatter.headings(of: diagram)
     var headings: [(position: Double, span: Span)] = diagram.columns.enumerated().map {
       index, kind in
@@ -345,8 +347,9 @@ extension DiagramDrawing {
     // Symbols such as arrowheads are drawn after all lines; where two overlap, the higher rank
     // wins.
     var marks: [(rank: Int, cell: Position, span: Span)] = []
-    // Where lines cross, the last one drawn colours the cell. Draw the conflicting request last,
-    // and tentative replies after the COMMITs that share their column.
+    // Where arrows cross, the last one drawn determines the colour. Arrows for a conflicting
+    // request and tentative replies are therefore drawn last. Tentative replies share a column with
+    // the COMMITs.
     func isOnTop(_ arrow: MessageDiagram.Arrow) -> Bool {
       diagram.isConflicting(arrow) || arrow.message.replyKind == .tentative
     }

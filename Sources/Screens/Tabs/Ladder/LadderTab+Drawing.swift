@@ -3,7 +3,7 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// The regions of the Ladder tab.
+/// The screen regions of the Ladder tab, which shows a message sequence diagram.
 struct LadderLayout {
   /// The areas of the tab, from top to bottom.
   ///

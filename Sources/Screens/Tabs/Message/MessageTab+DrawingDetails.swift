@@ -69,8 +69,8 @@ extension MessageDrawing {
     return section
   }
 
-  /// Adds a line on whether the message was accepted, then the text of the deciding rule and the
-  /// property that it protects.
+  /// Adds lines that say whether the message was accepted, which protocol rule decided this, and
+  /// which property that rule protects.
   private func add(
     _ judgement: DeliveryFormatter.VerdictText, to section: inout MessageDetailSection
   ) {
@@ -161,8 +161,8 @@ extension MessageDrawing {
 
   // MARK: Altering
 
-  /// Returns the section that explains how the user can alter the message, or what would make that
-  /// possible.
+  /// Returns the section that explains how the user can alter the message or, if it cannot be
+  /// altered, what to do first.
   private func alterationSection(_ copy: SentCopy, _ sentMessage: SentMessage)
     -> MessageDetailSection
   {

@@ -7,8 +7,9 @@ internal import PBFT
 /// symbols instead of words. Finally, only the columns near the selection are shown. The new
 /// primary's column is always shown.
 struct ViewChangeColumns {
-  /// The horizontal ranges of the first two columns: the sender's name, and its checkpoint (in VR,
-  /// its last normal view).
+  /// The horizontal ranges of the sender column and the checkpoint column.
+  ///
+  /// In VR, the checkpoint column shows the last view in which the sender operated normally.
   let senderRange, checkpointRange: Range<Int>
   let sequences: [(n: SequenceNumber, span: Range<Int>)]
   /// The horizontal range of a message's contents, from the checkpoint column to the vertical
@@ -28,8 +29,8 @@ struct ViewChangeColumns {
   struct PreferredWidths {
     let sender, checkpoint: Int
     let wideEntry, narrowEntry: Int
-    /// The width for the headings, timers and remarks between the senders' names and the vertical
-    /// divider.
+    /// The width of the area between the senders' names and the vertical divider, which holds
+    /// headings, timers and remarks.
     let contents: Int
     let deliverySymbol: Int
   }

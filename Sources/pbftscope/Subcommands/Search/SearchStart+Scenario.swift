@@ -23,8 +23,8 @@ extension SearchStart {
         title: "An attack that reaches: \(attack.goal.text)", configuration: world.configuration,
         statements: lines.dropLast() + checks + lines.suffix(1))
     }
-    // A scenario's `control` line is checked in a run with all rules enabled. If the attack fails
-    // in that run, the disabled rules are its cause.
+    // Replay the attack with all protocol rules enabled; the `.control` line asserts that the
+    // attack then fails. If it does fail, the disabled rules are what made the attack possible.
     let scenarioWithControlCheck: Scenario = scenario(checking: [
       .expect(attack.goal), .control(.not(attack.goal)),
     ])
@@ -38,8 +38,8 @@ extension SearchStart {
 
   /// Returns the scenario lines for a command and the sentences that explain it.
   ///
-  /// A `run` command is split into shorter runs, so that each sentence appears when the event that
-  /// it describes happens, rounded up to a millisecond.
+  /// A `run` command is split into shorter runs, so that each sentence appears at the time of its
+  /// event. Times are rounded up to a whole millisecond.
   private static func lines(
     for command: Command, _ sentences: [BranchBuilder.StepNote], in world: inout World
   ) -> [Scenario.Statement] {

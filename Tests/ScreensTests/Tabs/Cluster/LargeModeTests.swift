@@ -7,7 +7,8 @@ import Testing
 /// Tests the large display for projectors, which shows fewer items so that they can be read from
 /// the back of a room.
 @Suite struct LargeModeTests {
-  /// The terminal sizes of projectors with a 28-point font, followed by larger screens.
+  /// Terminal sizes (columns, rows) to test: first those of a projector that uses a 28-point font,
+  /// then larger ones.
   static let sizes = [(44, 16), (55, 17), (83, 22), (100, 28), (160, 45), (300, 100)]
 
   @Test(arguments: GoldenState.allCases)
@@ -24,7 +25,7 @@ import Testing
     try expectGolden(asciiScreen, "big-\(state.rawValue)-83x22-ascii")
   }
 
-  @Test func `the timeline responds to the mouse on a screen too small for the normal display`()
+  @Test func `the timeline responds to the mouse on a very small screen`()
     throws
   {
     var driver = try GoldenState.changed.driver()
@@ -47,7 +48,7 @@ import Testing
   }
 
   @Test
-  func `large mode shows each replica's current phase both as block glyphs and in words`() throws {
+  func `large mode shows each replica's phase both graphically and in words`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("+"))
     var phasesSeen: Set<String> = []
@@ -114,7 +115,7 @@ import Testing
   }
 
   @Test
-  func `+ and - switch large mode on and off, with a notice if nothing changes`()
+  func `the plus and minus keys switch large mode on and off`()
     throws
   {
     var driver = try ScreenDriver()

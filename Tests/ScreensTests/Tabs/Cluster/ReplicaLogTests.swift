@@ -25,8 +25,8 @@ import Testing
     )
     .map(\.spans.text).filter { $0.hasPrefix("sent VIEW-CHANGE") }
     .map { $0.firstMatch(of: #/ x(\d+)$/#).flatMap { Int($0.1) } ?? 1 }
-    // Count the messages to R0, because every multicast goes to R0, but a resend in response to a
-    // STATUS does not.
+    // Count the multicasts by counting the messages to R0. R0 receives every multicast, but none of
+    // the individual resends that STATUS messages trigger.
     let multicastCount = driver.traceEvents.count {
       guard case .send(_, .viewChange, let from, let to, _) = $0.kind else { return false }
       return from == .replica(ReplicaID(2)) && to == .replica(ReplicaID(0))
@@ -36,7 +36,7 @@ import Testing
       "\(repeatCounts)")
   }
 
-  @Test func `the newest log lines are the same however many lines are requested`() throws {
+  @Test func `asking for more log lines does not change the newest ones`() throws {
     let scene: Scene = try ScreenDriver("", "crash R0", "crash R1", "run 20s").scene
     func lines(_ count: Int) -> [String] {
       ClusterDrawing(scene: scene).logLines(of: .replica(ReplicaID(2)), width: 18, atMost: count)
@@ -46,7 +46,7 @@ import Testing
     for count in 1...allLines.count { #expect(lines(count) == Array(allLines.prefix(count))) }
   }
 
-  @Test func `on a wide screen, the log marks a vote for a different request`() throws {
+  @Test func `on a wide screen, a replica's log flags a vote for a conflicting request`() throws {
     var driver = try ScreenDriver("")
     driver.resize(120, 36)
     driver.keys("e")

@@ -56,7 +56,7 @@ import Testing
     #expect(Set(votes.map(\.macCount)) == [n - 1])
   }
 
-  @Test func `relays and retries add to a request's count of message delays, but reordering does not`() throws {
+  @Test func `relaying or retrying a request adds message delays, but reordered messages do not`() throws {
     // R3 gets COMMITs before its PRE-PREPARE, and the client needs R3's reply.
     let reorderedDriver = try ScreenDriver(
       "replies=quorum", "cut R1>alice", "delay R0>R3 300ms", "run 900ms")
@@ -70,7 +70,7 @@ import Testing
     #expect(afterViewChange.plainOutput("cost").first == "alice/1: delayed by a view change")
   }
 
-  @Test func `requests in one batch share the cost of their votes`()
+  @Test func `requests in one batch share the same PREPAREs and COMMITs in their message counts`()
     throws
   {
     let batchingDriver = try ScreenDriver(

@@ -77,7 +77,7 @@ import Testing
     #expect(shownMessages.allSatisfy { [$0.from, $0.to].contains(.replica(ReplicaID(5))) })
   }
 
-  @Test func `--plain mode describes the network and the diagram in words`() throws {
+  @Test func `the text-only mode describes the network and the message diagram in words`() throws {
     var model = try ScreenDriver("", "cut R0>R3", "crash R2", "step 1").model
     var output = ""
     for line in ["network", "forward", "diagram", "replicas", "backward"] {

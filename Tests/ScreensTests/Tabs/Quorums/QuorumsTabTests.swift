@@ -10,9 +10,10 @@ import Testing
 @Suite struct QuorumsTabTests {
   /// Simulations in which the Quorums tab has something to show.
   enum Fixture: String, CaseIterable {
-    /// The case names are part of the golden files' names.
+    /// The simulated situations, whose names also appear in the golden files' names.
     ///
-    /// In `left`, R1 has left view 0; in `entered`, the cluster has entered view 1.
+    /// `left` means that R1 has left view 0, and `entered` means that the cluster has entered view
+    /// 1.
     case fresh, equivocation, lost, refused, left, entered
 
     func driver() throws -> ScreenDriver {
@@ -209,7 +210,7 @@ import Testing
         || driver.quorumStatusContains("R1 has executed seq 1"))
   }
 
-  @Test func `at the low watermark, the Quorums tab shows only the checkpoint's proof`() throws {
+  @Test func `for a garbage-collected sequence number, the Quorums tab shows only the checkpoint proof`() throws {
     var driver = try ScreenDriver()
     for letter in "bcdef" {
       driver.command("run 1s")

@@ -77,12 +77,12 @@ import Testing
     #expect(screen.text.contains("seq 1: the NEW-VIEW omits this seq, but V requires A"))
   }
 
-  @Test func `with the NEW-VIEW check disabled, a wrong NEW-VIEW is shown as "accepted unchecked"`() throws {
+  @Test func `with validation disabled, an invalid NEW-VIEW is shown as accepted without checks`() throws {
     let driver = try Self.demo("rules/new-view-computed", stop: 4)
     let screen = driver.render(160, 45)
     #expect(screen.text.contains("accepted a wrong NEW-VIEW unchecked"))
-    // The NEW-VIEW that the faulty primary sent is listed before the correct NEW-VIEW that it
-    // withheld. The tab does not report the two as conflicting.
+    // The faulty primary sent a wrong NEW-VIEW and withheld the correct one. The tab lists them in
+    // that order, and does not report them as conflicting.
     for text in [screen.text, driver.render(80, 24).text] {
       #expect(text.contains(#/NEW-VIEW 1 .*✗.*\n NEW-VIEW 2 .*withheld/#), "\(text)")
       #expect(!text.contains("different NEW-VIEWs"), "\(text)")
@@ -92,7 +92,7 @@ import Testing
 
   @Test
   func
-    `with 16 replicas and many sequence numbers, the selection and the new primary stay visible`()
+    `a table too large for the screen still shows the selection and the new primary`()
     throws
   {
     var driver = try ScreenDriver(
@@ -111,7 +111,7 @@ import Testing
     }
   }
 
-  @Test func `the tab shows no timer and no "time out now" hint for a crashed replica`() throws {
+  @Test func `the tab neither shows a timer nor offers to force a timeout for a crashed replica`() throws {
     var driver = try Self.demo("2-primary-crash", stop: 4)
     #expect(driver.text.contains(#/R0 ✗ crashed +│/#) && !driver.shows("time out now"))
     driver.keys("2")
@@ -126,7 +126,7 @@ import Testing
   }
 
   @Test(arguments: [(44, 16), (80, 24)])
-  func `the large display shows the VIEW-CHANGE table and the view number`(
+  func `the projector display shows the VIEW-CHANGE table and the view number`(
     _ columns: Int, _ rows: Int
   ) throws {
     var driver = try Self.driverInState("lost")
@@ -134,7 +134,7 @@ import Testing
     try expectGolden(driver.render(columns, rows), "viewchange-big-\(columns)x\(rows)")
   }
 
-  @Test func `the large display shows the old view while a quorum is still active in it`() throws {
+  @Test func `the projector display shows the old view while a quorum is still active in that view`() throws {
     var driver = try ScreenDriver("")
     driver.keys("+ 2 f")
     #expect(driver.scene.prevailingView == View(0) && driver.words(of: "view").hasPrefix("view"))
@@ -203,7 +203,7 @@ import Testing
   }
 
   @Test
-  func `a VIEW-CHANGE forged before the timeout is listed as forged, with the time it was sent`()
+  func `a VIEW-CHANGE forged before any timeout is labelled as forged, with its send time`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver(
@@ -221,7 +221,7 @@ import Testing
     #expect(output.contains("(2): sent at 0.75 s, after its timer expired\n"), "\(output)")
   }
 
-  @Test func `when a replica runs twice, its second copy's VIEW-CHANGE is not listed as forged`()
+  @Test func `a VIEW-CHANGE from the second copy of a duplicated replica is not labelled as forged`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver("", "twin R3 R0 alice | R1 R2 bob", "crash R0")
@@ -327,7 +327,7 @@ import Testing
     }
   }
 
-  @Test func `the row of a replica that is still changing to an earlier view names that view`()
+  @Test func `a replica that is still in an earlier view change is shown with its target view`()
     throws
   {
     var driver = try ScreenDriver("")
