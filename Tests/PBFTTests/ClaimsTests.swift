@@ -5,7 +5,7 @@ import Testing
 /// Tests what a new view re-proposes when each VIEW-CHANGE only claims what its sender prepared,
 /// without certificates as proof.
 ///
-/// The cases are schedules in which dropping one selection condition would let replicas execute
+/// In each case, omitting one of the conditions for choosing a request would let replicas execute
 /// different requests.
 @Suite struct `Choosing what to re-propose when VIEW-CHANGE messages carry no certificates` {
   private static let (digestA, digestB) = (Digest(of: [1]), Digest(of: [2]))
@@ -61,7 +61,7 @@ import Testing
   }
 
   @Test
-  func `a replica whose stable checkpoint covers a slot does not count towards a null request`() {
+  func `a replica that has garbage-collected a slot does not count as reporting it unprepared`() {
     // Of 7 replicas, R0 and R1 are Byzantine. R2, R3 and R4 executed request A, and the checkpoint
     // after A is stable only at R2.
     let executedClaims = Self.claims(checkpoints: [0, 1], prepared: (Self.digestA, 0))

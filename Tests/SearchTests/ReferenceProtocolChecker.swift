@@ -2,8 +2,10 @@ import PBFT
 import Search
 import Simulation
 
-/// Recomputes the protocol invariants naively from the events of a run's correct replicas, for
-/// comparison with the incremental `InvariantChecker`.
+/// A naive checker of the protocol invariants, against which tests compare the incremental
+/// `InvariantChecker`.
+///
+/// It recomputes the invariants from the events of a run's correct replicas.
 struct ReferenceProtocolChecker {
   private struct SlotRecord: Hashable {
     let replica: ReplicaID

@@ -4,7 +4,8 @@ internal import Simulation
 /// The delivery state of a message to one recipient, built by applying its delivery events in
 /// order.
 package struct DeliveryState: Hashable, Sendable {
-  /// The message after any alteration; nil before the first event.
+  /// The message as of its latest delivery event, including any alteration; nil until the first
+  /// event is applied.
   package private(set) var message: Message?
   package private(set) var isAltered: Bool = false
   /// The delivery status up to the message's arrival.
@@ -18,6 +19,7 @@ package struct DeliveryState: Hashable, Sendable {
   /// The step at which the status or verdict last changed.
   private(set) var step: Int = 0
   private(set) var time: Instant = .start
+  /// Whether the recipient is the second copy (the twin) of a replica that runs twice.
   private(set) var isAtTwin: Bool = false
   private var recipient: Principal?
 
@@ -36,7 +38,8 @@ package struct DeliveryState: Hashable, Sendable {
     (step, time) = (event.step, event.time)
   }
 
-  /// The status with the recipient's latest verdict.
+  /// The delivery status, updated with the recipient's verdict if it has since processed the
+  /// buffered message.
   package var latestStatus: DeliveryStatus { laterVerdict.map(DeliveryStatus.judged) ?? status }
 
   /// The reason why the recipient buffered the message; nil unless the message is still buffered.

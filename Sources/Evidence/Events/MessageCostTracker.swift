@@ -1,13 +1,14 @@
 public import PBFT
 public import Simulation
 
-/// Counts the message copies sent for each request, by kind, up to any step.
+/// Counts the messages sent for each request, by kind, up to any step.
 ///
-/// A copy is one message to one recipient. The count covers the copies of the REQUEST or READ itself,
-/// including relayed ones; the PRE-PREPAREs, PREPAREs and COMMITs for the digest of a batch that
-/// contains it, in any view and at any sequence number; and the REPLYs to it. CHECKPOINTs, view
-/// changes and catch-up messages belong to no single request, and duplicates made by the network do
-/// not count as sent.
+/// A multicast counts once per recipient. The count covers the REQUEST or READ itself (also when
+/// relayed) and its REPLYs. It also covers the PRE-PREPAREs, PREPAREs and COMMITs for any batch
+/// that contains the request, in any view and at any sequence number.
+///
+/// CHECKPOINTs, view changes and catch-up messages belong to no single request. Duplicates made by
+/// the network do not count as sent.
 public struct MessageCostTracker: Sendable {
   private var ledger: CostLedger = CostLedger()
   private var cursor = HistoryCursor()
@@ -16,9 +17,9 @@ public struct MessageCostTracker: Sendable {
 
   /// Counts the messages of the steps in `history` that the tracker has not scanned yet.
   ///
-  /// The history is replayed in intervals, each from one snapshot to the next. `maxIntervals`
-  /// limits the intervals per call, so that the interface can spread the work over several frames.
-  /// Replaying one interval takes as long as one jump to a step.
+  /// The history is replayed in intervals, each from one snapshot to the next; one interval costs
+  /// as much as seeking to a step. `maxIntervals` limits the intervals per call, so that the
+  /// interface can spread the work over several frames.
   public mutating func follow(_ history: History, atMost maxIntervals: Int? = nil) {
     ledger.forget(after: cursor.lastCommonStep(with: history))
     var cursor = cursor

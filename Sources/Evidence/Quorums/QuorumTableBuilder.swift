@@ -9,8 +9,8 @@ struct QuorumTableBuilder {
   /// The settings for the membership that is responsible for the sequence number and its
   /// checkpoint.
   private let settings: Settings
-  /// The ID of a replica that runs as two copies, if the table shows the votes received by its
-  /// second copy (the twin); otherwise nil.
+  /// The replica whose second running copy (its twin) is the recipient shown in the table; nil if
+  /// the table shows the original replicas.
   private let twinID: ReplicaID?
   /// The messages in flight to the recipients: votes for the sequence number or its checkpoint, and
   /// replies.

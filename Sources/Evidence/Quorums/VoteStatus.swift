@@ -52,7 +52,8 @@ public struct VoteStatus: Hashable, Sendable {
     case copy(DeliveryStatus)
     /// The vote has not arrived; `isSent` says whether its sender has sent it.
     case absent(isSent: Bool)
-    /// The sequence number is at or below h, so its votes have been discarded (§4.3).
+    /// The vote was discarded, because its sequence number is at or below the low watermark h
+    /// (§4.3).
     case discarded
     /// The sender does not cast this kind of vote: a primary sends no PREPARE, and a backup no
     /// PRE-PREPARE (§4.2).
@@ -86,7 +87,7 @@ public struct QuorumTally: Hashable, Sendable {
 /// One recipient's state for a sequence number, apart from its individual votes.
 public struct QuorumColumn: Hashable, Sendable {
   public let replica: ReplicaID
-  /// Whether the replica is in the membership that is responsible for the sequence number.
+  /// Whether the replica belongs to the set of replicas that orders this sequence number.
   package let isMember: Bool
   /// Whether the column shows the second copy (the twin) of a Byzantine replica that runs twice.
   package let isTwin: Bool
@@ -94,8 +95,8 @@ public struct QuorumColumn: Hashable, Sendable {
   public let view: View
   /// Whether the replica is in normal operation; false during a view change.
   public let isActive: Bool
-  /// Whether the sequence number is at or below the replica's h, so that its messages are
-  /// discarded.
+  /// Whether the replica has discarded the messages for this sequence number, which is at or below
+  /// its low watermark h.
   public let isDiscarded: Bool
   public let isExecuted: Bool
   /// The digest of the PRE-PREPARE that the replica has accepted in its view.

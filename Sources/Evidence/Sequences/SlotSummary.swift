@@ -52,8 +52,8 @@ package struct SlotSummary: Hashable, Sendable {
 extension World {
   /// Summarises the log slot for sequence number `n` at a replica.
   package func slotSummary(of n: SequenceNumber, at replica: Replica) -> SlotSummary {
-    // Count logged votes against the replica's current membership, even if a different membership
-    // will order this sequence number.
+    // If the replica has a log slot for `n`, use the quorum sizes of its current membership, even
+    // if a different membership will order `n`.
     SlotSummary(n, replica.log[n], replica.log[n] == nil ? settings(at: n) : replica.settings)
   }
 

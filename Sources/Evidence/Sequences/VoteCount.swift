@@ -27,7 +27,8 @@ extension World {
       return VoteCount(
         .promise, have: replica.promises.count, need: settings.voteThresholds.newView)
     }
-    // In Viewstamped Replication, only the new primary collects the replicas' logs (VRR 4.2).
+    // In Viewstamped Replication, only the new primary collects the replicas' logs (VR Revisited,
+    // §4.2).
     guard let replica = viewstamped(id), replica.status == .viewChange, replica.isPrimary else {
       return nil
     }
@@ -35,7 +36,8 @@ extension World {
       .doViewChange, have: replica.doViewChanges.count, need: settings.voteThresholds.newView)
   }
 
-  /// Whether a client has enough matching replies, but only digests of the result (§5.1).
+  /// Whether a client has enough matching replies, but each holds only a digest instead of the full
+  /// result (§5.1).
   package func hasOnlyDigests(at client: Client) -> Bool {
     settings.usesDigestReplies
       && ReplyCount(client.replies, at: client, isRead: client.isReading).hasOnlyDigests

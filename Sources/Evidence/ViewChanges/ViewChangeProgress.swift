@@ -20,8 +20,9 @@ package enum ViewChangeProgress: Hashable, Sendable {
   case verifyingViewChanges([ReplicaID])
   /// The replica has too few VIEW-CHANGEs to start its timer for the NEW-VIEW.
   case waitsForViewChanges(have: Int, need: VoteRequirement)
-  /// The replica is waiting for the NEW-VIEW, which has this delivery status; nil if none was sent
-  /// to it.
+  /// The replica is waiting for the NEW-VIEW.
+  ///
+  /// The value describes that message's delivery, or is nil if none was sent to the replica.
   case waitsForNewView(DeliveryRecord?)
 }
 
@@ -110,7 +111,8 @@ extension ViewChangeRecord {
       ? 0 : max(0, world.settings(of: view).voteThresholds.quorum - 2)
   }
 
-  /// Returns the set V from which the new primary would compute O at this moment.
+  /// Returns the VIEW-CHANGEs (the paper's set V) from which the new primary would build its
+  /// NEW-VIEW now.
   package func provisionalViewChanges(in world: World) -> [ViewChange] {
     let settings: Settings = world.settings(of: view)
     let candidates: [ViewChange] = viewChangesHeldByPrimary(in: world)

@@ -2,11 +2,11 @@ internal import CrashTolerant
 internal import PBFT
 internal import Simulation
 
-/// Builds the rows for a view change in VR (VRR 4.2) or an election in Multi-Paxos (Paxos Made
-/// Simple, §2.2).
+/// Builds the table rows for a view change in Viewstamped Replication (VR Revisited, §4.2) or an
+/// election in Multi-Paxos (Paxos Made Simple, §2.2).
 ///
-/// The new primary sends no DO-VIEW-CHANGE or PROMISE to itself. Its log entries are therefore read
-/// from its state, which is possible only while it remains in the view.
+/// The new primary sends no DO-VIEW-CHANGE or PROMISE to itself, so its log entries are read from
+/// its state. That is possible only while it remains in the view.
 extension ViewChangeTable {
   mutating func fillForCrashTolerant(in world: World) {
     let replicationProtocol: ReplicationProtocol = world.settings.protocol

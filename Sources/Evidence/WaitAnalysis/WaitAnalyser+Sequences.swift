@@ -22,7 +22,7 @@ extension WaitAnalyser {
     // With reconfiguration (not in the paper), `n` may belong to an epoch before this replica
     // joined or after it left.
     let members = world.settings(at: n).members
-    // A replica that joined in a later epoch catches up with `n` by state transfer.
+    // A replica that joined after the epoch containing `n` catches up by state transfer.
     guard
       members.contains(id) || (members.epoch < world.members.epoch && world.members.contains(id))
     else {
@@ -356,8 +356,8 @@ extension WaitAnalyser {
   }
 }
 
-/// Explains why a replica is waiting when the others have discarded a sequence number's messages,
-/// so that it needs a state transfer (§4.3).
+/// Explains the wait of a lagging replica that needs a state transfer, because the others have
+/// discarded the messages it lacks (§4.3).
 extension WaitAnalyser {
   /// Explains why a replica has not fetched the state of a checkpoint at or above `n`; nil if it
   /// can still commit `n` by votes.

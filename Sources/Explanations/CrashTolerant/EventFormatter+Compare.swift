@@ -14,11 +14,11 @@ package struct ComparedColumn: Sendable {
 
 /// Formats one simulation as a column of the Compare tab.
 extension EventFormatter {
-  /// Returns a column with the leader, each replica's log at the last `count` sequence numbers, the
-  /// message count and any violation.
+  /// Returns the Compare tab's column for one simulation.
   ///
-  /// The request labels (A, B, …) come from this formatter, not from `world`, so that they match in
-  /// every column.
+  /// The column shows the leader, each replica's last `count` log entries, the message count and
+  /// any violation. The letters (A, B, …) that label requests come from this formatter, not from
+  /// `world`, so that they match in every column.
   package func column(
     of world: World, inapplicableCommand: MirroredSimulation.InapplicableCommand?, last count: Int
   ) -> ComparedColumn {
@@ -65,7 +65,8 @@ extension EventFormatter {
     return countText + (guarantee.exceedsTolerance ? ": " + phrase(guarantee.status) : "")
   }
 
-  /// Returns a table cell such as `A prepared`, or an empty string before the first phase.
+  /// Returns a table cell such as `A prepared`, or an empty string if `n` has reached no phase at
+  /// the replica.
   private func cell(_ n: SequenceNumber, _ replica: ReplicaID, in world: World) -> String {
     let progress: SequenceProgress = world.progress(of: n, at: replica)
     guard progress.phase != nil else { return "" }

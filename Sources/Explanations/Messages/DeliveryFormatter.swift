@@ -21,8 +21,10 @@ package struct DeliveryFormatter: Sendable {
     (self.world, self.formatter) = (world, formatter)
   }
 
-  /// A description of how the recipient handled the message, split into the text before and after
-  /// the deciding rule's name.
+  /// A sentence about how the recipient handled the message.
+  ///
+  /// The sentence names the protocol rule that decided, and is stored as the parts before and after
+  /// that name.
   package struct VerdictText: Sendable {
     package let ruleResult: RuleResult
     /// The text before the rule's name, such as `R2 rejects the message at 0.21 s under rule`.

@@ -126,8 +126,8 @@ extension ViewChange {
   /// The VIEW-CHANGE's trace fields: its stable checkpoint, checkpoint proof (C) and prepared
   /// certificates (P).
   ///
-  /// With MACs there are no proofs. The fields are then the sender's report of its own state, and
-  /// the digest that VIEW-CHANGE-ACKs refer to.
+  /// With MACs, a VIEW-CHANGE carries no proofs. The fields then hold the sender's unproven claims
+  /// about its state, and the message's digest, to which VIEW-CHANGE-ACKs refer.
   fileprivate var fields: [(String, JSON)] {
     if let claims {
       return [("view", .view(view)), ("digest", .digest(digest)), ("claims", claims.json)]
@@ -213,8 +213,8 @@ extension RuleResult {
     let valueFields = values.namedNumbers.map { name, number -> (String, JSON) in
       switch name {
       case .held, .offered: (String(describing: name), .string(Self.hexadecimal(number)))
-      // The trace uses the one key `held` for any value that the replica already had, whether a
-      // digest, a timestamp or a view.
+      // In the trace, the key `held` names the value that the replica had stored before this check,
+      // whether a digest, a timestamp or a view.
       case .heldTimestamp, .heldView: ("held", .number(number))
       case .client: (String(describing: name), .number(ClientID(number).index))
       case .view, .ownView: (String(describing: name), .view(View(number)))

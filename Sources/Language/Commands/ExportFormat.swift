@@ -10,7 +10,7 @@ package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
   case plantuml
   /// A recording of the screen in asciicast v2.
   case cast
-  /// The same recording as an animated SVG image.
+  /// A recording of the screen as an animated SVG image.
   case animation
 
   /// The file extensions that select this format, the usual one first.

@@ -14,16 +14,18 @@ package enum LessonLine: Hashable, Sendable {
   case largeLayout(Bool)
   /// `point R1 prepared 1`: highlights an item on screen until the lesson next pauses.
   ///
-  /// `point off` (nil) removes all highlights.
+  /// The value is nil for `point off`, which removes all highlights.
   case point(HighlightTarget?)
   /// `speaker "…"`: a note that only the presenter sees.
   case presenterNote(String)
   /// `ask "…"`: pauses the lesson to ask the learner a question.
   case ask(String)
   case choice(Choice)
-  /// `answer R1 lacks COMMIT 1`: an expression that computes a question's correct answer from the
-  /// cluster's state when the answer is revealed.
+  /// `answer R1 lacks COMMIT 1`: an expression for a question's correct answer.
+  ///
+  /// It is evaluated against the cluster's state when the answer is revealed.
   case answer(AnswerExpression)
+  /// `because "…"`: explains why a question's answer is correct.
   case because(AnswerExplanation)
   /// `reveal "…"`: pauses the lesson to show the correct answer.
   case reveal(String?)
@@ -63,7 +65,7 @@ package enum LessonLine: Hashable, Sendable {
     }
   }
 
-  /// Why an answer is right.
+  /// An explanation of why a question's answer is correct.
   package enum AnswerExplanation: Hashable, Sendable {
     case text(String)
     /// `because why R1 committed 1`: the explanation is the result of a `why` query.
@@ -116,8 +118,8 @@ extension LessonLine {
     }
   }
 
-  /// Whether the line belongs to the lesson's previous pause, as a `hint` belongs to the task above
-  /// it.
+  /// Whether this line adds to the lesson pause that precedes it, as a `hint` line adds to the
+  /// `task` above it.
   ///
   /// All other lines set up or begin the next pause.
   package var belongsToPreviousStop: Bool {

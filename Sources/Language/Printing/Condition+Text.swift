@@ -32,8 +32,8 @@ extension Condition {
 
   /// Returns the text of a condition that has no operators.
   ///
-  /// `prefix` is either `disk ` or empty. It goes before the keyword if the condition tests a
-  /// phase, a view or a stable checkpoint.
+  /// `prefix` is `disk ` for a condition on a replica's stored state, and otherwise empty. It is
+  /// printed only for conditions on a phase, a view or a stable checkpoint.
   private func simpleText(with prefix: String) -> String {
     switch self {
     case .phase(let phase, let n, let digest, let scope):

@@ -6,7 +6,7 @@ package enum Typography {
       ? scalar == " " || scalar == "\t" : scalar.properties.generalCategory == .spaceSeparator
   }
 
-  /// Whether a scalar has no width and no meaning before or after a word.
+  /// Whether a scalar is a zero-width character that can be ignored before or after a word.
   static func isInvisible(_ scalar: Unicode.Scalar) -> Bool {
     if scalar.isASCII { return false }
     return switch scalar.value {
@@ -72,8 +72,8 @@ package enum Typography {
 
   /// Cleans up a typed line as the lexer would, for code that inspects the line before parsing it.
   ///
-  /// Removes a leading `:` and Markdown fences, and replaces tabs and unusual spaces with ordinary
-  /// spaces outside straight quotation marks.
+  /// Removes a leading `:` and Markdown fences. Outside quoted strings, tabs and unusual spaces
+  /// become ordinary spaces.
   package static func tidied(_ line: String) -> String {
     var result: String.UnicodeScalarView = String.UnicodeScalarView()
     var (isQuoted, isEscaped): (Bool, Bool) = (false, false)

@@ -5,7 +5,8 @@ extension Client {
   ///
   /// Returns nil if so, and otherwise a rejection.
   mutating func checkEpoch(of reply: Reply, _ effects: inout [Effect]) -> RuleResult? {
-    // In Multi-Paxos, a view's epoch field holds the ballot's round, so the check does not apply.
+    // Skip the check for crash-tolerant protocols: Multi-Paxos uses a view's epoch field for the
+    // ballot's round.
     if settings.protocol.toleratesOnlyCrashes || isOff(.repliesOfEpoch) { return nil }
     if reply.view.epoch == view.epoch, settings.members.contains(reply.replica) { return nil }
     requestEpochProofs(of: reply, &effects)
@@ -43,8 +44,8 @@ extension Client {
     guard view.epoch > previousEpoch else { return .nothingNew(.epochProof, values) }
     effects.report(.accepted(.repliesOfEpoch, Values(.view, view.number)))
     effects.observe(.epoch(settings.members))
-    // Resend the outstanding requests and count replies afresh. This is safe because the new
-    // members inherit the last-reply table with the state.
+    // Resend the outstanding requests and count replies afresh. No request can execute twice,
+    // because the new members inherit the table of each client's last reply.
     for request in [outstandingRequest].compactMap(\.self) + pipelinedRequests.map(\.request) {
       effects.append(.broadcast(retransmission(of: request)))
     }

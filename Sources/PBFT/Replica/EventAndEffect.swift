@@ -11,7 +11,7 @@ public enum TimerName: UInt8, Hashable, Sendable, CaseIterable {
   case retry
   /// Expires when a primary has had nothing to propose for a while (not in the paper).
   case idle
-  /// Replaces the replica's MAC keys (TOCS 2002, §5.2.2).
+  /// Expires when the replica should replace its MAC keys (TOCS 2002, §5.2.2).
   case keyRefresh
 
   /// The number of timer kinds.
@@ -31,7 +31,9 @@ public enum TimerName: UInt8, Hashable, Sendable, CaseIterable {
 
 /// An input to a replica or a client.
 public enum Event: Sendable {
-  /// A message arrives from the node `link`, which may differ from the message's claimed sender.
+  /// A message arrives.
+  ///
+  /// `link` is the node that transmitted it, which may differ from the sender named in the message.
   case receive(Message, link: Principal)
   /// A timer runs out.
   case timer(TimerName, token: Int)

@@ -95,7 +95,7 @@ extension Settings {
     return optimisationSettings.first(where: \.isOn)?.text
   }
 
-  /// Why these settings cannot work together, or nil.
+  /// An error message if the optimisation settings conflict with other settings, otherwise nil.
   var optimisationProblem: String? {
     if signsRequests, !usesMACs {
       return

@@ -39,7 +39,8 @@ public struct Settings: Hashable, Sendable {
   /// How long a replica uses its MAC keys before it replaces them, or nil if it replaces them only
   /// after a restart.
   public var keyRefresh: Duration? = Settings.defaultKeyRefresh
-  /// The earlier release whose timer and catch-up behaviour is emulated, if any.
+  /// The earlier release of this program whose timer and catch-up behaviour the replicas emulate,
+  /// if any.
   package var compatibility: Release?
   /// The number of votes that each protocol step needs.
   public private(set) var voteThresholds: Thresholds
@@ -99,7 +100,8 @@ public struct Settings: Hashable, Sendable {
 
   /// How long a VR or Multi-Paxos leader may stay silent before it sends a heartbeat.
   ///
-  /// If nil, followers run their timer only while work is pending.
+  /// If nil, there are no heartbeats, and followers wait for the leader with a timeout only while
+  /// work is pending.
   public var heartbeat: Duration? { `protocol`.toleratesOnlyCrashes ? idleInterval : nil }
 
   private mutating func resetMembership() { members = initialMembers }
@@ -230,7 +232,8 @@ public struct Settings: Hashable, Sendable {
       return "T = \(viewChangeTimeout.textInLargestUnit): expected a timeout longer than the "
         + "heartbeat interval (\(heartbeat.textInLargestUnit))"
     }
-    // A ballot number encodes its owner, so the order of leaders cannot be permuted.
+    // A ballot number determines which replica leads it, so leaders cannot take turns in a random
+    // order.
     return primaries == .inTurn
       ? nil
       : "primaries = random: \(`protocol`.name) supports only primaries=in-turn"

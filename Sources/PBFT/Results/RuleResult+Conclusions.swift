@@ -1,10 +1,9 @@
-/// Deriving, from the result of one protocol rule, the results of related rules.
+/// Derives the results of related protocol rules from the result of one rule.
 extension RuleResult {
-  /// Calls `report` with this result and then with each result that it implies for another rule,
-  /// all with the same values.
+  /// Calls `report` with this result, and then with the results that it implies for other rules.
   ///
-  /// For example, counting the second of three required COMMITs implies the verdict "not yet" for
-  /// the rules `committed` and `quorum`.
+  /// The implied results share this result's `values`. For example, counting the second of three
+  /// required COMMITs implies the verdict "not yet" for the rules `committed` and `quorum`.
   public func forEachConclusion(of kind: Message.Kind? = nil, _ report: (RuleResult) -> Void) {
     let isAccepted = verdict == .accepted
     let actualCount = values[.have] ?? 0

@@ -42,7 +42,8 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   case stayUntilTakenOver, oldKeysErased, repliesOfEpoch
   // Several outstanding requests per client, and agreement on the primary's clock reading
   case clientOrder, clientWindow, clockNear, clockOnce
-  // MACs and their view change (§5.2; TOCS 2002, §4.3, §4.5, §5.2.2)
+  // MAC authentication, and the view change that works with MACs (§5.2; TOCS 2002, §4.3, §4.5,
+  // §5.2.2)
   case ownWords, keyCurrent, requestVouched, prePreparedSet, claimsInWindow, viewChangeAck
   case checkpointChoice, noConflict, vouchedPrepared, bodyHeld, nullBelow, preparedNullKept
   case decisionVouched

@@ -39,8 +39,8 @@ public struct Thresholds: Hashable, Sendable {
     let basePrepareCount =
       rulesOff.contains(.prepared) || isQuorumReduced
       ? cluster.prepareQuorum - 1 : cluster.prepareQuorum
-    // The PRE-PREPARE is the primary's vote (§4.2). With that rule disabled, one more PREPARE is
-    // needed instead.
+    // The PRE-PREPARE counts as the primary's vote (§4.2). If the rule `primary-votes` is disabled,
+    // one more PREPARE is needed instead.
     let prepareCount = basePrepareCount + (rulesOff.contains(.primaryVotes) ? 1 : 0)
     // A stable checkpoint needs 2f + 1 CHECKPOINTs, so that f + 1 correct replicas hold its state
     // (§4.3).

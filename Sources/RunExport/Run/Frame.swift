@@ -3,13 +3,14 @@ internal import Language
 internal import Screens
 internal import Simulation
 
-/// One step of a run that a web page or a recording shows.
+/// One simulation step as shown in an exported web page or screen recording.
 struct Frame {
-  /// The index in `ExportPlan.parts` of the exported range of steps that contains this frame.
+  /// The index into `ExportPlan.parts` for this frame; each part is a range of exported steps.
   let partIndex: Int
   let moment: Moment
-  /// The index of the lesson's pause at this step, if any; a step with several pauses has a frame
-  /// for each.
+  /// The index of the lesson pause that this frame shows, if any.
+  ///
+  /// If the lesson pauses several times at one step, each pause has its own frame.
   let lessonStopIndex: Int?
   let note: String?
 }
@@ -30,10 +31,10 @@ extension RunExporter {
     return frames
   }
 
-  /// Calls `body` for each frame of a plan, with the model moved to the frame's step.
+  /// Calls `body` for each frame of an export plan, with the model moved to the frame's step.
   ///
-  /// Steps of routine background traffic are skipped unless the options include them. Stepping with
-  /// the arrow keys skips the same steps.
+  /// As when the user steps with the arrow keys, steps with only routine background traffic are
+  /// skipped, unless the export options include them.
   func visitFrames(
     of plan: ExportPlan, _ clusters: [[RecordedCluster]], hasStops: Bool,
     _ body: (Frame, Model) -> Void

@@ -2,7 +2,7 @@ package import Language
 internal import PromptLanguage
 package import Simulation
 
-/// What a student did in a saved session of an exercise, from the start of its task.
+/// A student's saved session of an exercise, with the actions taken since the task began.
 package struct SubmittedSession: Sendable {
   /// A line of the session that advanced the simulation by one or more steps.
   package struct Move: Sendable {

@@ -2,10 +2,10 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The methods that write each part of a session.
+/// Methods that write each part of a session file.
 ///
-/// Each method keeps `cursor` at the position that a ``SessionReader`` reaches by replaying the
-/// lines so far.
+/// `cursor` always holds the branch and step that a ``SessionReader`` would reach by replaying the
+/// lines written so far.
 extension SessionWriter {
   private mutating func write(_ command: TimeCommand) { lines.append(command.text) }
 
@@ -59,7 +59,8 @@ extension SessionWriter {
     }
   }
 
-  /// Whether no other written branch has this name, ignoring case.
+  /// Returns whether `name` is unused by the other branches written to the session so far, ignoring
+  /// case.
   private func isNameAvailable(_ name: String, for index: Int) -> Bool {
     !branches.indices.contains {
       $0 != index && branches[$0].name.lowercased() == name.lowercased()
@@ -164,10 +165,10 @@ extension SessionWriter {
 }
 
 extension RecordedAction {
-  /// Returns the session line that replays this action.
+  /// Returns the line of the session file that replays this action.
   ///
-  /// A single event is written as `step`, which can start a new timeline branch. `step 1` would
-  /// only move along the existing branch.
+  /// One step is written as `step`, not `step 1`. The former can start a new timeline branch,
+  /// whereas the latter only moves along the existing one.
   fileprivate func text(in history: History) -> String {
     switch self {
     case .steps(1): Command.step.text

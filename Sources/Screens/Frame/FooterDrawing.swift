@@ -103,7 +103,8 @@ struct FooterDrawing: ClickableDrawing {
       case .stepToSignificantEvent(1): (priority, hintText) = (-30, "step")
       case .stepToSignificantEvent: hintText = "back"
       default:
-        // Place the tab's own keys after the keys that act on the selection.
+        // Show the hints for tab-specific keys to the right of the hints for keys that act on the
+        // selected item.
         if binding.group.tab != nil || scene.cursor.focus == .messages && binding.action == .down {
           (priority, order) = (rank - 20, 21)
         }

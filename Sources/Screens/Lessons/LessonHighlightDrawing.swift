@@ -55,7 +55,8 @@ struct LessonHighlightDrawing: Drawing {
     }
   }
 
-  /// Highlights every cell whose click target satisfies the predicate.
+  /// Highlights every cell that belongs to a clickable item for which `shouldHighlight` returns
+  /// true.
   private func highlightCells(
     _ buffer: inout CellBuffer, _ part: ScreenPart, rows: Range<Int>,
     _ shouldHighlight: (ClickTarget) -> Bool
@@ -85,7 +86,9 @@ struct LessonHighlightDrawing: Drawing {
     }
   }
 
-  /// The names of the screen parts that surround every tab, in which nothing is highlighted.
+  /// The names of the screen parts around the tab, such as the header and footer.
+  ///
+  /// Names are never highlighted in these parts.
   private static let surroundingPartNames = [
     "header", "pages", "lesson", "next", "commentary", "timeline", "footer",
   ]

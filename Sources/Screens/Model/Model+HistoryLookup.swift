@@ -8,7 +8,8 @@ extension Model {
   /// recorded it.
   func moment(_ step: Int) -> Moment { Moment(branch: history.owner(of: step), step: step) }
 
-  /// The current position and simulation state, captured before an update.
+  /// The current position in the history and the simulation state there, to be saved before the
+  /// model is updated.
   ///
   /// The copy is cheap: only the parts that change afterwards are duplicated.
   var stateSnapshot: (moment: Moment, world: World) { (moment(history.step), world) }
@@ -19,8 +20,8 @@ extension Model {
   /// otherwise the previous state is recomputed by replaying the history.
   mutating func updatePreviousWorld(_ start: (moment: Moment, world: World)) {
     let step = history.step
-    // If the configuration or the simulated time differs at the same step, another history has been
-    // opened.
+    // Return early if nothing has changed. A different configuration or simulated time at the same
+    // step means that the user has opened another simulation.
     let hasSameConfiguration = start.world.configuration == world.configuration
     if hasSameConfiguration, moment(step) == start.moment, start.world.now == world.now { return }
     if hasSameConfiguration, step > 0, moment(step - 1) == start.moment {

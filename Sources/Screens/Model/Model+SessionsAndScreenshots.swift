@@ -27,8 +27,8 @@ extension Model {
   ///
   /// - Parameters:
   ///   - text: The reason, in one line.
-  ///   - isQuoting: Whether `text` quotes the user, so that key names in it must not be adapted to
-  ///     the current key bindings.
+  ///   - isQuoting: Whether `text` quotes the user's input. If so, names of keyboard keys in it
+  ///     are not rewritten to match custom key bindings.
   package mutating func showFileError(_ text: String, isQuoting: Bool = false) {
     if isPromptOpen {
       prompt.rejection = text

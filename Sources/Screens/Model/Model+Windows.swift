@@ -53,10 +53,10 @@ extension Model {
     (window, isRunning) = (menu, false)
   }
 
-  /// Replays the branch without the command that is recorded after the current step.
+  /// Undoes the next recorded command, by replaying the history branch without it.
   ///
-  /// If there is no such command, opens a list of the earlier faults, from which the user can pick
-  /// one to remove.
+  /// If no command follows the current step, opens a list of the earlier faults, from which the
+  /// user can pick one to undo.
   mutating func retractCommandOrListFaults() {
     guard upcomingCommand == nil else { return beginSearch(.retract(step: nil)) }
     let faults: [PastFault] = history.faults.reversed()

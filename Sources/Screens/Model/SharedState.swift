@@ -30,7 +30,7 @@ extension SharedState {
   /// Whether the open scenario compares several protocols side by side.
   var comparesProtocols: Bool { lesson?.scenario.otherProtocols.isEmpty == false }
 
-  /// The user's recorded command that stepping forward would replay next.
+  /// The command that stepping forward would replay, if the user issued it.
   ///
   /// The value is nil if the next step is an event, or a command from the lesson.
   var upcomingCommand: Command? {
@@ -45,7 +45,7 @@ extension SharedState {
 
   /// Whether an exercise is counting the user's commands.
   ///
-  /// If so, each key press issues as few commands as possible.
+  /// If so, keyboard shortcuts expand to as few commands as possible, to keep that count low.
   var countsCommands: Bool { lesson?.attempt?.attempt.assignment.isTask == true }
 
   /// Whether the user is working on an unsolved exercise, during which Space toggles playback.
@@ -53,7 +53,9 @@ extension SharedState {
   /// It is always false in the line-based `--plain` mode, which has no playback.
   var isSolvingExercise: Bool { !display.isPlainMode && hasOpenTask }
 
-  /// Whether an unsolved task is on the screen, in which case no hint may suggest a command.
+  /// Whether an unsolved exercise is open.
+  ///
+  /// On-screen hints must not suggest commands while it is.
   var hasOpenTask: Bool {
     lesson?.attempt.map { $0.attempt.assignment.isTask && !$0.attempt.isSolved } == true
   }

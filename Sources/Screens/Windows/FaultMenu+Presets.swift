@@ -42,9 +42,9 @@ extension FaultMenu {
       }, appliesTo: { $0.hasCheckpoints }),
   ]
 
-  /// Returns one menu template for each message type that replicas receive.
+  /// Returns one fault menu item for each message type that replicas receive.
   ///
-  /// The template's fault delivers messages of that type only to chosen replicas.
+  /// Each item restricts delivery of that message type to the replicas that the user chooses.
   static func selectiveDeliveryTemplates(in world: World) -> [FaultMenuTemplate] {
     let replicationProtocol: ReplicationProtocol = world.settings.protocol
     let kinds: [Message.Kind] =

@@ -30,7 +30,7 @@ extension ScrollingWindow {
 
   /// Scrolls the window and returns true if `key` is a scrolling key.
   ///
-  /// A window that describes the current step scrolls only by line, so that Page Up and Page Down
+  /// A window about the current simulation step ignores Page Up and Page Down, so that those keys
   /// still move through the history.
   mutating func scroll(with key: Key, _ context: ActionContext) -> Bool {
     let distances: [Key: Int] = [
@@ -58,9 +58,8 @@ extension ScrollingWindow {
 struct TextWindow: ScrollingWindow {
   let title: String
   let lines: [String]
-  /// Whether the text is a report.
-  ///
-  /// Each line is then shown as a paragraph, and symbols such as arrows are not converted to ASCII.
+  /// Whether the text is shown as a report: each line is a paragraph, and symbols such as arrows
+  /// are not converted to ASCII.
   var isReport: Bool = false
   var scroll: Int = 0
 

@@ -1,10 +1,10 @@
 internal import Simulation
 
-/// A fixed range of numbered attack plans, tried in order.
+/// A batch of consecutively numbered attack plans, tried in order.
 ///
-/// Some plans are random variations of an earlier plan that nearly succeeded, always from the same
-/// batch. The plans therefore depend only on the seed and the batch index, however the search is
-/// parallelised.
+/// Some plans are random variations of an earlier plan that nearly succeeded. That earlier plan is
+/// always in the same batch, so the plans depend only on the seed and the batch index, however the
+/// search is parallelised.
 struct PlanBatch: Sendable {
   static let size: Int = 250
   /// The number of successful attack plans after which a batch ends.
@@ -61,8 +61,9 @@ struct PlanBatch: Sendable {
 }
 
 extension Invariant {
-  /// How close a violation of this invariant is to a violation of agreement: 2 if agreement
-  /// directly depends on the invariant, otherwise 1.
+  /// A score for how close an attack that violates this invariant has come to breaking agreement.
+  ///
+  /// It is 2 if agreement directly depends on the invariant, and otherwise 1.
   fileprivate var nearMissScore: Int {
     switch self {
     case .preparedUnique, .committedSurvives, .heldOnce, .decidedSurvives: 2

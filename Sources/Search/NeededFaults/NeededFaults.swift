@@ -89,9 +89,9 @@ package struct NeededFaults: Sendable {
       isOver = true
       return
     }
-    // Run a little past the original end, because the random latencies differ without some faults.
-    // The extra time is too short for a new cause, such as a later timeout, to make the condition
-    // true.
+    // Run a little past the original end, because leaving out faults changes the random latencies.
+    // The extra time is kept short, so that an unrelated event such as a later timeout cannot make
+    // the condition true.
     let maxLatency: Duration = initialWorld.configuration.mostLatency
     beginReplay(keeping: candidate, grace: Duration(microseconds: 5 * maxLatency.microseconds))
   }

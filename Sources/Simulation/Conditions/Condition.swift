@@ -27,8 +27,8 @@ public indirect enum Condition: Hashable, Sendable {
   case rolledBack(SequenceNumber, DigestName?, Scope)
   /// `executed 3 at all correct`: the last executed sequence number is at least 3.
   ///
-  /// With a digest, as in `R1 executed 1 alice/1`, that batch was executed at exactly that sequence
-  /// number.
+  /// `R1 executed 1 alice/1` also requires that the batch executed at sequence number 1 is the
+  /// named one.
   case executed(SequenceNumber, DigestName?, Scope)
   /// `view 1 at all correct`: the replica is active in view 1 or later.
   case view(View, Scope)
@@ -66,11 +66,11 @@ public indirect enum Condition: Hashable, Sendable {
   /// `R1 sent VIEW-CHANGE v2`, `sent PREPARE <= 9`: compares the number of matching messages sent,
   /// including lost ones, with a constant.
   case sent(LinkPattern, Relation, Int)
-  /// `R1 P 2 A`, `R2 V R3`, `O empty at any correct`: the view-change set (C, P, V or O) contains
-  /// the entry, or is empty if the entry is nil.
+  /// `R1 P 2 A`, `R2 V R3`, `O empty at any correct`: one of the paper's sets C, P, V and O
+  /// contains the given entry.
   ///
-  /// C and P come from the replica's last VIEW-CHANGE, and V and O from the NEW-VIEW that started
-  /// its view.
+  /// A nil entry tests whether the set is empty. C and P come from the replica's last VIEW-CHANGE,
+  /// and V and O from the NEW-VIEW that started its view.
   case contains(ViewChangeSet, ViewChangeSet.Entry?, DigestName?, Scope)
   /// `R1 disk prepared 1`: evaluates a phase, `view`, `changing` or `stable` condition against the
   /// replica's disk.
@@ -85,8 +85,10 @@ public indirect enum Condition: Hashable, Sendable {
   case idle
   /// `time 3s`: simulated time has reached this instant.
   case time(Instant)
-  /// `in vr violated agreement`: evaluates the wrapped condition under the listed protocols, and is
-  /// true under all others.
+  /// `in vr violated agreement`: applies the inner condition only if the cluster runs one of the
+  /// listed protocols.
+  ///
+  /// Under any other protocol, the result is true.
   case among([ReplicationProtocol], Condition)
   /// The Boolean operators `not C`, `C and D` and `C or D`.
   case not(Condition)

@@ -18,7 +18,8 @@ public indirect enum Alteration: Hashable, Sendable {
   case withheld
   /// `repeat 500ms`: delivers a duplicate this long after the original.
   case repeated(after: Duration)
-  /// `stale`: substitutes the latest earlier message of the same kind on the same link.
+  /// `stale`: replaces the message with the previous one of the same kind that was sent on the same
+  /// link.
   case stale
   /// `corrupt`: damages the message so that it fails authentication.
   ///

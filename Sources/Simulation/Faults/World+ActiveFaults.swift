@@ -1,6 +1,8 @@
 package import PBFT
 
-/// Managing the faults of Byzantine replicas, and passing their messages through their adversaries.
+/// Adds and removes Byzantine faults, and applies them to a replica's messages.
+///
+/// Each fault is implemented by an adversary, which can alter or create messages.
 extension World {
   /// Whether the replica currently has a Byzantine fault.
   @inline(__always)
@@ -34,8 +36,8 @@ extension World {
     activeFaults[replica.index] = []
   }
 
-  /// Sends a faulty replica's message after passing it through each of the replica's adversaries in
-  /// turn.
+  /// Sends a faulty replica's message after letting each of the replica's faults (adversaries)
+  /// alter it in turn.
   ///
   /// `author` is the index of the adversary that created the message, if any; that adversary is
   /// skipped.
@@ -70,8 +72,8 @@ extension World {
     }
   }
 
-  /// Sends the extra messages that a replica's adversaries create after the replica has taken a
-  /// step.
+  /// Sends the extra messages that a replica's Byzantine faults create after the replica has
+  /// handled an event.
   mutating func sendUnpromptedMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let replicaIndex = replica.index
     let host: any AdversaryHost = adversaryHost(replica)
@@ -82,7 +84,8 @@ extension World {
     }
   }
 
-  /// Sends the extra messages with which a replica's adversaries respond to a received message.
+  /// Sends the extra messages that a replica's Byzantine faults create in response to a received
+  /// message.
   mutating func sendAdversaryAnswers(
     to message: Message, _ replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {

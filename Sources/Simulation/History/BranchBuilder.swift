@@ -1,8 +1,10 @@
 package import PBFT
 
-/// Performs a list of commands incrementally in a copy of a history, to build a new branch.
+/// Builds a new branch by performing a list of commands in a copy of the history, a few steps at a
+/// time.
 ///
-/// It follows the recorded steps, and forks where the commands first differ from them.
+/// The builder reuses recorded steps while they match the commands, and forks at the first
+/// difference.
 package struct BranchBuilder: Sendable {
   package private(set) var history: History
 
@@ -15,8 +17,8 @@ package struct BranchBuilder: Sendable {
   private var commandIndex: Int = 0
   private var operation: ResumableOperation?
 
-  /// The simulated time to wait in order to add one step to a history branch that has no pending
-  /// event.
+  /// The length of the wait that is recorded as a filler step when a branch must be extended but
+  /// has no pending event.
   package static let idleWaitDuration: Duration = .milliseconds(1)
 
   /// A note to attach to the step that is `offset` steps after the start of one of the commands.

@@ -1,6 +1,6 @@
-/// An index of branches by name and by the action that started them.
+/// An index of history branches, by name and by the action that started each branch.
 ///
-/// The dictionaries are never iterated, so their order cannot affect a run.
+/// The dictionaries are never iterated, so their unpredictable order cannot affect a simulation.
 struct BranchIndex: Sendable {
   /// The fork point and first action of a branch.
   struct Origin: Hashable, Sendable {

@@ -1,7 +1,8 @@
 internal import PBFT
 
-/// What a replica had asserted in its messages (votes, views, checkpoints and replies) before a
-/// crash, and must not contradict after restarting.
+/// The votes, views, checkpoints and replies that a replica announced before a crash.
+///
+/// The replica must not contradict them after restarting.
 struct PreCrashStatements: Equatable, Sendable {
   /// A vote that the replica sent for one sequence number in one view.
   struct SentVote: Equatable, Sendable {
@@ -195,9 +196,9 @@ struct PreCrashStatements: Equatable, Sendable {
     where earlierEntry.sequence > viewChange.lowWatermark && earlierEntry.view < viewChange.view
       && earlierEntry.view.epoch == viewChange.view.epoch
     {
-      // Skip entries above this VIEW-CHANGE's high watermark H. Such entries exist because the disk
-      // also stores a NEW-VIEW's proposals above H, and because a resent VIEW-CHANGE keeps its old
-      // low watermark.
+      // Skip entries above this VIEW-CHANGE's high watermark H. They can exist for two reasons: the
+      // disk stores even those NEW-VIEW proposals that lie above H, and a resent VIEW-CHANGE keeps
+      // its old low watermark.
       guard earlierEntry.sequence <= viewChange.lowWatermark + reportableSequenceCount else {
         continue
       }

@@ -1,16 +1,17 @@
 internal import PBFT
 
-/// Checks the invariants of the agreement protocol: those of votes, new views and checkpoints.
+/// Checks the agreement protocol's invariants about votes, new views and checkpoints.
 ///
-/// It contains the protocol-independent `serviceChecker`. Both work incrementally, as the trace
-/// events occur, and consider correct replicas only.
+/// It delegates the protocol-independent invariants to `serviceChecker`. Both checkers work
+/// incrementally, as the trace events occur, and consider correct replicas only.
 struct InvariantChecker: Equatable, Sendable {
   let settings: Settings
   private(set) var memberHistory: MemberHistory
   /// The checker for the invariants that apply to every protocol.
   var serviceChecker: ServiceInvariantChecker
-  /// The checker for ``Invariant/linearizable``; nil if old records are discarded and the settings
-  /// do not require that invariant.
+  /// The checker for ``Invariant/linearizable``.
+  ///
+  /// It is nil in a run that discards old records, unless the settings require that invariant.
   var linearizabilityChecker: LinearizabilityChecker?
   /// The first linearizability violation, stored here when the settings exclude that invariant from
   /// reports.
@@ -25,8 +26,9 @@ struct InvariantChecker: Equatable, Sendable {
   private var acceptedNewViews: [NewViewContents] = []
   /// The log with which each VR view started.
   var viewStarts: [ViewStart] = []
-  /// What each restarted replica had asserted in its messages before its crash, by replica index;
-  /// empty until a replica restarts.
+  /// For each restarted replica, the statements made in the messages that it sent before crashing.
+  ///
+  /// The array is indexed by replica, and is empty until a replica restarts.
   var preCrashStatements: [PreCrashStatements?] = []
 
   /// The checkpoint and proposals that a NEW-VIEW carries into its view, read from the message
@@ -86,7 +88,7 @@ struct InvariantChecker: Equatable, Sendable {
     var violations: [Violation] = []
     if phase == .prepared {
       // No two correct replicas may prepare different requests for one view and sequence number
-      // (I1).
+      // (invariant I1).
       for otherAgreement in otherAgreements where otherAgreement.view == view {
         if let witness = replicas(otherAgreement.phaseMasks.prepared & ~faultyMask).first {
           report(
@@ -103,7 +105,8 @@ struct InvariantChecker: Equatable, Sendable {
         }
       }
     } else {
-      // Committed-local at one correct replica implies prepared at f + 1 correct replicas (I2).
+      // A request that is committed-local at one correct replica must be prepared at f + 1 correct
+      // replicas (invariant I2).
       if !isPreparedInEveryQuorum(agreement) {
         report(
           Violation(
@@ -131,8 +134,8 @@ struct InvariantChecker: Equatable, Sendable {
   /// Whether the paper's committed(m, v, n) holds: f + 1 correct replicas have prepared the request
   /// (§4.2).
   ///
-  /// More are needed if the cluster exceeds 3f + 1. The view and sequence number n must belong to
-  /// the same epoch (period between reconfigurations).
+  /// A cluster larger than 3f + 1 may need more. The view and the sequence number must also belong
+  /// to the same epoch (period between reconfigurations).
   @inline(__always)
   private func isCommitted(_ agreement: VoteRecord.Agreement, at n: SequenceNumber) -> Bool {
     isPreparedInEveryQuorum(agreement) && memberHistory.members(at: n).epoch == agreement.view.epoch
@@ -167,8 +170,8 @@ struct InvariantChecker: Equatable, Sendable {
     let contents = NewViewContents(view: newView.view, minS: minS, proposals: newView.prePrepares)
     if acceptedNewViews.contains(contents) { return [] }
     acceptedNewViews.append(contents)
-    // Each request above min-s that committed in an earlier view must keep its sequence number in O
-    // (I3).
+    // The NEW-VIEW must re-propose, at the same sequence number, each request above min-s that
+    // committed in an earlier view (invariant I3).
     var violations: [Violation] = []
     for n in phaseRecords.sequenceNumbers(above: minS.number) {
       for agreement in phaseRecords.record(of: n)?.agreements ?? []

@@ -22,15 +22,19 @@ struct KeyHistory: Equatable, Sendable {
 
   private enum Event: Equatable, Sendable {
     case invocation(LinearizationFrontier.Call)
-    /// The client accepted the result of the call that was invoked at this position.
+    /// The client accepted a call's result.
+    ///
+    /// The value is the position of the call's invocation in the history.
     case acceptance(of: Int)
   }
 
   /// The maximum number of writes with unknown results that the linearization search considers at
   /// once.
   static let maxPendingWrites: Int = 4
-  /// The number of concurrent operations at which the linearization search waits for an operation's
-  /// result before including that operation.
+  /// The limit on concurrent operations in the linearization search.
+  ///
+  /// At this limit, the search includes another operation only once that operation's result is
+  /// known.
   static let maxConcurrentCalls: Int = 16
 
   let key: String

@@ -11,7 +11,8 @@ struct LinearizabilityChecker: Equatable, Sendable {
   private var historyIndexByKey: [String: Int] = [:]
   /// The index in `histories` for each request whose result a client is awaiting.
   private var historyIndexByPendingRequest: [RequestName: Int] = [:]
-  /// The requests of faulty clients, each of which is added once however often it is sent.
+  /// The digests of the faulty clients' requests recorded so far, so that a resent request is not
+  /// recorded twice.
   private var faultyRequests: DigestList = DigestList()
   /// The key under which the key-value store holds the replicas' agreed time; nil if they keep no
   /// such clock.

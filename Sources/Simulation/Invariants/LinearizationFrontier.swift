@@ -3,8 +3,8 @@ internal import PBFT
 /// The possible states of one key in the store, over all linearizations of the client calls
 /// examined so far.
 ///
-/// Each write is applied as late as possible. That is either when the write completes, or just
-/// before another call that completes earlier.
+/// Each write is applied as late as possible: either when it completes, or just before a concurrent
+/// call that completes first.
 struct LinearizationFrontier: Equatable, Sendable {
   /// One operation of a client.
   struct Call: Equatable, Sendable {
@@ -79,7 +79,8 @@ struct LinearizationFrontier: Equatable, Sendable {
     var visitedStates: Set<State> = Set(states.map(applyingReads))
     var unexploredStates: [State] = Array(visitedStates)
     var reachedStates: Set<State> = []
-    // Neither the outcome nor the states reached depend on the order in which a set is visited.
+    // A `Set` has no fixed iteration order, but the order affects neither the outcome nor the
+    // states reached.
     while var state = unexploredStates.popLast() {
       guard visitedStates.count <= Self.maxStates + openCalls.count else { return .tooManyStates }
       if let index = state.appliedPositions.firstIndex(of: callPosition) {

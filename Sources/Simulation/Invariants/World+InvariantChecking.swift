@@ -1,9 +1,10 @@
 internal import PBFT
 
-/// Recording the observations that replicas and clients report, and checking the invariants against
+/// Records the observations that replicas and clients report, and checks the invariants against
 /// them.
 extension World {
-  /// Records an observation of a replica or client, and checks the invariants that it affects.
+  /// Records an observation reported by a replica or client, and checks the invariants that the
+  /// observation affects.
   mutating func handleObservation(
     _ observation: PBFT.Observation, of owner: Principal, _ traceEvents: inout [TraceEvent]
   ) {
@@ -24,7 +25,7 @@ extension World {
     }
   }
 
-  /// Records the facts from an observation that conditions in `run until` and `expect` can query
+  /// Stores facts from an observation, so that the `run until` and `expect` commands can test them
   /// later.
   @inline(__always)
   private mutating func recordForConditions(_ observation: PBFT.Observation, of owner: Principal) {
@@ -87,8 +88,8 @@ extension World {
 
   /// Returns the violations of one invariant, or all reported violations if `invariant` is nil.
   ///
-  /// Asking for `.linearizable` returns a violation even if the cluster's settings suppress its
-  /// report.
+  /// Some cluster settings suppress the report of a linearizability violation. Passing
+  /// `.linearizable` returns it anyway.
   package func violations(of invariant: Invariant?) -> [Violation] {
     guard let invariant else { return violations }
     if invariant == .linearizable, let violation = invariantChecker.unreportedViolation {
@@ -97,8 +98,8 @@ extension World {
     return violations.filter { $0.invariant == invariant }
   }
 
-  /// Records the request that a faulty client really sends, which may differ from the one that its
-  /// honest code produced.
+  /// Records the request that a faulty client really sends, which may differ from what a correct
+  /// client would send.
   mutating func recordForLinearizability(ofFaultyClient message: Message) {
     guard records.contains(.invariants) else { return }
     switch message {
@@ -214,8 +215,8 @@ extension World {
     }
   }
 
-  /// Lets the invariant checker discard the sequence numbers that every correct replica's low
-  /// watermark has passed.
+  /// Lets the invariant checker discard its records for sequence numbers that all correct replicas
+  /// have garbage-collected.
   private mutating func discardOldRecords() {
     guard !records.contains(.memory) else { return }
     var minLowWatermark = Int.max

@@ -84,11 +84,12 @@ public struct LinkPattern: Hashable, Sendable {
   public let bothWays: Bool
   /// The filter that selects among the messages on the matching links.
   public let filter: MessageFilter
-  /// Whether the pattern matches only the sender's twin (second copy), as in `R3'>R1`.
+  /// Whether only the second copy (the twin) of a sender that runs twice matches, as in `R3'>R1`.
   ///
-  /// Otherwise it matches both copies.
+  /// If false, both copies match.
   public let fromTwin: Bool
-  /// Whether the pattern matches only the recipient's twin (second copy), as in `R1>R3'`.
+  /// Whether only the second copy (the twin) of a recipient that runs twice matches, as in
+  /// `R1>R3'`.
   public let toTwin: Bool
 
   public init(

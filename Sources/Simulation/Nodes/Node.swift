@@ -1,7 +1,6 @@
 public import PBFT
 
-/// The interface through which the simulation passes events to a replica of a protocol other than
-/// PBFT, and collects its effects.
+/// The simulation's interface to a replica that runs a protocol other than PBFT.
 ///
 /// PBFT replicas are stored and called directly, for speed. Other protocols use the same `Message`
 /// type, and may cite the existing `Rule` cases in their verdicts.

@@ -80,7 +80,8 @@ extension World {
     }
   }
 
-  /// Throws unless the watched replica exists and the protocol has the watched quantity.
+  /// Throws if the watch expression names an unknown replica, or a quantity that the cluster's
+  /// protocol lacks.
   package func check(_ watchExpression: WatchExpression) throws(CommandError) {
     try check(.replica(watchExpression.replica))
     try require(

@@ -2,14 +2,17 @@ internal import PBFT
 
 /// A feature that only some protocols support.
 public enum Capability: Hashable, Sendable, CaseIterable {
-  /// Vote counting at every replica and certificates in view changes, as in PBFT; see
-  /// ``World/pbft(_:)``.
+  /// PBFT's quorum certificates: every replica counts votes, and view changes carry the
+  /// certificates.
+  ///
+  /// See ``World/pbft(_:)``.
   case certificates
   /// Checkpoints, watermarks and the repair of a corrupt state.
   case checkpoints
   /// The guided tour and the generated quizzes.
   case generatedLessons
-  /// Explanations of why a replica is waiting, watch expressions and branch comparison.
+  /// Inspection tools: watch expressions, branch comparison, and explanations of why a replica is
+  /// waiting.
   case inspection
   /// Byzantine behaviour, rules that are switched off, and altered timers.
   case faultInjection

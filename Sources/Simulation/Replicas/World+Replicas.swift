@@ -21,8 +21,8 @@ extension World {
     replicas.indices.contains(replica.index) ? replicas[replica.index] : nil
   }
 
-  /// The highest view that any correct replica has requested, and the highest in which any is
-  /// active.
+  /// The highest view that a correct replica has requested, and the highest view in which a correct
+  /// replica is active.
   package var highestViews: (requested: View, entered: View?) {
     var statuses: [ViewStatus] = (correctReplicas.isEmpty ? machines : correctReplicas).compactMap(
       viewStatus)

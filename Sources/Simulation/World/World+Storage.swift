@@ -45,8 +45,8 @@ extension World {
       && disks[replica.index].crashTolerant?.isEmpty == true
   }
 
-  /// Rebuilds a replica from its disk, and reports each vote or promise that the replica had made
-  /// but the disk lacks.
+  /// Rebuilds a replica from its disk, and reports each vote or promise that was lost because it
+  /// was not on the disk.
   ///
   /// Under PBFT the invariant checker also records what the replica sent before the crash.
   private mutating func restore(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
@@ -93,7 +93,8 @@ extension World {
     replicas[replica.index].corruptState()
   }
 
-  /// Checks that a message of a correct, restarted replica contradicts nothing that it sent before.
+  /// Checks that a correct replica's message does not contradict the messages that the replica sent
+  /// before it restarted.
   @inline(__always)
   mutating func checkRestartConsistency(
     _ message: Message, of owner: Principal, _ traceEvents: inout [TraceEvent]

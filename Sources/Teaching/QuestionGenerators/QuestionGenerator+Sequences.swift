@@ -17,7 +17,8 @@ extension QuestionGenerator {
     func milestone(_ candidate: Replica) -> Milestone? {
       Milestone.allCases.last { $0.isReached(slot.sequence, at: candidate) }
     }
-    // After a tentative execution, both "prepared" and "executed" would be fair answers.
+    // Skip a tentatively executed sequence number, because both "prepared" and "executed" would be
+    // valid answers.
     guard let reachedPhase = milestone(replica), reachedPhase != .executed,
       replica.tentativeExecution?.sequence != slot.sequence
     else { return nil }
@@ -156,7 +157,8 @@ extension QuestionGenerator {
 
   /// Returns whether the event rejects a message because of its MAC.
   ///
-  /// Such a message would be an unfair choice, because the question does not show MACs.
+  /// Offering such a message as a quiz answer would be unfair, because the question does not show
+  /// MACs.
   private func isRejectionOfMAC(_ event: TraceEvent) -> Bool {
     guard case .receive(_, _, _, _, let result) = event.kind else { return false }
     return result.rejectsMAC

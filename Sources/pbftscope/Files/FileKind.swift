@@ -1,7 +1,9 @@
 internal import Language
 internal import Platform
 
-/// A kind of output file of this program, other than a scenario, recognised by its first bytes.
+/// A kind of file that this program writes but cannot open as a scenario.
+///
+/// The kind is recognised by the file's first bytes.
 enum FileKind {
   case trace, svg, textScreenshot, export
 

@@ -43,7 +43,7 @@ enum PartialFileCleanup {
         signal(signalNumber, SIG_DFL)
         raise(signalNumber)
       }
-      // A signal that was ignored or already had a handler stays that way.
+      // Restore the previous action if the signal was ignored or already had a handler.
       if previousHandler != nil { sigaction(signalNumber, &previousAction, nil) }
     }
   }

@@ -150,7 +150,7 @@ struct Shot: ParsableCommand {
 }
 
 extension Tab {
-  /// The tab that `--tab` names.
+  /// Creates the tab named by the `--tab` option; throws if there is no such tab.
   init(option word: String) throws {
     guard let tab = Tab(stableName: word) else {
       throw fail("--tab \(word): there is no such tab; the tabs are \(Tab.nameList)")

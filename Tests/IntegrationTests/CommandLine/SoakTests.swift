@@ -20,13 +20,13 @@ import Testing
     #expect(result.output.hasSuffix("expect not violated\n"))
   }
 
-  @Test func `soak --mixed detects a disabled reconfiguration rule`() throws {
+  @Test func `a soak test finds a failure when a reconfiguration safety rule is disabled`() throws {
     let result = try Program.run("soak --mixed --seconds 60 --without old-votes-void --print")
     #expect(
       result.status == 1 && result.output.contains("request admin members"), "\(result.output)")
   }
 
-  @Test func `soak finds the same failure with any number of jobs`() throws {
+  @Test func `a soak test finds the same failure with any number of parallel jobs`() throws {
     let outputs = try [1, 3].map { jobs in
       try Program.run("soak --seconds 60 --without committed --print --jobs \(jobs)").output
     }

@@ -156,7 +156,7 @@ import Testing
   }
 
   @Test(arguments: ["world n=7", "title \"x\""])
-  func `a "world" or "title" line outside the file's header is rejected`(text: String) {
+  func `cluster settings or a title outside a scenario file's header are rejected`(text: String) {
     let error = #expect(throws: LanguageError.self) {
       try Scenario.Statement(parsing: text, in: Vocabulary())
     }

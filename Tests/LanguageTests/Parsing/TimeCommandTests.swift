@@ -180,7 +180,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     #expect(error?.description == message)
   }
 
-  @Test func `"load" with a duration or "off" is the workload command, not a file command`() throws
+  @Test func `"load" followed by a duration or "off" sets the client workload instead of opening a file`() throws
   {
     #expect(!FileCommand.isFileCommand("load 300ms"))
     #expect(!FileCommand.isFileCommand("load off"))

@@ -33,7 +33,7 @@ import Testing
     #expect(controlPlayer.history.world.rulesOff.isEmpty)
   }
 
-  @Test func `n=3 is accepted only if the same line disables the cluster-size rule`()
+  @Test func `a three-replica cluster is accepted only if the cluster-size rule is disabled`()
     throws
   {
     for text in ["n=3 without=cluster-size,quorum", "without=quorum,cluster-size n=3"] {
@@ -48,7 +48,7 @@ import Testing
     }
   }
 
-  @Test func `the settings primaries=, idle= and without= survive printing and reparsing`() throws {
+  @Test func `the settings for primary order, idle time and disabled rules survive reparsing`() throws {
     let text = "primaries=random idle=3s seed=9 without=join,back-off"
     let configuration = try Configuration(parsing: text, base: Configuration())
     #expect(configuration.settings.primaries == .permuted(seed: 9))

@@ -52,7 +52,7 @@ import Testing
   }
 
   @Test
-  func `a message's 'held' label is highlighted when it is held back, but not after release`()
+  func `the label "held" is highlighted when a message is held back, but not after its release`()
     throws
   {
     var driver = try ScreenDriver()

@@ -61,7 +61,7 @@ import Testing
         var driver = initialDriver
         if driver.model.tab != tab { driver.press(.character(tab.shortcutKey)) }
         if let displayKey { driver.press(displayKey) }
-        // F12 clears the notice left by the previous key.
+        // Pressing F12 clears any status message that the previous key press left on screen.
         driver.press(.function(12))
         for size in Self.sizes {
           driver.resize(size.columns, size.rows)

@@ -146,8 +146,8 @@ enum RandomScreens {
     return driver
   }
 
-  /// Returns the model with the given tab and window open, and with random focus, zoom and
-  /// big-display settings.
+  /// Returns the model with the given tab and window open, and with random focus and display
+  /// settings.
   static func modelShowing(
     _ model: Model, _ tab: Tab, _ window: [Key], _ randomSource: inout SeededRandom
   ) -> Model {

@@ -81,7 +81,7 @@ import Testing
     #expect(driver.model.world.clients[0].lastAcceptedReply == nil)
   }
 
-  @Test func `a message is selected, inspected and dropped`() throws {
+  @Test func `the user can select, inspect and drop a message with the keyboard`() throws {
     var driver = try ScreenDriver()
     driver.press(.right, .down, .down, .character("M"))
     #expect(driver.model.tab == .message && driver.shows("PRE-PREPARE v0 seq 1"))
@@ -109,7 +109,7 @@ import Testing
     #expect(driver.press(.escape) == .none)
   }
 
-  @Test func `Esc never quits; q closes a window first`() throws {
+  @Test func `Esc never quits the program, and q quits only when no window is open`() throws {
     var driver = try ScreenDriver()
     #expect(driver.press(.escape) == .none)
     driver.press(.character("p"))
@@ -227,7 +227,7 @@ import Testing
     #expect(driver.model.tab == .cluster)
   }
 
-  @Test func `a note needs no closing quote, and replacing a note is reported`() throws {
+  @Test func `the user is told when a new note replaces an existing one`() throws {
     var driver = try ScreenDriver()
     driver.press(.right)
     for text in ["first", "second"] {

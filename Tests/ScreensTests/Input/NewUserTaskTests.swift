@@ -24,7 +24,7 @@ import Testing
     }
   }
 
-  @Test func `pressing ] repeatedly takes a request to execution on every replica`()
+  @Test func `repeatedly jumping to the next phase gets a request executed on every replica`()
     throws
   {
     var driver = try ScreenDriver()
@@ -187,7 +187,7 @@ import Testing
     #expect(plan.shares.map(\.replicas) == [backups.dropLast(), [backups[replicas - 2]]])
   }
 
-  @Test func `dropping a message in the past starts a branch, and the o key returns to the original`()
+  @Test func `dropping a message after a rewind starts a new branch and keeps the original one`()
     throws
   {
     var driver = try ScreenDriver()
@@ -258,7 +258,7 @@ import Testing
     #expect(driver.model.history.end == end && driver.model.history.branches.count == 1)
   }
 
-  @Test func `completion inserts a replica directly after "alice/1>", without a space`() throws {
+  @Test func `autocompletion adds no space between a link's arrow and the recipient`() throws {
     var driver = try ScreenDriver()
     driver.type(":equivocate R0 al")
     driver.press(.tab)

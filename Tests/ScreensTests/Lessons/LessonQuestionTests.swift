@@ -41,7 +41,7 @@ import Testing
     try ScreenDriver(lesson: Lesson(Scenario(parsing: source)))
   }
 
-  @Test func `a lesson question switches to its tab and accepts a digit as the answer`() throws {
+  @Test func `a lesson question opens the relevant tab and accepts a digit key as the answer`() throws {
     var driver = try driver()
     driver.press(.character(" "))
     #expect(driver.model.tab.stableName == "quorums" && driver.model.replica == ReplicaID(1))
@@ -89,7 +89,7 @@ import Testing
     #expect(driver.shows("These.") && driver.shows("✓ Answer: R1 R2 R3"))
   }
 
-  @Test func `the "hands" command draws a classroom show of hands as one bar per answer`() throws {
+  @Test func `the "hands" command draws a bar chart of how many students chose each answer`() throws {
     var driver = try driver()
     driver.press(.character(" "))
     driver.command("hands 12 3 5")
@@ -100,7 +100,7 @@ import Testing
     #expect(driver.shows("the question has only 3 choices"))
   }
 
-  @Test func `after the user experiments freely, a lesson continues on a separate branch`() throws {
+  @Test func `after the user experiments, a lesson continues on a separate branch of the history`() throws {
     var driver = try driver()
     driver.press(.character(" "), times: 5)
     #expect(driver.shows("Crash somebody.") && driver.shows("· Goal: R2 crashed or R3 crashed"))
@@ -341,7 +341,7 @@ import Testing
   }
 
   @Test(arguments: ["in pbft rule quorum off", "disable quorum"])
-  func `an exercise rejects a forbidden command even under an alias or a protocol prefix`(
+  func `an exercise rejects a forbidden command however the command is written`(
     line: String
   ) throws {
     var driver = try driver()
@@ -365,7 +365,7 @@ import Testing
   }
 
   @Test(arguments: [("task", false), ("free", true)])
-  func `the status line suggests a fix while the user experiments, but not in an exercise`(
+  func `the status line suggests fixes during free experiments, but not during an exercise`(
     keyword: String, expectsSuggestion: Bool
   ) throws {
     let source = """
@@ -382,7 +382,7 @@ import Testing
         && driver.showsWhenWide("type :heal") == expectsSuggestion)
   }
 
-  @Test func `exceeding an exercise's command limit is reported, and Backspace resets the count`() throws {
+  @Test func `an exercise reports when the user has entered more commands than it allows`() throws {
     var driver = try driver()
     driver.press(.character(" "))
     for _ in 0..<3 { driver.press(.character("0"), .character("c")) }

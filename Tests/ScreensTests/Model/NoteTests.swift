@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test
-  func `a note stays visible after playback passes its step, in any direction and at any speed`() throws {
+  func `a user's note stays visible after playback has passed the step that it annotates`() throws {
     for key: Key in [.character("."), .character(",")] {
       for speed in 0...3 {
         var driver = try GoldenState.changed.driver()
@@ -45,7 +45,7 @@ import Testing
     }
   }
 
-  @Test func `a breakpoint notice does not hide the note at that step`() throws {
+  @Test func `the message that a breakpoint was hit does not hide the user's note at that step`() throws {
     var driver = try GoldenState.changed.driver()
     let condition = Condition.changing(View(1), .replica(ReplicaID(1)))
     try driver.perform(.backUntil(condition))
@@ -127,7 +127,7 @@ import Testing
     #expect(driver.model.history.step == step && driver.model.history.note(at: step) == note)
   }
 
-  @Test func `a long notice is shown in full at every screen size`()
+  @Test func `a long status message is shown in full at every screen size`()
     throws
   {
     var driver = try ScreenDriver()
@@ -250,7 +250,7 @@ import Testing
     #expect(driver.model.history.breakpoints.count == 1 && driver.model.history.branches.count == 1)
   }
 
-  @Test func `a lesson pause on a deleted branch is reported without crashing`() throws {
+  @Test func `moving to a lesson pause whose history branch was deleted shows an error`() throws {
     let scenario = try Scenario(parsing: Self.lessonSource)
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     driver.press(.character(" "), .character(" "))

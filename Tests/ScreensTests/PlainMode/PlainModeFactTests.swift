@@ -55,7 +55,7 @@ import Testing
       })
   }
 
-  @Test func `the view-change command lists each VIEW-CHANGE's proofs and each entry of O`() throws
+  @Test func `the "view-change" query lists the certificates and the re-proposed requests`() throws
   {
     var session = try makeSession("2-primary-crash.pbft", stops: 6)
     let output = session.enter("view-change").output
@@ -96,7 +96,7 @@ import Testing
       output.contains { $0.hasPrefix("R3 is a backup in view 0; its timer for alice/2 expires") })
   }
 
-  @Test func `a request queued behind the same client's earlier request is reported as upcoming`() throws {
+  @Test func `a request that waits for its client's previous request is reported as still to be sent`() throws {
     var session = `Plain mode`.Conversation(try ScreenDriver())
     let output = session.enter("request alice append x b").output
     #expect(session.driver.model.world.clients[0].queue.count == 1)

@@ -24,7 +24,7 @@ import Testing
     ("T c", "a branch is selected, not a replica"),
     ("Q / x", "the PRE-PREPARE from R0 to R0 is not in flight"),
   ])
-  func `a key that does not apply to the selection explains why and changes nothing`(
+  func `a shortcut that cannot act on the selected item shows the reason and changes nothing`(
     keys: String, notice: String
   ) throws {
     var driver = try ScreenDriver("")
@@ -34,7 +34,7 @@ import Testing
   }
 
   @Test(arguments: [("V 2 f 3 f 0 down down", 3), ("2 down", 0), ("3 N /", 0), ("c V ) down", 1)])
-  func `the fault menu targets and selects the replica that the selected item belongs to`(
+  func `the fault menu opens for the replica that the selected item belongs to`(
     keys: String, replica: Int
   ) throws {
     var driver = try ScreenDriver("")
@@ -86,7 +86,7 @@ import Testing
     #expect(driver.commands.suffix(2) == ["cut NEW-VIEW *>* v1", "drop each NEW-VIEW R1>* v1"])
   }
 
-  @Test func `a NEW-VIEW dropped with the X key is resent, but Ctrl-X also blocks retransmissions`() throws
+  @Test func `a dropped NEW-VIEW is resent unless the user also blocks its retransmissions`() throws
   {
     for (key, view) in [("X", 1), ("^x", 2)] {
       var driver = try driverWithNewViewInFlight()
@@ -96,7 +96,7 @@ import Testing
     }
   }
 
-  @Test func `the W key holds, and the G key delivers, every copy of a multicast message`() throws {
+  @Test func `one key press holds back or delivers a multicast message for all its recipients`() throws {
     var driver = try driverWithNewViewInFlight()
     driver.keys("W")
     #expect(
@@ -109,7 +109,7 @@ import Testing
     driver.expect("4 check and enter ✓", "R1, R2 and R3 entered view 1")
   }
 
-  @Test func `a command that affects only one recipient of a multicast says so`() throws {
+  @Test func `the user is told when a command affects only one recipient of a multicast`() throws {
     var driver = try driverWithNewViewInFlight()
     driver.command("drop NEW-VIEW")
     driver.expect("took 1 of 3 copies, the one to R0; `drop each NEW-VIEW *>*` takes all")

@@ -46,7 +46,7 @@ import Testing
   }
 
   @Test(arguments: ["l l down ^x", "l l l down ^x", "l l 1 b p r e enter enter"])
-  func `the commands that block one kind of message are undone together`(_ keys: String) throws {
+  func `the commands that together block one message kind are undone as a single fault`(_ keys: String) throws {
     var driver = try ScreenDriver("")
     driver.keys("3 d 0 " + keys)
     let commands = driver.commands
@@ -65,7 +65,7 @@ import Testing
     #expect(driver.commands == ["cut PREPARE R1>*", "crash R2", "crash R3"])
   }
 
-  @Test func `undoing a fault at the last step also creates a branch`() throws {
+  @Test func `undoing a fault creates a history branch even at the last step`() throws {
     for initialCommand in ["step 3", "run 10s"] {
       var driver = try ScreenDriver("", initialCommand, "crash R1")
       driver.keys("del enter")
@@ -74,7 +74,7 @@ import Testing
     }
   }
 
-  @Test func `after an undo, a replayed drop command identifies its message by content, not ID`()
+  @Test func `after an undo, a replayed "drop" command names its message by content instead of by ID`()
     throws
   {
     var driver = try ScreenDriver("", "silence R3", "run until R1 prepared 1")
@@ -87,7 +87,7 @@ import Testing
     #expect(!driver.commands.contains { $0.contains("#") })
   }
 
-  @Test func `undoing a fault from the middle of a branch keeps the simulated time`() throws {
+  @Test func `undoing a fault while rewound leaves the simulated time unchanged`() throws {
     var driver = try ScreenDriver("", "crash R3", "run 250ms")
     let (step, now) = (driver.model.history.step, driver.model.world.now)
     driver.command("run 1s")
@@ -96,7 +96,7 @@ import Testing
     #expect(driver.model.world.now == now && driver.model.history.step < driver.model.history.end)
   }
 
-  @Test func `an undo that finds no fault shows a message about what can be undone`() throws {
+  @Test func `if there is no fault to undo, a message explains what can be undone`() throws {
     var driver = try ScreenDriver("", "step 3")
     driver.keys("del")
     driver.expect("there is no fault to take back on this branch")
@@ -105,7 +105,7 @@ import Testing
     driver.expect("no command was given at step 3; steps with a fault: 5")
   }
 
-  @Test func `--plain mode announces the next recorded command and can undo it`() throws {
+  @Test func `the line-based mode announces the next recorded command and lets the user undo it`() throws {
     var model = try ScreenDriver("").model
     var output: [String] = []
     for line in ["crash R0", "faults", "back", "retract"] {

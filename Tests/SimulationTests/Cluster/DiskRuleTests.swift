@@ -4,8 +4,8 @@ import Testing
 
 /// Tests the rules that require a disk write before a message is sent.
 ///
-/// Each schedule runs with a rule disabled, and again with the rule enabled, when it must be
-/// harmless.
+/// Each sequence of faults runs twice: with a rule disabled, and with it enabled. The second run
+/// must violate no invariant.
 @Suite struct `State that must survive a restart` {
   /// Returns a cluster whose Byzantine primary R0 sends only the messages that the test forges.
   ///
@@ -37,8 +37,9 @@ import Testing
     try testCluster.run(1_000)
   }
 
-  /// Returns a cluster in view 1 in which R2 has restarted after executing five requests, four of
-  /// them covered by a stable checkpoint.
+  /// Returns a cluster in view 1 whose replica R2 has restarted.
+  ///
+  /// R2 had executed five requests, and a stable checkpoint covers four of them.
   private func clusterAfterRestart(without rules: RuleSet) throws -> TestCluster {
     var testCluster = TestCluster(rulesOff: rules)
     for text in ["a", "b", "c"] { try testCluster.request(alice, text) }
@@ -112,7 +113,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `a replica that does not persist its vote votes twice and breaks agreement`() throws {
+  @Test func `a replica that forgets its vote in a restart can vote again and break agreement`() throws {
     let clusterWithoutRule = try runForgottenVote(without: [.durablePrePrepared, .durablePrepared])
     #expect(clusterWithoutRule.executedBatches(at: r1) == ["1:alice/1"])
     #expect(clusterWithoutRule.executedBatches(at: r3) == ["1:bob/1"])
@@ -193,7 +194,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `a replica that does not persist its view votes in the old one and breaks agreement`()
+  @Test func `a replica that forgets its view in a restart can vote in an old view and break agreement`()
     throws
   {
     let clusterWithoutRule = try runForgottenView(without: [.durableView])

@@ -15,7 +15,7 @@ import Testing
   static let seedCount = 96
 
   @Test(arguments: 0..<partCount)
-  func `the program explains why each request is pending and each phase is not yet reached`(part: Int) {
+  func `every pending request and every phase not yet reached has an explanation`(part: Int) {
     var reasonCount = 0
     for seed in Seeds.part(part, of: Self.partCount, outOf: Self.seedCount) {
       var walk = RandomWalk(seed: seed)
@@ -157,12 +157,11 @@ import Testing
     #expect(stalledRunCount > 0 || Seeds.fromEnvironment != nil)
   }
 
-  /// Performs the commands that are suggested for unblocking the pending requests, advancing time
-  /// between rounds.
+  /// Performs the commands suggested for unblocking the pending requests, and returns the commands
+  /// performed.
   ///
-  /// Returns the commands performed.
-  ///
-  /// The limit is twelve commands times the number of replicas.
+  /// Simulated time advances between rounds of commands. The limit is twelve commands per replica
+  /// in the cluster.
   private func applyRemedies(_ world: inout World, untilAnswered pendingRequests: [Request])
     -> [Command]
   {

@@ -141,7 +141,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  mutating func `with little concurrency, the linearizability checker keeps up with a long run`(
+  mutating func `with little concurrency, unchecked results do not pile up during a long run`(
     hasUnansweredCalls: Bool
   ) {
     let unansweredCalls =

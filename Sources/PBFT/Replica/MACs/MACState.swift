@@ -22,12 +22,13 @@ struct KeyRefreshState: EmptyByDefault {
   /// The counter of the last NEW-KEY (session key announcement) from each replica, by replica
   /// number; missing entries are 0.
   var newKeyCounters: [Int] = []
-  /// The value of `lastExecuted` when the replica last refreshed its keys, or nil if it was not
-  /// missing any messages at that time.
+  /// The value of `lastExecuted` at the last key refresh, if the replica was missing messages then;
+  /// otherwise nil.
   var stalledAtSequence: SequenceNumber?
-  /// The replicas to which this replica may resend its STATUS (a retransmission request) once.
+  /// The replicas to which this replica may send its STATUS (a retransmission request) one more
+  /// time.
   ///
-  /// The STATUS is resent if a key change may have invalidated its MACs or those of its answers.
+  /// It does so if a key change may have invalidated the MACs on the STATUS or on the responses.
   var pendingStatusReceivers: ReplicaSet = ReplicaSet()
 }
 

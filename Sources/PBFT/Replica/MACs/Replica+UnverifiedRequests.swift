@@ -1,4 +1,5 @@
-/// Requests whose authenticator is valid at some replicas only (TOCS 2002, §4.3).
+/// Handles client requests whose MACs are valid at some replicas but invalid at others (TOCS 2002,
+/// §4.3).
 extension Replica {
   /// Buffers or rejects a PRE-PREPARE with a request that this replica cannot authenticate.
   ///
@@ -20,7 +21,8 @@ extension Replica {
     return .kept(.requestVouched, voucherValues(for: request, in: batch, at: n))
   }
 
-  /// Whether a correct replica has verified a request whose MAC is invalid here.
+  /// Returns whether some correct replica is known to have verified a request that this replica
+  /// cannot authenticate.
   func isVouchedFor(
     _ request: Request, in batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> Bool {
@@ -73,7 +75,7 @@ extension Replica {
     }
   }
 
-  /// Discards the requests that too few replicas may be able to authenticate, when the replica
+  /// Discards requests that other replicas may be unable to authenticate; called when this replica
   /// leaves a view.
   ///
   /// A former primary would otherwise force one view change after another for a request that only

@@ -39,10 +39,10 @@ extension Replica {
       .put(key: Self.timeKey, value: "\(max(clock, previousTime.next.number))"))
   }
 
-  /// Returns whether correct replicas have already accepted the batch's clock reading, so that it
-  /// need not be close to the current time.
+  /// Returns whether correct replicas have already accepted the batch's clock reading.
   ///
-  /// That is so if the batch has 2f + 1 COMMITs or was re-proposed in the NEW-VIEW.
+  /// That is so if the batch has 2f + 1 COMMITs or was re-proposed in the NEW-VIEW. Such a reading
+  /// need not be close to the current time.
   func isClockAlreadyAccepted(of batch: Batch, at n: SequenceNumber) -> Bool {
     guard !settings.usesLegacy(.recheckingCommittedClocks), isOn(.clockOnce), let slot = log[n]
     else {

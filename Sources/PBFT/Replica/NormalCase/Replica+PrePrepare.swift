@@ -65,8 +65,9 @@ extension Replica {
       log[at: n].add(batch, ignoringDigest: isOff(.digestMatches))
       for request in batch.requests { enqueue(request) }
     }
-    // If m was not attached, the backup fetches it before voting (not in the paper). Otherwise a
-    // certificate could bind later views to a batch that no replica has.
+    // If the batch was not attached, the backup fetches it before voting (not in the paper). Voting
+    // without it could produce a certificate that forces later views to re-propose a batch that no
+    // replica has.
     if log[at: n].hasBatch {
       sendPrepare(for: n, &effects)
     } else {

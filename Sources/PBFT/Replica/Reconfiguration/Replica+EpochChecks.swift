@@ -8,7 +8,9 @@ extension Replica {
       ? .refused(.sameEpoch, Values(.replica, sender.index)) : .unknownSender(sender)
   }
 
-  /// Returns whether `sender` has the membership status required to send this message.
+  /// Returns whether `sender` may send this message.
+  ///
+  /// Most messages are allowed only from members of the cluster.
   private func isAllowed(_ message: Message, by sender: ReplicaID) -> Bool {
     // A replica may vote on a sequence number only if it is a member in the epoch that contains
     // that sequence number.

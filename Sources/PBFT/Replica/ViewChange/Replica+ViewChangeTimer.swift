@@ -4,8 +4,8 @@ extension Replica {
   /// The current view-change timeout: *T · 2^(k − 1)* in the k-th view change without progress
   /// (§4.5.2).
   ///
-  /// The timeout returns to T after a new execution, a state transfer, or entering a view that
-  /// started without this replica.
+  /// The timeout returns to T after a new execution or a state transfer. It also does so when the
+  /// replica enters a view that the others started without it.
   @inline(__always)
   public var timeout: Duration {
     settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : failedViewCount - 1)
@@ -29,8 +29,9 @@ extension Replica {
     if !isActive { consecutiveTimeouts = timeoutsDuringViewChange }
   }
 
-  /// Starts the view-change timer for the oldest waiting request, unless it is already running or
-  /// ``reasonNotToStartTimer`` applies (§4.4).
+  /// Starts the view-change timer for the oldest waiting request (§4.4).
+  ///
+  /// Does nothing if the timer is already running, or if ``reasonNotToStartTimer`` is not nil.
   mutating func startTimerIfNeeded(_ effects: inout [Effect]) {
     guard isActive, viewChangeTimer.isNil, reasonNotToStartTimer == nil else { return }
     guard let oldestRequest = isOff(.timerOnRequest) ? firstProposedRequest : oldestExecutable

@@ -204,8 +204,8 @@ extension ClusterDrawing {
       let badge: Span = scene.badge(progress, padded: padded)
       return badge.columns > 0 ? [sequenceLabel, badge, " "] : [sequenceLabel]
     }
-    // If the phase was reached in an earlier view, name that view. The name goes on the next line
-    // if no votes are shown there, and otherwise beside the phase.
+    // If the phase was reached in an earlier view, show that view's number. It goes on the next
+    // line if no votes are shown there, and otherwise beside the phase.
     let viewNote: Span? =
       hasDetail && progress.votes == nil
       ? progress.earlierView.map { Span(formatter.phrase(in: $0), .muted) } : nil

@@ -3,9 +3,9 @@ internal import Language
 internal import PBFT
 
 extension StatusGroup {
-  /// Texts that summarise the message counts and senders of this group of STATUS events.
+  /// Alternative summaries of this group of STATUS events, giving the message counts and senders.
   ///
-  /// They are alternatives, from longest to shortest, so that the caller can pick one that fits.
+  /// They run from longest to shortest, so that the caller can pick one that fits.
   var summaryTexts: [String] {
     let namesText: String = (statusCount + answerCount == 0 ? timerOwners : senders).map(
       \.description

@@ -16,7 +16,8 @@ package struct DemoFile: Hashable, Sendable {
   package let topics: [CourseTopic]
   /// The heading under which the scenario is listed.
   package let group: DemoGroup
-  /// The identity of the scenario's exercise, if any, used to recognise its saved sessions.
+  /// Identifies the scenario's exercise, so that saved sessions can be matched to it; nil if the
+  /// scenario has no exercise.
   let exercise: ExerciseIdentity?
 
   /// The purpose of a scenario.

@@ -43,10 +43,10 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
       .filter { !$0.indices.isEmpty }
   }
 
-  /// Chooses a scenario's group.
+  /// Chooses the group under which a scenario is listed.
   ///
-  /// Apart from the introductory lessons, a scenario goes under the topic of the rule that it
-  /// demonstrates, or else under its own first topic.
+  /// The introductory lessons have their own group. A scenario that demonstrates a rule goes under
+  /// that rule's topic, and any other under the first of `topics`.
   init(name: String, kind: DemoFile.Kind, topics: [CourseTopic]) {
     if kind == .lesson, Self.firstLessons.contains(name) {
       self = .firstLecture

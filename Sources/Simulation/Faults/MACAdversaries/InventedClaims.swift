@@ -32,7 +32,8 @@ struct InventedClaims: Adversary {
 
   /// Answers a FETCH for the batch named in the false VIEW-CHANGE entry.
   ///
-  /// The honest replica code does not hold that batch at that sequence number.
+  /// The replica's normal handler cannot answer, because its log does not hold that batch at that
+  /// sequence number.
   func answers(to message: Message, at replica: Replica) -> [AddressedMessage] {
     guard case .fetch(let fetch) = message, case .batch(let n, let digest) = fetch.item,
       n == replica.lowWatermark.next,

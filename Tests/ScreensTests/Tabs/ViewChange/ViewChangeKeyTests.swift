@@ -63,7 +63,7 @@ extension ViewChangeTabTests {
     driver.resize(80, 24)
     driver.mouse(.press, x, row)
     #expect(driver.shows("Change to view 1"), "\(driver.text)")
-    // With only one view change, the key shows a notice instead.
+    // If there has been only one view change, pressing `/` just shows a message that says so.
     var singleViewChangeDriver = try Self.crashDemo(stop: 6)
     singleViewChangeDriver.press(.character("/"))
     #expect(singleViewChangeDriver.shows("the change to view 1 is the only view change so far"))
