@@ -1,7 +1,7 @@
 /// A zip file with uncompressed entries, as PKWARE's APPNOTE.TXT defines it.
 ///
-/// Every entry has the same date, so the same files give the same bytes. There is no Zip64, which
-/// limits an archive to 65,535 entries and 4 GB.
+/// Every entry has the same date, so the same files give the same bytes. Zip64 is not supported, so
+/// an archive is limited to 65,535 entries and 4 GB.
 package struct ZipArchive: Sendable {
   private var entryBytes: [UInt8] = []
   private var centralDirectory: [UInt8] = []

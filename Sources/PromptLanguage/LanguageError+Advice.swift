@@ -2,10 +2,10 @@ package import Language
 internal import PBFT
 internal import Simulation
 
-/// Adds suggestions to parse errors.
+/// Adds suggestions to two kinds of parse error.
 ///
-/// They cover lines that use informal wording, which only the interactive prompt accepts, and lines
-/// that name an unknown replica or client.
+/// One is informal wording, which only the interactive prompt accepts. The other is the name of an
+/// unknown replica or client.
 extension LanguageError {
   package static let advice: ScenarioParser.Advice = {
     $0.suggestingCanonicalCommand(for: $1, in: $2)
@@ -17,8 +17,8 @@ extension LanguageError {
     -> LanguageError
   {
     let context: PromptContext = PromptContext(configuration)
-    // If the line is a valid prompt command, it is spelt correctly and is just not allowed at this
-    // point in a file, so suggest nothing.
+    // Suggest nothing for a valid prompt command. Such a line is spelt correctly, but is not
+    // allowed at this point in a file.
     guard let interpreter = PromptInterpreter(text, in: context),
       (try? PromptCommand(parsing: text, in: context.vocabulary)) == nil
     else { return self }

@@ -4,8 +4,7 @@ internal import Simulation
 
 /// Suggestions of valid commands to add to a prompt error.
 extension PromptInterpreter {
-  /// Adds suggested commands to the error for a line that was recognised as an informally worded
-  /// command.
+  /// Adds suggested commands to `problem`, an error in an informally worded command.
   ///
   /// The result takes its line and column from `strictError`, which the strict parser threw.
   func addingSuggestions(to problem: LanguageError, at strictError: LanguageError) -> LanguageError
@@ -79,8 +78,9 @@ extension PromptInterpreter {
     }
   }
 
-  /// Returns the line if the prompt accepts it, in canonical form if it is a single command;
-  /// otherwise nil.
+  /// Returns nil if the prompt would reject the line.
+  ///
+  /// Otherwise returns the line, converted to canonical form if it is a single command.
   private func validatedLine(_ line: String) -> String? {
     guard case .commands(let commands)? = PromptInterpreter(line, in: context)?.outcome else {
       return nil

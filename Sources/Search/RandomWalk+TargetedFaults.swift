@@ -4,8 +4,8 @@ internal import Simulation
 /// Random test runs (`soak --mixed`) that combine optional features and concentrate faults on one
 /// replica.
 ///
-/// The aim is to make that replica lag just when its role changes, which evenly spread faults
-/// rarely do.
+/// The aim is to make that replica lag just when its role changes. This rarely happens when faults
+/// are spread evenly.
 extension RandomWalk {
   private typealias TargetedAction =
     @Sendable (_ walk: inout RandomWalk, _ target: ReplicaID) -> Void

@@ -62,8 +62,8 @@ struct PBFTScope: ParsableCommand {
     } catch {
       let code = exitCode(for: error)
       let text = fullMessage(for: error)
-      // Help and version text arrive here with a success code, and failing to print them is an
-      // error. Their long lines are not shortened, because a shell may read the output.
+      // `--help` and `--version` are thrown as errors with a success code. Failing to print their
+      // text is a real error. Long lines are not shortened, because a shell may read the output.
       if code.isSuccess, let problem = StandardStreams.send(text + "\n", on: STDOUT_FILENO) {
         Platform.exit(fail("stdout: the output is incomplete: \(problem)").rawValue)
       }

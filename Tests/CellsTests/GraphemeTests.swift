@@ -2,8 +2,8 @@ import Cells
 import SeedSupport
 import Testing
 
-/// A sample character, with its width in columns and the replacement that all terminals display
-/// alike.
+/// A sample character, its width in columns, and a portable form of it that looks the same in all
+/// terminals.
 struct GraphemeSample: CustomTestStringConvertible {
   let name: String
   let text: String
@@ -71,8 +71,8 @@ struct GraphemeSample: CustomTestStringConvertible {
 }
 
 extension CellBuffer {
-  /// A description of the first split wide character or wrong row width, or nil if the buffer has
-  /// neither.
+  /// A description of the buffer's first defect, either half of a wide character or a row of the
+  /// wrong width; nil if there is none.
   fileprivate var inconsistency: String? {
     for y in 0..<size.rows {
       let row = Array(self.row(y))
@@ -95,7 +95,7 @@ extension CellBuffer {
 
 @Suite struct `Drawing Unicode characters of every kind` {
   @Test(arguments: GraphemeSample.all)
-  func `each character takes its expected columns, alone and between others`(sample: GraphemeSample)
+  func `each character has the expected width, both alone and between other characters`(sample: GraphemeSample)
   {
     #expect(sample.text.columns == sample.columns)
     for (prefix, suffix) in [("", ""), ("a", "b"), ("主", "节"), ("😀", "é")] {

@@ -1,7 +1,7 @@
 import Cells
 import Testing
 
-@Suite struct `Regions` {
+@Suite struct `Rectangular screen regions` {
   let screen = Region(size: Size(columns: 80, rows: 24))
 
   @Test func `splitting a region gives two parts that cover it exactly`() {
@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test(arguments: 0...100, 1...7)
-  func `columns share the width evenly, with gaps between them`(width: Int, count: Int) {
+  func `splitting a region into columns shares its width evenly and leaves gaps`(width: Int, count: Int) {
     let region = Region(x: 3, y: 0, columns: width, rows: 1)
 
     let parts = region.columns(count, gap: 1)

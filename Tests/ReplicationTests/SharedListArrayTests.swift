@@ -6,8 +6,8 @@ import Testing
     var random = SplitMix64(1)
     var (list, referenceArray) = (SharedList(0..<1_000), Array(0..<1_000))
     var copies: [(SharedList<Int>, [Int])] = []
-    // The list stores its elements in chunks, which are grouped in turn. Grow and shrink the list
-    // across chunk boundaries and across the end of the first group.
+    // The list stores its elements in chunks, and its chunks in groups. Grow and shrink the list
+    // across both kinds of boundary.
     for value in 0..<1_500 {
       let index = referenceArray.count - Int.random(in: 0...40, using: &random)
       list.insert(value, at: index)

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Search
 
-@Suite struct `The attack search` {
+@Suite struct `The automatic search for attacks on the protocol` {
   @Test(arguments: [
     "proofs-in-view-change", "committed", "active", "highest-view", "durable-prepared",
     "durable-pre-prepared", "durable-view", "one-pre-prepare", "prepared", "new-view-quorum",
@@ -33,7 +33,7 @@ import Testing
   @Test(arguments: [
     ("", 2), ("auth=macs", 2), ("protocol=vr", 1), ("protocol=paxos", 1), ("n=7", 3),
   ])
-  func `the search violates agreement with one more Byzantine replica than is tolerated`(
+  func `the attack search finds an agreement violation with f + 1 Byzantine replicas`(
     settings: String, byzantineCount: Int
   ) throws {
     let world = try playScenario(settings).world
@@ -60,7 +60,7 @@ import Testing
     "", "n=7 K=2 L=4", "auth=macs", "tentative=on reads=fast", "clients=3 W=1 batch=2 latency=60ms",
     "protocol=vr", "protocol=paxos",
   ])
-  func `the search finds no violation with every rule on`(settings: String) throws {
+  func `the attack search finds no violation when all protocol rules are enabled`(settings: String) throws {
     let world = try playScenario(settings).world
     let search = try world.search("violated", plans: 1_000, seed: Seeds.fromEnvironment ?? 1)
     #expect(search.attack?.commands.map(\.text) == nil)
@@ -108,7 +108,7 @@ import Testing
     ("", "view 3", 3), ("protocol=vr", "view 2", 2), ("", "executed 12", 0), ("", "time 9s", 0),
     ("", "R1 changing 1", 1), ("", "R2 refused one-pre-prepare", 2), ("", "R0 crashed", 1),
   ])
-  func `the search reaches goals other than invariant violations`(
+  func `the attack search can aim for conditions other than invariant violations`(
     settings: String, goal: String, maxMoves: Int
   ) throws {
     let world = try playScenario(settings).world
@@ -117,7 +117,7 @@ import Testing
     #expect(attack.moveCount <= maxMoves)
   }
 
-  @Test func `the search can start from a state that already violates another invariant`() throws {
+  @Test func `the attack search can violate one invariant when a different one is already violated`() throws {
     let initialWorld = try playScenario("without=prepared").world
     var world = initialWorld
     for command in try #require(initialWorld.search("violated prepared-unique").attack).commands {
@@ -126,7 +126,7 @@ import Testing
     try world.expectReplays(#require(world.search().attack))
   }
 
-  @Test func `the search result is the same with any number of jobs and when run incrementally`()
+  @Test func `running the attack search in parallel or incrementally does not change its result`()
     throws
   {
     let world = try playScenario("without=durable-view").world
@@ -142,8 +142,8 @@ import Testing
   }
 
   @Test func `a search split into shards does the same total work as an undivided search`() throws {
-    // With this rule off, many attack plans come close to a violation, so the search also tries
-    // mutations of them. No plan reaches the goal.
+    // With the `committed` rule disabled, many attack plans come close to a violation, so the
+    // search also tries mutations of them. No plan reaches the goal.
     let world = try playScenario("without=committed").world
     let goal = "violated only-requested"
     let unshardedSearch = try world.search(goal, plans: 1_600)
@@ -165,7 +165,7 @@ import Testing
   }
 
   @Test(arguments: ["", "0/4", "5/4", "1/0", "1", "1/2/3", "a/b", "-1/4", "1/2000000"])
-  func `a malformed or out-of-range shard is rejected`(text: String) { #expect(Shard(text) == nil) }
+  func `parsing rejects a malformed or out-of-range shard number for a split search`(text: String) { #expect(Shard(text) == nil) }
 
   @Test func `delta debugging reduces a list to exactly the required elements`() {
     for requiredElements in [[], [0], [19], [3, 4, 17], Array(0..<20)] {

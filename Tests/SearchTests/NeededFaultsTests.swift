@@ -4,7 +4,7 @@ import Search
 import Simulation
 import Testing
 
-@Suite struct `Finding the faults that caused a condition` {
+@Suite struct `Finding which injected faults were needed to cause an outcome` {
   /// Returns the faults in `history` that are needed for the condition `text`, and checks that the
   /// minimised run still meets the condition.
   private func neededFaults(_ text: String, in history: History, workPerCall: Int = 1_000) throws
@@ -32,7 +32,7 @@ import Testing
     #expect(try neededFaults("R1 view 1", in: history, workPerCall: workPerCall) == ["crash R0"])
   }
 
-  @Test func `fault minimisation keeps a fault's position among simultaneous events`() throws {
+  @Test func `replaying with fewer faults keeps each fault's order among simultaneous events`() throws {
     let history = try playScenario(
       "latency=60ms", "request alice put x 1", "duplicate #1", "step 4", "crash R2", "run 1s")
     let condition = "R1 pre-prepared 1 and not R2 pre-prepared 1 and R3 executed 1"
@@ -42,7 +42,7 @@ import Testing
     #expect(throws: CommandError.self) { try neededFaults(condition, in: history) }
   }
 
-  @Test func `fault minimisation tracks a dropped message even if its ID changes`() throws {
+  @Test func `replaying with fewer faults drops the same message even if its ID has changed`() throws {
     let history = try playScenario(
       "latency=60ms", "request alice put x 1", "duplicate #1", "run 60ms", "drop #5", "run 400ms")
     #expect(try neededFaults("R1 executed 1 and not R3 pre-prepared 1", in: history) == ["drop #5"])
@@ -54,7 +54,7 @@ import Testing
     #expect(try neededFaults("not alice/1 accepted", in: history) == ["crash R1", "crash R2"])
   }
 
-  @Test func `fault minimisation blames no fault if the condition would hold without faults`()
+  @Test func `no fault is reported as needed for an outcome that also occurs without faults`()
     throws
   {
     var history = try playScenario(
@@ -63,7 +63,7 @@ import Testing
     #expect(try neededFaults("alice/1 accepted", in: history) == [])
   }
 
-  @Test func `fault minimisation reports that an attack needs a disabled rule`() throws {
+  @Test func `disabling a rule is reported as a needed fault if the attack depends on it`() throws {
     var history = try playScenario("", "delay R3>bob 1ms", "rule prepared off")
     for command in try #require(history.world.search().attack).commands {
       try history.perform(command)

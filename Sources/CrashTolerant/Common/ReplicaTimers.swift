@@ -42,7 +42,8 @@ struct ReplicaTimer: Hashable, Sendable {
 
 /// The three timers that VR and Multi-Paxos replicas both have: view change, resend and idle.
 struct ReplicaTimers: Hashable, Sendable {
-  /// Runs while the replica waits for the leader, or for the next leader.
+  /// The timer that runs while the replica waits for the current leader to act or for a new leader
+  /// to take over.
   var viewChange = ReplicaTimer(.viewChange)
   /// Makes the replica resend unanswered messages.
   var resend = ReplicaTimer(.resend)

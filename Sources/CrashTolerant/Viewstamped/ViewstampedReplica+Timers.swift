@@ -57,8 +57,9 @@ extension ViewstampedReplica {
     }
   }
 
-  /// Resends the PREPAREs of uncommitted entries or, if there are none, resends the last COMMIT to
-  /// lagging backups (up to six times).
+  /// Resends the PREPAREs of uncommitted entries.
+  ///
+  /// If there are none, resends the last COMMIT to lagging backups instead, at most six times.
   private mutating func resendAsPrimary(_ effects: inout [Effect]) {
     // A replica misled by a Byzantine peer may have executed beyond the end of its current log.
     guard logEnd > executed else { return resendCommitToLagging(&effects) }

@@ -36,8 +36,8 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   var highestAcknowledged: [SequenceNumber]
   /// The highest sequence number that the primary has announced as committed.
   var lastAnnouncedCommit = SequenceNumber.zero
-  /// The number of times that the primary has resent its COMMIT to lagging backups since its last
-  /// execution.
+  /// The number of times that the primary has resent COMMIT to lagging backups since it last
+  /// executed a log entry.
   var commitResendCount = 0
 
   // View-change state
@@ -45,6 +45,8 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   public internal(set) var viewChangeSenders = ReplicaSet()
   /// The latest DO-VIEW-CHANGE from each sender for this view.
   public internal(set) var doViewChanges: [DoViewChange] = []
+  /// Whether the replica has sent its DO-VIEW-CHANGE for this view or, as the new primary, recorded
+  /// its own.
   var hasSubmittedLog = false
   /// The number of view changes since the replica last executed an entry.
   var consecutiveViewChanges = 0
@@ -150,7 +152,8 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
 
   // MARK: Events
 
-  /// Handles a message, appends the resulting effects, and returns the verdict on the message.
+  /// Handles a message, appends the resulting effects, and returns whether the message was accepted
+  /// and why.
   public mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
   ) -> RuleResult {

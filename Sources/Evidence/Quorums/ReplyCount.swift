@@ -1,7 +1,9 @@
 package import PBFT
 
-/// A client's group of matching replies that is closest to a quorum, and the rule that decides how
-/// many replies are needed (§4.1, §5.1).
+/// A client's progress towards a quorum of matching replies (§4.1, §5.1).
+///
+/// It holds the group of replies that is closest to a quorum, and the rule that sets the quorum
+/// size.
 package struct ReplyCount: Hashable, Sendable {
   package let rule: Rule
   package let replies: [Reply]
@@ -9,13 +11,15 @@ package struct ReplyCount: Hashable, Sendable {
   /// The cluster as the client knows it, which may be out of date after a reconfiguration.
   package let cluster: Cluster
 
-  /// Whether there are enough replies, but none of them holds the result itself (§5.1).
+  /// Whether there are enough replies, but all of them hold only a digest of the result (§5.1).
   package var hasOnlyDigests: Bool {
     replies.count >= requiredCount && replies.allSatisfy(\.isDigest)
   }
 
-  /// Counts a client's replies; if there are none, `rule` is the rule that will apply in a run
-  /// without faults.
+  /// Counts a client's matching replies.
+  ///
+  /// If no reply has arrived, `rule` is set to the quorum rule that applies in a run without
+  /// faults.
   package init(_ receivedReplies: [Reply], at client: Client, isRead: Bool) {
     cluster = client.settings.members.cluster
     let groups: [Client.ReplyGroup] = receivedReplies.map {

@@ -15,8 +15,8 @@ package struct SequenceProgress: Hashable, Sendable {
     case fetching
     /// The request is committed, but this lower sequence number must execute first.
     case waitsFor(SequenceNumber)
-    /// The replica executed one request, and has since accepted this different digest for the same
-    /// sequence number.
+    /// After executing a request, the replica accepted a different one for the same sequence
+    /// number; the value is the new digest.
     case replacedBy(Digest)
     /// A stable checkpoint covers the sequence number, so its messages are discarded (§4.3).
     case discarded
@@ -43,7 +43,7 @@ package struct SequenceProgress: Hashable, Sendable {
   package var remark: Remark?
   /// The view or Paxos ballot in which the replica reached `phase`.
   ///
-  /// The value is nil unless the request is uncommitted and the replica has since moved to a later
+  /// The value is set only if the request is uncommitted and the replica has since moved to a later
   /// view.
   package var earlierView: View?
 }
@@ -143,8 +143,8 @@ extension World {
     return progress
   }
 
-  /// Returns the VR view or Multi-Paxos ballot that the log entry for `n` dates from; nil unless
-  /// the replica has moved to a later one.
+  /// Returns the VR view or Multi-Paxos ballot of the log entry for `n`, if the replica has since
+  /// moved to a later one; otherwise nil.
   private func earlierView(of n: SequenceNumber, at id: ReplicaID) -> View? {
     if let replica = viewstamped(id), replica.status == .viewChange,
       replica.lastNormalView < replica.view
@@ -159,7 +159,8 @@ extension World {
 
   /// Whether a faulty primary has logged a batch without ever sending it in a PRE-PREPARE.
   ///
-  /// Such a batch can be recognised because it has not been given a display letter (A, B, …).
+  /// A batch gets its display letter (A, B, …) when it is first sent, so an unsent batch has no
+  /// letter.
   private func hasUnsentProposal(at n: SequenceNumber, _ id: ReplicaID) -> Bool {
     guard isFaulty(id), let prePrepare = pbft(id)?.log[n]?.prePrepare, prePrepare.replica == id
     else {
@@ -182,13 +183,15 @@ extension World {
 }
 
 extension Replica {
-  /// Returns the buffered PRE-PREPARE for `n` whose requests the replica cannot authenticate until
-  /// other backups vouch for them.
+  /// Returns the unverified PRE-PREPARE for `n`, if any.
+  ///
+  /// The replica cannot authenticate its requests, and buffers it until other backups vouch for
+  /// them.
   package func unverifiedProposal(at n: SequenceNumber) -> UnverifiedProposal? {
     unverifiedProposals.first { $0.prePrepare.sequence == n }
   }
 
-  /// Whether the replica has received this READ and cannot answer it yet (§5.1).
+  /// Whether the replica has received the named read-only request and cannot answer it yet (§5.1).
   package func isHolding(read name: RequestName) -> Bool {
     pendingReads.contains { RequestName($0.request) == name }
   }

@@ -49,8 +49,9 @@ extension Replica {
     unconfirmedNewViews.filter { $0.view == view }.flatMap(unconfirmedViewChanges)
   }
 
-  /// The checkpoint from which the replica's view starts; with MACs it can be above the low
-  /// watermark.
+  /// The sequence number of the checkpoint from which the replica's view starts.
+  ///
+  /// With MACs, this checkpoint can be above the low watermark.
   package var startOfView: SequenceNumber {
     guard settings.usesMACs, let newView else { return lowWatermark }
     let decision: ClaimDecision = ClaimDecision(

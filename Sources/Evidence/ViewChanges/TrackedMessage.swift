@@ -4,8 +4,9 @@ internal import Simulation
 /// The delivery status of a VIEW-CHANGE or NEW-VIEW at one replica, and when it last changed.
 package struct DeliveryRecord: Hashable, Sendable {
   package internal(set) var status = DeliveryStatus.unsent
-  /// The time of the last status change; `step` is the corresponding step.
+  /// The time of the last status change.
   package internal(set) var time = Instant.start
+  /// The simulation step of the last status change.
   package internal(set) var step = 0
   /// The ID of the transmission that the status refers to; a message may be sent several times.
   package internal(set) var id: Int?
@@ -95,13 +96,14 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
     }
   }
 
-  /// Records the new delivery status of one transmission; pass `gone` if it was altered into a
-  /// different message.
+  /// Records the new delivery status of one transmission.
+  ///
+  /// Pass the status `.gone` if the transmission was altered into a different message.
   mutating func record(_ status: DeliveryStatus, from event: DeliveryEvent, at to: ReplicaID) {
     if let id = event.idAndSender?.id {
       inFlightCopies[to.index].removeAll { $0.id == id }
-      // If the recipient runs twice, a message delivered to its second copy (the twin) never
-      // reaches the first.
+      // A faulty replica can run as two instances (twins). A delivery to the second instance does
+      // not count for the first.
       if status == .gone || event.isAtTwin { return }
       if !copies.contains(where: { $0.id == id }) { copies.append((id, to)) }
       if status.isPending { inFlightCopies[to.index].append((id, status.arrivalTime)) }

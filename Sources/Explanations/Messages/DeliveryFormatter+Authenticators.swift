@@ -64,7 +64,7 @@ extension DeliveryFormatter {
       entries: entries)
   }
 
-  /// The clients' authenticators of the requests inside a PRE-PREPARE.
+  /// Descriptions of the authenticators that clients attached to the requests in a PRE-PREPARE.
   package var embeddedAuthenticators: [AuthenticatorText] {
     guard case .prePrepare(_, let batch?) = sentCopy.message else { return [] }
     return batch.requests.filter { !$0.signature.authenticator.isEmpty }.map { request in
@@ -126,7 +126,7 @@ extension DeliveryFormatter {
 
   /// Returns whether the receiver had already replaced `key` when the message arrived.
   ///
-  /// For a message that has not arrived, the receiver's current key decides.
+  /// If the message has not arrived, `key` is compared with the receiver's current key.
   private func isOldKey(_ key: Int, of message: Message, at receiver: Principal) -> Bool {
     // The keys of clients never change.
     guard case .replica = message.author, case .replica(let id) = receiver else { return false }

@@ -1,7 +1,8 @@
 internal import Language
 internal import PBFT
 
-/// The labels and fields of the messages that MACs and the optimisations of section 5 add or change.
+/// Formats the messages that are new or different when MACs or the other optimisations of section 5
+/// are enabled.
 extension EventFormatter {
   /// Formats a reply's result, as in `a`, `digest 3fa2 (tentative)` or `a (read, version 3)`.
   func resultText(of reply: Reply) -> String {

@@ -47,8 +47,8 @@ extension EventFormatter {
 
   /// Formats a chain of reasons as lines.
   ///
-  /// If the first suggested command re-enables a protocol rule that no reason mentions, an extra
-  /// line says that the rule is disabled.
+  /// If the first suggested fix is to re-enable a protocol rule, a line saying that the rule is
+  /// disabled is added, unless a reason already says so.
   package func lines(_ reason: Reason, _ remedies: Remedies) -> [String] {
     let lines = lines(reason)
     guard case .rule(let rule, isOn: true)? = remedies.commands.first else { return lines }

@@ -3,8 +3,8 @@ internal import PBFT
 internal import Simulation
 
 extension EventFormatter {
-  /// Returns the sentence for each possible verdict of `rule`, filled in with the values in
-  /// `facts`.
+  /// Returns a sentence for each possible outcome of `rule`, such as acceptance or rejection,
+  /// filled in with the values in `facts`.
   func sentences(of rule: Rule, _ facts: RuleValueFormatter) -> VerdictSentences {
     switch rule {
     case .authentic where settings.usesMACs:

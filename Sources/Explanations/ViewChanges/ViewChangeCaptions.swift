@@ -33,9 +33,10 @@ package struct ViewChangeCaptions: Sendable {
     world.settings(of: table.view).voteRequirement(for: .newView)
   }
 
-  /// The table's title, as a name and a choice of suffixes.
+  /// The table's title: a name, and alternative texts to show after the name.
   ///
-  /// The suffixes describe the new primary and its quorum, and run from longest to shortest.
+  /// The alternatives describe the new primary and its quorum, and are ordered from longest to
+  /// shortest.
   package var title: (name: String, facts: [String]) {
     let voteKindText: String = replicationProtocol.viewChangeVoteKind.pluralName
     guard let primary = table.primary else {
@@ -92,8 +93,10 @@ package struct ViewChangeCaptions: Sendable {
     [replicationProtocol.viewChangeVoteKind.rawValue, pbftFormatter == nil ? "from" : "from (V)"]
   }
 
-  /// The two-line heading of the column of checkpoints (PBFT) or last normal views (VR); empty in
-  /// Multi-Paxos.
+  /// The two-line heading of the column that shows each sender's checkpoint (PBFT) or its last view
+  /// in normal operation (VR).
+  ///
+  /// The heading is empty in Multi-Paxos.
   package var checkpointOrViewHeading: [String] {
     replicationProtocol.hasBallots
       ? [] : pbftFormatter == nil ? ["normal", "view"] : ["check-", "point"]

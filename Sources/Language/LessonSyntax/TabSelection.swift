@@ -7,7 +7,7 @@ package enum TabSelection: Hashable, Sendable {
   case cluster, network, diagram, ladder, timeline, compare
   /// `quorums 2`: the Quorums tab, showing the votes for this sequence number.
   case quorums(SequenceNumber?)
-  /// `view-change 1`: the change to this view.
+  /// `view-change 1`: the tab for view changes, showing the change to the given view.
   case viewChange(View?)
   /// `message PREPARE R2>R3`: the Message tab, showing this in-flight message.
   case message(MessageReference?)
@@ -16,7 +16,7 @@ package enum TabSelection: Hashable, Sendable {
 }
 
 extension TabSelection {
-  /// The tab names that `show` accepts.
+  /// The tab names that a lesson's `show` line accepts.
   package static let tabNames = [
     "cluster", "network", "diagram", "ladder", "quorums", "view-change", "message", "rules",
     "timeline", "compare",
@@ -42,7 +42,7 @@ extension TabSelection {
   }
 }
 
-/// What a lesson highlights with a `point` line.
+/// An item on screen that a lesson can highlight with its `point` keyword.
 package enum HighlightTarget: Hashable, Sendable {
   /// A replica, written as `R1`.
   case replica(ReplicaID)

@@ -118,8 +118,9 @@ extension Parser {
     SequenceNumber(try number("n", "a sequence number such as n1"))
   }
 
-  /// Parses a view: `1` or `v1`, `1.0` or `v1.0` for view 0 of epoch 1, or `b1.0` for a Multi-Paxos
-  /// ballot.
+  /// Parses a view, written as `1` or `v1`.
+  ///
+  /// `1.0` and `v1.0` mean view 0 of membership epoch 1, and `b1.0` is a Multi-Paxos ballot.
   mutating func view() throws(LanguageError) -> View {
     if let token = next, token.kind == .word, let view = Self.epochQualifiedView(token.text) {
       skip()

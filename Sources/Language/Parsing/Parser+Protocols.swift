@@ -22,8 +22,9 @@ extension Parser {
     }
   }
 
-  /// Calls `read` while the parser temporarily accepts the replica and client names of a cluster
-  /// that runs `protocols.first`.
+  /// Calls `read` with the parser temporarily set up for the first protocol in `protocols`.
+  ///
+  /// The parser then accepts the replica and client names of a cluster that runs that protocol.
   mutating func withVocabulary<Value>(
     of protocols: [ReplicationProtocol],
     _ read: (inout Parser) throws(LanguageError) -> Value
@@ -36,8 +37,8 @@ extension Parser {
 }
 
 extension Vocabulary {
-  /// Returns the vocabulary of a cluster that runs another protocol and tolerates the same number
-  /// of faults.
+  /// Returns the names that are valid in an equivalent cluster: one that runs the `other` protocol
+  /// and tolerates the same number of faults.
   package func equivalent(in other: ReplicationProtocol) -> Vocabulary {
     guard other != `protocol` else { return self }
     let toleratedFaultCount = max(1, (replicaCount - 1) / (`protocol`.replicas(tolerating: 1) - 1))

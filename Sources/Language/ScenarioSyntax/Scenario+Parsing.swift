@@ -28,7 +28,7 @@ extension Scenario.Statement {
   }
 }
 
-/// The first words of the lines that only a scenario can contain.
+/// The keywords that can start a line only in a scenario file.
 let scenarioWords =
   ["title", "world", "compare", "beside", "expect", "control", "say", "stop"] + metadataWords
   + lessonWords

@@ -10,14 +10,15 @@ package struct Scenario: Hashable, Sendable {
     case time(TimeCommand)
     /// `expect CONDITION`: asserts that the condition holds at this point of the scenario.
     case expect(Condition)
-    /// `control CONDITION`: asserts that the condition holds at this point when the scenario is
-    /// rerun with every protocol rule enabled.
+    /// `control CONDITION`: an assertion for the control run, in which the scenario is rerun with
+    /// every protocol rule enabled.
     case control(Condition)
     /// `say "…"`: narration; several in a row make a paragraph.
     case say(String)
     /// `stop` or `stop "caption"`: pauses the lesson until the presenter continues.
     case stop(String?)
-    /// A teaching line, such as `ask "…"` or `point R1`, which does not affect the cluster.
+    /// A line that asks a question, highlights an item or otherwise serves a lesson, without
+    /// affecting the cluster.
     case lesson(LessonLine)
   }
 
@@ -122,8 +123,8 @@ extension Scenario.Statement {
     }
   }
 
-  /// Whether the statement belongs to the lesson's previous pause, as a `hint` belongs to the task
-  /// above it.
+  /// Whether the statement adds to the lesson's preceding pause; for example, a `hint` line adds to
+  /// the task above it.
   package var belongsToPreviousStop: Bool {
     if case .lesson(let line) = self { line.belongsToPreviousStop } else { false }
   }

@@ -1,15 +1,16 @@
 internal import PBFT
 internal import Simulation
 
-/// The keywords that are valid only in the saved session of a scenario file.
+/// The keywords that are valid only in the part of a scenario file that holds a saved session.
 private let sessionWords = ["state", "reached", "check", "checksum", "skipped"]
 
 /// The maximum length of the program version in a `session` line, in bytes of UTF-8.
 private let maxVersionLength = 100
 
 extension Session.Heading {
-  /// Parses a line of the session that this heading starts; the entry is nil for a blank or comment
-  /// line.
+  /// Parses one line of a saved session, using this heading's format version.
+  ///
+  /// The returned entry is nil for a blank or comment line.
   package func entry(
     in line: String, number: Int, _ vocabulary: Vocabulary
   ) throws(LanguageError) -> (entry: Session.Entry?, hasComment: Bool) {
@@ -30,8 +31,8 @@ extension Session.Heading {
 }
 
 extension Parser {
-  /// Parses the arguments of `session`: the versions of the format, the program and the engine, and
-  /// the protocol.
+  /// Parses the arguments of a `session` line: the format version, the program version, the engine
+  /// version and the protocol.
   mutating func heading() throws(LanguageError) -> Session.Heading {
     let expectedText = "the format version, such as \(Session.currentFormatVersion)"
     let token = try word(expectedText)

@@ -10,7 +10,8 @@ extension Client {
     public var isEnough: Bool { replies.count >= requirement.effectiveCount }
   }
 
-  /// ⟨REPLY, v, t, c, i, r⟩: replica i has executed the request with timestamp t (§4.1).
+  /// Handles ⟨REPLY, v, t, c, i, r⟩, in which replica i reports the result of the request with
+  /// timestamp t (§4.1).
   mutating func receive(_ reply: Reply, _ effects: inout [Effect]) -> RuleResult {
     // The reply must be signed by a replica of the cluster.
     guard reply.replica.index < settings.machineCount else { return .unknownSender(reply.replica) }

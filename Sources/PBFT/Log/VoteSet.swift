@@ -15,8 +15,10 @@ struct VoteSet: Hashable, Sendable {
   private var content = Content.none
   /// A bit mask in which bit i is set if replica i has voted.
   private(set) var senderMask = UInt16(0)
-  /// While the votes are unanimous, the voters' IDs in order of arrival, four bits each from the
-  /// lowest bits up.
+  /// The voters' IDs in order of arrival, packed four bits each with the first voter in the lowest
+  /// bits.
+  ///
+  /// The value is used only while the votes are unanimous.
   private var packedArrivalOrder = UInt64(0)
   private(set) var count = 0
 

@@ -56,7 +56,7 @@ public struct Prepare: Signed {
   }
 }
 
-/// ⟨COMMIT, v, n, d, i⟩σi: the request is prepared at its sender (§4.2).
+/// ⟨COMMIT, v, n, d, i⟩σi: the request is prepared at replica i (§4.2).
 public struct Commit: Signed {
   public let view: View
   public let sequence: SequenceNumber
@@ -90,7 +90,8 @@ public struct Commit: Signed {
   }
 }
 
-/// ⟨CHECKPOINT, n, d, i⟩σi: the state of its sender after executing n has digest d (§4.3).
+/// ⟨CHECKPOINT, n, d, i⟩σi: replica i's state has digest d after executing sequence number n
+/// (§4.3).
 public struct Checkpoint: Signed {
   public let sequence: SequenceNumber
   public let digest: Digest

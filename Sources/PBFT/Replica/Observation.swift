@@ -1,4 +1,5 @@
-/// What a replica or a client reports about itself, for invariant checkers, scenarios and traces.
+/// An event that a replica or client reports about itself, for use by invariant checkers, scenarios
+/// and traces.
 ///
 /// Observations are not part of the protocol.
 public enum Observation: Hashable, Sendable {
@@ -7,8 +8,10 @@ public enum Observation: Hashable, Sendable {
   case judged(RuleResult)
   /// The result of handling a message that had been buffered, for example until its view started.
   case judgedLater(Message, RuleResult)
-  /// The result of a protocol check other than the main verdict on a received message, such as a
-  /// quorum being reached or a timer starting.
+  /// The result of an additional protocol check, such as whether a quorum is reached or a timer
+  /// must start.
+  ///
+  /// The main result of handling a message is `judged` instead.
   case held(RuleResult)
   /// A sequence number reached a phase, such as prepared.
   ///
@@ -35,12 +38,14 @@ public enum Observation: Hashable, Sendable {
   case accepted(Timestamp, result: String, from: [ReplicaID])
   /// A client sent a new request.
   case requested(Request)
-  /// The replica executed a batch that has only prepared; `executed` follows if the batch commits
-  /// (§5.1).
+  /// The replica executed a batch that is prepared but not yet committed (§5.1).
+  ///
+  /// An `executed` observation follows if the batch commits.
   indirect case executedTentatively(TentativeExecution)
   /// The replica undid a tentative execution.
   indirect case rolledBack(TentativeExecution)
-  /// The replica answered a read-only request from its state after this sequence number (§5.1).
+  /// The replica answered a read-only request, using its state as of the given sequence number
+  /// (§5.1).
   case answeredRead(Request, result: String, after: SequenceNumber)
 
   /// The NEW-VIEW with which a replica entered a view, and the re-proposals that the replica

@@ -1,14 +1,16 @@
-/// An earlier release of this program, which the setting `compat=` emulates so that sessions saved
-/// by that release replay unchanged.
+/// An earlier release of this program.
 ///
-/// The emulation affects timers and catching up. It never restores a safety defect.
+/// The setting `compat=` emulates a release, so that sessions saved by it replay unchanged. The
+/// emulation affects timers and how lagging replicas catch up. It never restores a safety defect.
 package enum Release: String, Hashable, Sendable, CaseIterable {
   case first = "0.1"
   case second = "0.2"
   case third = "0.3"
 
-  /// The release's Git commit hash, which identifies the release in traces and fingerprints, and
-  /// which the setting `compat=` also accepts.
+  /// The release's Git commit hash.
+  ///
+  /// It identifies the release in traces and state hashes, and is also a valid value for the
+  /// setting `compat=`.
   package var commitHash: String {
     switch self {
     case .first: "4009fe6"
@@ -35,15 +37,15 @@ package enum EarlierBehaviour: Sendable {
   case keepingSlotsAcrossEpochs
   /// A new view or a restart cancels the repair of a corrupt state.
   case cancellingStateRepair
-  /// A replica checks a proposal's clock reading even if the proposal has already committed.
+  /// A replica validates the clock value in a proposal even if the proposal has already committed.
   case recheckingCommittedClocks
   /// A request that is blocked by an earlier request of its client still starts the view-change
   /// timer.
   ///
   /// The primary may then re-propose the blocked request forever, or fail to re-propose it at all.
   case waitingOnUnexecutableRequests
-  /// The second copy of a twin (a Byzantine replica that runs twice) ignores healed links, changed
-  /// settings and the clock.
+  /// When a Byzantine replica runs as two instances (twins), the second instance ignores healed
+  /// links, changed settings and the clock.
   case secondCopyIgnoringChanges
   /// A cluster of 16 replicas, the maximum, cannot be reconfigured.
   case fixedClusterOfSixteen

@@ -26,8 +26,9 @@ extension Replica {
     return effects
   }
 
-  /// Handles a message, and returns the verdict on it instead of appending that verdict to
-  /// `effects`.
+  /// Handles a message, and returns whether it was accepted and why.
+  ///
+  /// Unlike `step`, this method does not append that result to `effects`.
   public mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
   ) -> RuleResult {
@@ -80,8 +81,8 @@ extension Replica {
     }
   }
 
-  /// Returns whether a message is a PRE-PREPARE, PREPARE or COMMIT signed by a member of a cluster
-  /// that has never been reconfigured.
+  /// Returns whether a message is a PRE-PREPARE, PREPARE or COMMIT signed by a cluster member;
+  /// always false after a reconfiguration.
   ///
   /// This is the fast path: nearly all messages qualify, and need no further check of their sender.
   @inline(__always)
@@ -122,8 +123,10 @@ extension Replica {
     }
   }
 
-  /// Handles a previously buffered message, and inserts the verdict on it ahead of the effects that
-  /// it causes.
+  /// Handles a previously buffered message.
+  ///
+  /// The report of its acceptance or rejection is inserted into `effects` before the handler's own
+  /// effects.
   mutating func processDeferred(
     _ message: Message, _ effects: inout [Effect],
     by handle: (inout Replica, inout [Effect]) -> RuleResult

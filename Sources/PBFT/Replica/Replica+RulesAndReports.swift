@@ -22,13 +22,13 @@ extension Replica {
     if reporting.contains(kind) { effects.observe(observation()) }
   }
 
-  /// Reports a result if the reporting options ask for details.
+  /// Reports the outcome of applying a protocol rule, if detailed reporting is enabled.
   @inline(__always)
   func reportDetail(_ result: @autoclosure () -> RuleResult, _ effects: inout [Effect]) {
     if reporting.contains(.details) { effects.report(result()) }
   }
 
-  /// Reports that a sequence number has reached a phase, with the votes that it has.
+  /// Reports that a sequence number has reached a phase, and includes the vote count.
   @inline(__always)
   func reportPhase(_ phase: Phase, of n: SequenceNumber, _ effects: inout [Effect]) {
     guard reporting.contains(.phases), let prePrepare = log[at: n].prePrepare else { return }
@@ -72,7 +72,8 @@ extension Replica {
       lastAssigned.next, executed: lastExecuted, window: settings.assignAhead, high: highWatermark)
   }
 
-  /// Reports that a committed batch waits, because a lower sequence number has not been executed.
+  /// Reports that a committed batch cannot be executed until a lower sequence number has been
+  /// executed.
   @inline(__always)
   func reportGap(below n: SequenceNumber, _ effects: inout [Effect]) {
     guard n > lastExecuted, transfer.isNil, isOn(.executeInOrder) else { return }

@@ -3,7 +3,8 @@ package struct RuleDefinition: Sendable {
   /// The rule's name, which must never change because saved files contain it.
   let name: String
   let title: String
-  /// The rule's citation for the first protocol in `protocols`.
+  /// The citation for the rule; if several protocols share the rule, the citation is for the first
+  /// one in `protocols`.
   package let source: Citation
   let protocols: [ReplicationProtocol]
   package let topic: Topic
@@ -58,8 +59,10 @@ package struct RuleDefinition: Sendable {
     }
   }
 
-  /// Returns a field of the first variant that defines that field and applies to the given protocol
-  /// and settings.
+  /// Returns the value that overrides one field of this definition for the given protocol and
+  /// settings; nil if there is none.
+  ///
+  /// The first applicable variant that defines the field wins.
   func variantField<Field>(
     _ field: (Variant) -> Field?, in protocol: ReplicationProtocol, under settings: Settings? = nil
   ) -> Field? {

@@ -1,7 +1,7 @@
-/// The vector of MACs on a message (§5.2), which records the receivers that have a MAC and the
-/// session key used for each.
+/// The vector of MACs on a message (§5.2).
 ///
-/// The MAC bytes are verified when they are computed and are not stored.
+/// It records only which receivers have a MAC, and the session key used for each. The MAC bytes are
+/// verified when they are computed and are not stored.
 public struct Authenticator: Hashable, Sendable {
   /// A 64-bit value with four bits for each replica: 0 if the replica has no MAC, otherwise its
   /// session key number plus one.
@@ -16,9 +16,10 @@ public struct Authenticator: Hashable, Sendable {
   /// No MACs: the message has a digital signature.
   @inlinable public static var none: Authenticator { Authenticator(bits: 0) }
 
-  /// One MAC, for the client of a REPLY.
+  /// The authenticator of a REPLY, which has a single MAC for the client.
   ///
-  /// No other authenticator has all bits set, because a replica has no entry for itself.
+  /// It is encoded with all bits set. No other authenticator has that value, because a replica has
+  /// no entry for itself.
   static var addressedToClient: Authenticator { Authenticator(bits: .max) }
 
   @inlinable init(bits: UInt64) {

@@ -14,7 +14,7 @@ public struct Signer: Hashable, Sendable {
   package private(set) var epoch: Int = 0
   /// The MACs to put on each message, or empty if the signer makes digital signatures.
   package internal(set) var authenticator: Authenticator = .none
-  /// The number of NEW-KEY messages, which announce fresh session keys, that the owner has issued.
+  /// The number of times that the owner has announced fresh session keys in a NEW-KEY message.
   ///
   /// Like the keys, the counter survives a restart: the journal paper keeps it in a secure
   /// co-processor (TOCS 2002, §5.2.2).
@@ -59,8 +59,10 @@ public struct Signer: Hashable, Sendable {
     return authenticate(as: sender, in: messageEpoch, for: client, content)
   }
 
-  /// Returns whether this signer may sign as `sender` in `messageEpoch` when signatures are only
-  /// simulated; always false with real keys.
+  /// Returns whether a simulated (non-cryptographic) signature by this signer is valid for `sender`
+  /// in `messageEpoch`.
+  ///
+  /// The result is always false if the signer has real keys.
   @inline(__always)
   private func isValidUnderIdealScheme(as sender: Principal, in messageEpoch: Int?) -> Bool {
     keys == nil && !isBroken && sender == owner && messageEpoch ?? epoch >= epoch

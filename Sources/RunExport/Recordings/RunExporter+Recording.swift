@@ -8,8 +8,8 @@ internal import Simulation
 /// How long a recording shows each screen, in milliseconds.
 private enum ScreenDuration {
   static let perEvent: Int = 600
-  /// The maximum time for all events between two pauses in a lesson; a longer series of events is
-  /// sped up.
+  /// The maximum total playback time between two pauses in a lesson; events that would take longer
+  /// are sped up.
   static let maxBetweenPauses: Int = 20_000
   /// The minimum time per screen; if speeding up would need a shorter time, screens are skipped.
   static let minPerScreen: Int = 200

@@ -5,11 +5,12 @@ internal import PBFT
 internal import Screens
 internal import Simulation
 
-/// The messages of one cluster during one range of exported steps, grouped into the diagrams that
-/// the options select.
+/// One cluster's messages in an exported range of steps, grouped into diagrams.
+///
+/// The export options select which diagrams are included.
 struct RecordedCluster {
-  /// The number of steps read before the exported range, to find messages that are still in flight
-  /// or held when it begins.
+  /// The number of earlier steps to scan for messages that are still undelivered at the start of
+  /// the exported range.
   private static let lookBackStepCount: Int = 20_000
 
   let source: DiagramSource
@@ -137,7 +138,7 @@ struct RecordedCluster {
 }
 
 extension [RecordedCluster] {
-  /// The clients that take part in any diagram, then all replicas.
+  /// The clients that appear in any diagram, followed by all replicas.
   var participants: [Principal] {
     let activeNodes: Set<Principal> = Set(flatMap(\.diagrams).flatMap { $0.diagram.nodes })
     return flatMap(\.world.clients).map { Principal.client($0.id) }.uniqued().filter(

@@ -10,8 +10,8 @@ internal import Simulation
 
 /// The precomputed data that the web page's script displays.
 ///
-/// Most texts, styled lines and replica summaries (cards) recur, so each is stored once in a pool.
-/// The comment at the top of `page.js` describes the JSON.
+/// Texts, styled lines and replica summaries are often repeated, so each distinct value is stored
+/// once in a pool. The comment at the top of `page.js` describes the JSON.
 struct PageData {
   private var texts: Pool<String> = Pool()
   private var lines: Pool<[Span]> = Pool()

@@ -14,8 +14,8 @@ package struct Prompt: Hashable, Sendable {
   package internal(set) var error: LanguageError?
   /// The reason why the entered line was rejected, other than a parse error.
   package internal(set) var rejection: String?
-  /// If the failed line was pasted with others, a note on how many of those lines ran and how many
-  /// were skipped.
+  /// A note on how many lines ran and how many were skipped, set when one line of a multi-line
+  /// paste fails.
   package internal(set) var pasteFailureNote: String?
 
   /// The maximum line length, which fits a `note "…"` command with the longest allowed text.
@@ -121,8 +121,8 @@ extension Model {
       "#1", with: "#\(id ?? 1)")
   }
 
-  /// A description of the cluster that the `members` command at the prompt would produce; nil for
-  /// other lines.
+  /// A preview of the cluster after the typed `members` (reconfiguration) command; nil if the
+  /// prompt holds anything else.
   var reconfigurationPreview: String? {
     guard prompt.text.contains("members"),
       let command = try? Command(parsing: prompt.text, in: Vocabulary(world.configuration)),

@@ -8,8 +8,8 @@ internal import Simulation
 extension Scene {
   /// The view to display for the whole cluster.
   ///
-  /// This is the highest view that a replica has entered, if a quorum is still active in it.
-  /// Otherwise it is the highest view that a replica has asked to move to.
+  /// Normally this is the highest view that any replica has entered. If no quorum is active in that
+  /// view, it is the highest view that any replica has requested.
   var prevailingView: View {
     let (requestedView, enteredView): (View, View?) = world.highestViews
     let activeCount: Int = world.members.replicas.count { id in

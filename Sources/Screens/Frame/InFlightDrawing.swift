@@ -85,8 +85,9 @@ struct InFlightDrawing: Drawing {
     Dictionary(scene.previousWorld.inFlight.map { ($0.id, $0) }) { first, _ in first }
   }
 
-  /// Underlines what the last step changed in a message's list entry; for a newly sent message,
-  /// that is its ID.
+  /// Underlines the parts of a message's list entry that changed in the last step.
+  ///
+  /// For a newly sent message, the ID is underlined.
   private func markingChanges(
     _ item: [Span], _ envelope: Envelope, _ previousMessages: [Int: Envelope]
   )
@@ -100,8 +101,8 @@ struct InFlightDrawing: Drawing {
     }
   }
 
-  /// Returns a message's list entry: its ID, sender and recipient, kind, the letter of its request,
-  /// and its arrival time.
+  /// Returns a message's list entry: ID, sender, recipient, kind, request label (A, B, …) and
+  /// arrival time.
   private func listEntry(_ envelope: Envelope, isNext: Bool) -> [Span] {
     let message = envelope.message
     let style = isNext ? scene.style(message).bold : scene.style(message)

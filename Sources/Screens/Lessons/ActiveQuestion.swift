@@ -21,14 +21,15 @@ package struct ActiveQuestion: Hashable, Sendable {
 }
 
 extension Lesson {
-  /// Returns the index of the scenario line that causes the lesson's pause with this index.
+  /// Returns the index of the scenario line for one of the lesson's pauses (stops).
   ///
   /// The result is nil for the implicit pause at the end of the scenario.
   func lineIndex(ofStop stopIndex: Int) -> Int? {
     stopLineIndices.indices.contains(stopIndex) ? stopLineIndices[stopIndex] : nil
   }
 
-  /// Returns the question that is asked or answered at the lesson's pause with this index.
+  /// Returns the question that is asked, or whose answer is revealed, at one of the lesson's pauses
+  /// (stops).
   func questionBlock(at stopIndex: Int) -> Scenario.QuestionBlock? {
     lineIndex(ofStop: stopIndex).flatMap {
       scenario.question(askedAt: $0) ?? scenario.question(revealedAt: $0)

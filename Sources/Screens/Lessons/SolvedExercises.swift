@@ -66,7 +66,8 @@ extension Model {
       ?? unsolvedExercises.first
   }
 
-  /// Records a solved task, and shows its command count next to the shortest known solution.
+  /// Records that a task is solved, and shows how many commands the user needed, next to the
+  /// shortest known solution.
   mutating func recordSolvedTask(_ attempt: Attempt) {
     guard attempt.assignment.isTask else { return }
     if let openExercise {
@@ -77,8 +78,8 @@ extension Model {
         + overallProgressSuffix)
   }
 
-  /// The notice suffix that reports how many exercises are solved; empty until the exercise list is
-  /// loaded.
+  /// Text to append to a status message, saying how many exercises are solved; empty until the
+  /// exercise list is loaded.
   private var overallProgressSuffix: String {
     if exercises.isEmpty { return "" }
     if nextExercise == nil { return "; you have solved every exercise" }

@@ -165,8 +165,9 @@ extension Model {
 
 /// Manual stepping, by one event or to the next significant event.
 extension Model {
-  /// The maximum number of events and amount of time to skip at once; routine events such as STATUS
-  /// messages can go on for ever.
+  /// The limits on one skip, as a number of events and as simulated time.
+  ///
+  /// Without limits, routine events such as STATUS messages could be skipped for ever.
   private static let skipLimit: (events: Int, time: Duration) = (600, .seconds(10))
 
   mutating func stepForward() {
@@ -210,8 +211,9 @@ extension Model {
     return times
   }
 
-  /// Returns whether skipping must end at the step, because it has a note, the lesson pauses there,
-  /// or a command follows.
+  /// Returns whether skipping routine events must stop at `step`.
+  ///
+  /// It must if the step has a note, a lesson pauses there, or a user command comes next.
   private func mustStopSkipping(_ step: Int) -> Bool {
     if case .command? = history.recordedAction(after: step) { return true }
     return history.note(at: step) != nil

@@ -49,6 +49,6 @@ package struct Model: SharedState, Sendable {
     return isScanningHistory ? .milliseconds(1) : nil
   }
 
-  /// Whether the screen still waits for a scan of the history.
+  /// Whether data for the screen is still being collected from the simulation history.
   package var isScanningHistory: Bool { lookups.scannedStep != nil || tabs[tab].isScanningHistory }
 }

@@ -3,8 +3,9 @@ package struct Notice: Hashable, Sendable {
   package let text: String
   /// Whether the notice explains why an action failed.
   package let isError: Bool
-  /// Whether the text quotes the user, so that key names in it must not be adapted to the current
-  /// key bindings.
+  /// Whether the text quotes the user's input.
+  ///
+  /// If so, any key names in the text are shown unchanged, even if the user has rebound those keys.
   let isQuoting: Bool
 
   init(_ text: String) {

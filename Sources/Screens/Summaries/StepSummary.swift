@@ -9,7 +9,7 @@ package struct ClusterSummary: Sendable {
   package struct Card: Hashable, Sendable {
     package let title: Span
     package let isCrashed: Bool
-    /// The view, the watermarks, the timer and the state of the links.
+    /// The lines that show the replica's view, watermarks, timer and network links.
     package let statusLines: [[Span]]
     package let sequenceLines: [[Span]]
     /// The latest events, the oldest first.
@@ -62,7 +62,7 @@ extension ClusterDrawing {
 
 /// The text of the screen at one step, without hints about keys or commands.
 package struct StepSummary: Sendable {
-  /// One cluster summary for each simulation in ``Model/comparedHistories``.
+  /// A summary of each cluster; there are several when simulations are compared side by side.
   package let clusters: [ClusterSummary]
   package let lastEventText: String
   package let waitingText: String?

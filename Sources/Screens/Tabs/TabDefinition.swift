@@ -55,8 +55,8 @@ protocol TabDefinition: Sendable {
   /// The legend for the symbols that this tab introduces.
   static func legend(_ scene: Scene) -> [LegendSection]
 
-  /// Returns the history scans, such as the message log, that must be kept up to date while the tab
-  /// is shown.
+  /// Returns the data derived from the history, such as the message log, that must be kept up to
+  /// date while the tab is shown.
   func lookups(on display: Display) -> [Lookup]
   /// Whether the tab is still loading its content from the history, which continues on each timer
   /// tick.

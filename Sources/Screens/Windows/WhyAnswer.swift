@@ -48,8 +48,8 @@ extension WhyDrawing {
     func isIdle(_ reason: Reason) -> Bool {
       reason.fact == .nothingRequested || reason.causes.contains(where: isIdle)
     }
-    // A read-only request needs no sequence number, so a blocked sequence number cannot be why its
-    // client waits.
+    // A read-only request needs no sequence number, so its client must be waiting for some other
+    // reason.
     guard
       isIdle(reason) || world.clients.allSatisfy({ $0.outstandingRequest == nil || $0.isReading })
     else { return nil }

@@ -3,8 +3,8 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// The window that explains the last event and a sequence number's progress at the selected
-/// replica.
+/// The window that explains the last event, and why a sequence number has or has not reached a
+/// phase at the selected replica.
 struct WhyWindow: Window {
   private(set) var cell: WhyCell
   /// The cached explanation, recomputed only when the branch, step, replica or selected cell
@@ -87,8 +87,8 @@ struct WhyCell: Hashable, Sendable {
     self.milestone = milestone
   }
 
-  /// Creates the cell for the replica's next sequence number to execute, at the first phase that it
-  /// has not reached.
+  /// Selects the next sequence number that the replica must execute, and the first phase that this
+  /// sequence number has not reached.
   init(for replica: ReplicaID, in world: World) {
     let nextSequence = world.lastExecuted(of: replica).number + 1
     self.init(

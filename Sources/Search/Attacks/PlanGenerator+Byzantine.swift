@@ -3,8 +3,9 @@ internal import Simulation
 
 /// Generates the actions of Byzantine replicas.
 extension PlanGenerator {
-  /// Randomly chooses a plan's Byzantine replicas, starting with those already faulty and then
-  /// favouring primaries.
+  /// Randomly chooses the Byzantine replicas for an attack plan.
+  ///
+  /// Replicas that are already faulty come first, and primaries are favoured among the rest.
   func drawByzantineReplicas(atMost limit: Int) -> [ReplicaID] {
     var random: RandomSource = seeds[.byzantineReplicas]
     var chosenReplicas: [ReplicaID] = Array(
@@ -45,8 +46,8 @@ extension PlanGenerator {
       }
       let randomFault: FaultSpecification = random.faultSpecification(
         random.element(of: kinds), in: startingState.run.world)
-      // The random recipient list holds only replicas, so ignore it for `lie-to-clients`, which
-      // affects messages to clients.
+      // Ignore the random recipient list for the `lie-to-clients` fault. The list holds only
+      // replicas, but that fault affects messages to clients.
       let recipients: [Principal]? =
         randomFault.kind == .lieToClients
         ? nil : randomFault.target.recipients?.filter { $0 != .replica(replica) }
@@ -74,8 +75,8 @@ extension PlanGenerator {
         addFault([twinCommand(replica, assignments)], in: 0, at: Plan.Action.beforeTimeoutsTick)
       } else if !settings.protocol.hasCertificates {
         guard sendsProposals else { continue }
-        // The `equivocate` command can list specific requests only for the current primary, so list
-        // them only in stage 0, before the plan's first view change.
+        // List specific requests only in stage 0, before the plan's first view change. The
+        // `equivocate` command accepts such a list only for the current primary.
         let groupProposals: [Equivocation.GroupProposal] = (0..<(stage == 0 ? 2 : 0)).map {
           requestIndex in
           .init(
@@ -99,8 +100,8 @@ extension PlanGenerator {
     }
   }
 
-  /// The request (index 0 or 1 of two conflicting requests) that the Byzantine replicas present to
-  /// each correct replica.
+  /// For each correct replica, which of the two conflicting requests (0 or 1) the Byzantine
+  /// replicas send to it.
   private typealias RequestAssignments = [(replica: ReplicaID, requestIndex: Int)]
 
   private func drawAssignments(isSplit: Bool, _ random: inout RandomSource) -> RequestAssignments {
@@ -154,7 +155,8 @@ extension PlanGenerator {
     return kinds.flatMap { kind in
       assignments.map { replica, requestIndex in
         let name: RequestName = startingState.competingRequests[requestIndex].name
-        // A client cannot have two requests pending, so the null request replaces its second one.
+        // If both conflicting requests are from the same client, use the null request in place of
+        // the second. A client cannot have two requests pending.
         let isQueued: Bool =
           requestIndex > 0 && name.client == startingState.competingRequests[0].name.client
         let digest: DigestName = isQueued ? .null : .requests([name])

@@ -12,8 +12,8 @@ struct InFlightMessages: Sendable {
     /// In a free slot, this is the bitwise complement of the next free slot's index.
     var ticket: Int
     var envelope: Envelope?
-    /// The message's cached contribution to the state hash used by searches; zero until first
-    /// computed.
+    /// The cached hash of this message, which is part of the hash that identifies a state during a
+    /// search; zero until first computed.
     var searchKeyBits = UInt64(0)
   }
 

@@ -17,7 +17,8 @@ extension World {
     case .forge(let forgery):
       try checkIsUp(forgery.from)
       try check(forgery.to)
-      // The claimed sender need not exist in the cluster; the replicas will then not recognise it.
+      // A forged message may claim a sender that is not in the cluster; replicas treat that sender
+      // as unknown.
       if let claimedSender = forgery.claim, claimedSender.index >= Forgery.claimableIDCount {
         try check(.replica(claimedSender))
       }
@@ -82,8 +83,9 @@ extension World {
 }
 
 extension Equivocation {
-  /// Returns an error if a PBFT replica cannot make the planned proposals, because it is a backup
-  /// or has already executed one of the requests.
+  /// Returns an error if a PBFT replica cannot send this plan's conflicting proposals.
+  ///
+  /// That happens if the replica is a backup or has already executed one of the requests.
   func validationError(for replica: Replica) -> CommandError? {
     for share in shares {
       guard replica.isPrimary else {

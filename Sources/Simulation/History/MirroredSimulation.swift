@@ -1,10 +1,10 @@
 public import PBFT
 
-/// A second simulation that runs another protocol and receives the same commands as the main
-/// history, at the same simulated times.
+/// A second simulation that runs another protocol for comparison.
 ///
-/// Its state depends only on the steps that lead to the main history's current step, so going back
-/// or switching branches restores the state that it had there.
+/// It receives the same commands as the main history, at the same simulated times. Its state
+/// depends only on the steps that lead to the main history's current step, so it follows when the
+/// user goes back or switches branches.
 public struct MirroredSimulation: Sendable {
   public let configuration: Configuration
   /// This simulation's own history, kept at the same simulated time as the main history.

@@ -1,12 +1,12 @@
 public import PBFT
 
-/// A command that may take long and is therefore performed in increments.
+/// A long-running command that is performed in increments.
 ///
-/// `History.perform` runs the same operation to completion. Between increments the history is
-/// consistent: it can be displayed, described and saved, and stopping there is the same as having
-/// asked for a shorter run.
+/// Between increments the history is consistent, so it can be displayed, described and saved.
+/// Stopping early is the same as having asked for a shorter run. `History.perform` runs the same
+/// operation to completion.
 public struct ResumableOperation: Sendable {
-  /// The time or step at which a run will end, or the step that a search has reached.
+  /// Progress information for an operation: where a run will end, or how far a search has got.
   public enum Goal: Hashable, Sendable {
     /// The operation runs until this instant, unless it finishes earlier.
     case time(Instant)
@@ -68,8 +68,8 @@ public struct ResumableOperation: Sendable {
 
   /// Creates an operation that replays a command from a saved session.
   ///
-  /// A replayed `run` always adds a step to the history, even if no event is due. It therefore
-  /// forks the history as it did in the saved session, whereas an ordinary `run` would stay on the
+  /// A replayed `run` always adds a step to the history, even if no event is due, so that it
+  /// recreates the saved session's branches. An ordinary `run` with no event due stays on the
   /// existing branch.
   public init(again command: Command) { stage = .savedCommand(command) }
 
@@ -108,11 +108,10 @@ public struct ResumableOperation: Sendable {
     while !(try proceed(in: &history, for: &steps, onEvents)) {}
   }
 
-  /// Advances by at most `steps` steps, deducts them from `steps`, and passes their trace events to
-  /// `onEvents`.
+  /// Continues the operation for at most `steps` steps, and returns whether it has finished.
   ///
-  /// Returns whether the operation has finished. No other code may change the history between
-  /// calls.
+  /// The number of steps taken is subtracted from `steps`, and their trace events are passed to
+  /// `onEvents`. No other code may change the history between calls.
   /// - Throws: `CommandError`, as `History.perform` does.
   public mutating func proceed(
     in history: inout History, for steps: inout Int, _ onEvents: ([TraceEvent]) -> Void = { _ in }
@@ -250,7 +249,8 @@ public struct ResumableOperation: Sendable {
 
 /// Helpers that `ResumableOperation` uses to perform long-running commands in increments.
 extension History {
-  /// Returns the end time of a `run` command during which no event is due; nil in all other cases.
+  /// Returns the time at which a `run` command would end, provided that no event is due by then;
+  /// otherwise nil.
   package mutating func endOfIdleRun(_ command: Command) -> Instant? {
     guard case .run(let duration) = command, duration.microseconds > 0 else { return nil }
     let end = world.now + duration

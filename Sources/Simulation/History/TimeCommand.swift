@@ -7,15 +7,16 @@ public indirect enum TimeCommand: Hashable, Sendable {
   case forward(Int)
   /// `back`, `back 12`: moves back one step, or twelve.
   case back(Int)
-  /// `back 500ms`: moves to the last step that is at least this long ago; the reverse of `run
-  /// 500ms`.
+  /// `back 500ms`: moves back by at least this much simulated time, to the nearest such step; the
+  /// reverse of `run 500ms`.
   case backFor(Duration)
   /// `back until CONDITION`: moves to the latest earlier step at which the condition became true.
   case backUntil(Condition)
-  /// `next view`: moves to the next step with an event of the given kind, here the start of a view.
+  /// Moves to the next step that has an event of the given kind; for example, `next view` finds the
+  /// next start of a view.
   case next(NavigationTarget)
-  /// `back view`: moves to the previous step with an event of the given kind, here the start of a
-  /// view.
+  /// Moves to the previous step that has an event of the given kind; for example, `back view` finds
+  /// the previous start of a view.
   case previous(NavigationTarget)
 
   // Absolute movement
@@ -31,8 +32,9 @@ public indirect enum TimeCommand: Hashable, Sendable {
   case name(String)
   /// `note "…"`: attaches a note to the current step; empty text removes the note.
   case note(String)
-  /// `break CONDITION`: adds a breakpoint, which stops forward and backward runs where the
-  /// condition becomes true.
+  /// `break CONDITION`: adds a breakpoint.
+  ///
+  /// Running forwards or backwards stops at the step where the condition becomes true.
   case breakAt(Condition)
   /// `break off CONDITION`: removes a breakpoint; `break off` (nil) removes all of them.
   case breakOff(Condition?)

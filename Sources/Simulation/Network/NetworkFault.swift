@@ -2,8 +2,10 @@ internal import PBFT
 
 /// An active network fault, with the command that created it.
 public struct NetworkFault: Hashable, Sendable {
-  /// The command that created the fault: a link's `delay`, `jitter`, `hold`, `cut`, `lose` or
-  /// `duplicate`, a `partition` or a `timeout`.
+  /// The command that created the fault.
+  ///
+  /// It is `partition`, `timeout`, or one of the link commands `delay`, `jitter`, `hold`, `cut`,
+  /// `lose` and `duplicate`.
   public let command: Command
   /// The links that the fault still affects; empty for a `timeout`.
   ///

@@ -25,7 +25,8 @@ extension World {
     }
   }
 
-  /// Returns the recipients of a broadcast: the members that the sender knows.
+  /// Returns the recipients of a broadcast: the replicas that the sender believes to be cluster
+  /// members.
   ///
   /// An EPOCH message, which concerns a membership change, also goes to non-members.
   private func broadcastRecipients(to message: Message, of from: Principal) -> [ReplicaID] {

@@ -9,7 +9,8 @@ extension SplitMix64 {
 
 /// All random number generators of a simulation, one for each source of randomness.
 ///
-/// An extra draw from one stream does not affect the others, so existing seeds keep their traces.
+/// The streams are independent, so adding a draw to one does not change the numbers that the others
+/// produce for a seed.
 struct RandomStreams: Hashable, Sendable {
   var latency: SplitMix64
   var loss: SplitMix64

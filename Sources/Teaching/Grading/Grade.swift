@@ -15,8 +15,10 @@ package struct Grade: Hashable, Sendable {
     package let text: String
     package let points: Int
     package let isReached: Bool
-    /// The step at which the goal was reached or, for a goal that must hold throughout, violated;
-    /// nil if neither happened.
+    /// The step at which the goal was reached; nil if there is no such step.
+    ///
+    /// For a goal that must hold throughout the run, this is instead the step at which it was
+    /// violated.
     package let step: Int?
     /// The reasons why the goal was missed, as the `why` command prints them, with each cause
     /// indented under its effect.

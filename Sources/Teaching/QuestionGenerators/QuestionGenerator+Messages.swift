@@ -159,8 +159,9 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// Asks what a client sends on a timeout, checked by firing its timer in a copy of the simulation
-  /// (§4.1).
+  /// Asks what a client sends on a timeout (§4.1).
+  ///
+  /// The answer is checked by firing the client's timer in a copy of the simulation.
   func clientRetryQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let clients = world.clients.filter { $0.outstandingRequest != nil && !$0.isReading }
     guard !clients.isEmpty else { return nil }

@@ -69,7 +69,8 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Generates a question of this kind, or returns nil if the cluster's state offers none.
+  /// Generates a question of this kind, or returns nil if no such question fits the cluster's
+  /// current state.
   func item(_ world: World, _ randomSource: inout RandomSource) -> QuizItem? {
     let generator = QuestionGenerator(world)
     let draft: QuestionDraft? =

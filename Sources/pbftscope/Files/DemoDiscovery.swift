@@ -63,7 +63,9 @@ func demoPath(of path: String, among demos: [DemoFile]) -> String {
 
 /// The maximum number of scenario files listed from one folder.
 private let maxScenariosPerFolder = 200
-/// The size above which a file is assumed to be a session, and is not read just to get its title.
+/// The size of the largest file that is read to get its title.
+///
+/// A larger file is assumed to be a saved session.
 private let maxDemoBytes = 100_000
 
 private func resolvedFolder(_ folder: String) -> String { SessionFile.absolutePath(of: folder) }

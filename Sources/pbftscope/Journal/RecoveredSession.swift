@@ -3,7 +3,9 @@ internal import Scenarios
 internal import Screens
 internal import Simulation
 
-/// A session to resume, read from a saved file or an autosave journal up to the last complete line.
+/// A session to resume, read from a saved file or an autosave journal.
+///
+/// The file is read only as far as its last complete line.
 struct RecoveredSession {
   let loadedRun: SessionFile.LoadedRun
   /// Warnings about a damaged last line or a replay that differs from the recording.

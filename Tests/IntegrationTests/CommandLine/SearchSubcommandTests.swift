@@ -14,7 +14,7 @@ import Testing
       })
   }
 
-  @Test func `search writes an attack scenario that succeeds only while the rule is disabled`()
+  @Test func `a saved attack succeeds only while the rule that it exploits is disabled`()
     throws
   {
     let scratch = try ScratchDirectory()
@@ -42,7 +42,7 @@ import Testing
     "30-leader-crash-compared --byzantine 2",
     "demos/pictures/tutorial.session --goal 'view 2'", "--world protocol=paxos --byzantine 1",
   ])
-  func `search can start from the end of a lesson, a session or a new cluster`(arguments: String)
+  func `an attack search can start from a finished lesson, a saved session or a new cluster`(arguments: String)
     throws
   {
     let scratch = try ScratchDirectory()
@@ -55,7 +55,7 @@ import Testing
     ("2-primary-crash", "committed"), ("4-equivocation", "proofs-in-view-change"),
     ("9-checkpoints", "highest-view"),
   ])
-  func `search finds an agreement violation from the middle of a lesson`(
+  func `an attack search started in the middle of a lesson finds an agreement violation`(
     lesson: String, rule: String
   ) throws {
     var scenario = try Scenario(parsing: RepositoryFiles.text(of: "demos/\(lesson).pbft"))
@@ -82,7 +82,7 @@ import Testing
   }
 
   @Test(arguments: [("search --plans 1100", "plans"), ("soak --simulations 9", "simulations")])
-  func `the counts of all shards add up to those of an unsharded run`(command: String, unit: String)
+  func `splitting a run into shards does not change the totals that it reports`(command: String, unit: String)
     throws
   {
     let unshardedOutput = try Program.run("\(command) --json").output
@@ -107,7 +107,7 @@ import Testing
     #expect(try JSON(parsing: Array(result.output.utf8)).text + "\n" == result.output)
   }
 
-  @Test func `in --plain mode, search explains the attack and switches to its branch`() throws {
+  @Test func `in --plain mode, a found attack is explained and becomes the current history branch`() throws {
     let result = try Program.shell(
       "printf 'search --byzantine 2\\nviolated agreement\\nneeded\\n' | '\(Program.path)' --plain --no-journal"
     )

@@ -173,7 +173,7 @@ import Testing
   }
 
   @Test(arguments: 1...60 as ClosedRange<UInt64>)
-  func `the screen still draws after random keys, clicks and commands`(seed: UInt64) throws {
+  func `the screen still draws after random key presses, clicks and commands`(seed: UInt64) throws {
     var random = SplitMix64(seed)
     func randomInt(below bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
     var model = try Self.model(seed)

@@ -21,7 +21,7 @@ import Testing
     path.split(separator: "/").last?.split(separator: ".").first.flatMap { Rule(name: String($0)) }
   }
 
-  @Test func `every rule that can be disabled has a demo, unless it is redundant`() throws {
+  @Test func `every non-redundant rule that can be disabled has a demo of running without it`() throws {
     let rulesWithDemo = try RepositoryFiles.ruleDemos().compactMap(Self.rule)
     for rule in Rule.allCases {
       let needsDemo = rule.reasonCannotBeDisabled == nil && rule.protectedProperty != .nothing
@@ -32,7 +32,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.ruleDemos())
-  func `each rule demo is named after a rule that it disables`(path: String) throws {
+  func `each demo that disables a rule has that rule's name as its file name`(path: String) throws {
     guard path != Self.tooManyFaultsDemoPath else { return }
     let scenario = try Self.scenario(path)
     let rule = try #require(Self.rule(of: path))
@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.ruleDemos())
-  func `each rule demo has an expectation that fails when the rule is enabled`(path: String) throws
+  func `a demo that disables a rule fails one of its checks if the rule stays enabled`(path: String) throws
   {
     guard path != Self.tooManyFaultsDemoPath else { return }
     let scenario = try Self.scenario(path)
@@ -108,7 +108,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.ruleDemos())
-  func `each rule demo has narration and pauses, and is unchanged by printing and reparsing`(
+  func `each demo of a disabled rule is narrated and survives being printed and reparsed`(
     path: String
   ) throws {
     let scenario = try Self.scenario(path)

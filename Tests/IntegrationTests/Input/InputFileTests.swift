@@ -47,7 +47,7 @@ import Testing
     #expect(DisplayPreferences(parsing: "# mine\rtheme light\r").theme?.name == "light")
   }
 
-  @Test func `diff reads re-encoded traces and a scenario from a pipe`() throws {
+  @Test func `the diff command accepts traces in other encodings and a piped-in scenario`() throws {
     let scenario = try scratch.file("request alice put x é\nstep 3\n")
     _ = try Program.run("run \(scenario) --trace \(scratch.path)/a.jsonl")
     let trace = try scratch.text(of: "a.jsonl")
@@ -90,7 +90,7 @@ import Testing
 
   private static let session = "world seed=1\nsession 1 \"0.1\"\nrequest alice get x\n"
 
-  @Test func `resume can append to a session file that lacks a final line break`() throws {
+  @Test func `a resumed session can be appended to a file that lacks a final line break`() throws {
     let text = Self.session + "note \"my last words\""
     let path = try scratch.file(text)
     #expect(try resume(path, typing: "crash R2").contains("note: my last words"))
@@ -99,7 +99,7 @@ import Testing
     #expect(lines.contains("note \"my last words\"") && lines.contains("crash R2"))
   }
 
-  @Test func `resume leaves a file unchanged if it cannot append safely`() throws {
+  @Test func `resuming a session leaves its file unchanged if appending would be unsafe`() throws {
     for (lastLine, encoding) in [
       ("step 1", String.Encoding.utf8), ("crsh R1\n", .utf8), ("", .utf16),
     ] {

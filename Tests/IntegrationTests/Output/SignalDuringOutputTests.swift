@@ -7,7 +7,7 @@
   /// A `kill` from another process rarely hits that moment, so the kernel sends the signal, through
   /// a directory notification (`F_NOTIFY` in fcntl(2)).
   @Suite(.enabled(if: FileManager.default.fileExists(atPath: "/proc/sys/fs/dir-notify-enable")))
-  struct `A signal during output` {
+  struct `Receiving SIGTERM while writing an output file` {
     /// The values of `DN_MODIFY` and `DN_CREATE`, which Glibc does not export to Swift.
     enum FileEvent: Int32, CaseIterable {
       case firstWrite = 2
@@ -30,7 +30,7 @@
     }
 
     @Test(arguments: FileEvent.allCases)
-    func `the soak command finishes writing its scenario file despite a SIGTERM`(event: FileEvent) throws {
+    func `a randomised soak test finishes saving its scenario file despite a SIGTERM`(event: FileEvent) throws {
       let folder = try runUntilSignalled("soak --without committed --seed 1", at: event)
       #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == ["soak-1.pbft"])
       #expect(try folder.text(of: "soak-1.pbft").hasSuffix("\nexpect not violated\n"))

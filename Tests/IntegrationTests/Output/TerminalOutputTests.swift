@@ -113,7 +113,7 @@ import Testing
       "printf '%s\\n' '\(Self.unsafeText)' | \(program) --plain", shows: "\\u{0001}")
   }
 
-  @Test func `a line break in narration is escaped, so it cannot fake an output line`() throws {
+  @Test func `a line break in a scenario's narration is escaped, so it cannot fake an output line`() throws {
     let fakeOutputLine = "   99     9.999     violated   agreement"
     let scenarioPath = try scratch.file("say \"a\\n\(fakeOutputLine)\"\nrequest alice get x\n")
     let result = try Program.run("run \(scenarioPath) --plain")
@@ -132,7 +132,7 @@ import Testing
 }
 
 /// Checks exit codes and messages when stdout or stderr is closed, full or a broken pipe.
-@Suite struct `Streams that cannot be written` {
+@Suite struct `Failing to write to stdout or stderr` {
   @Test(arguments: [
     ("run nosuch.pbft", 2), ("run --nosuch", 64), ("rules nosuch", 2), ("--help", 0),
     ("--version", 0), ("resume --list", 0), ("soak --seconds 0", 2), ("--world n=17", 2),
@@ -161,7 +161,7 @@ import Testing
     #expect(resultIgnoringSIGPIPE.output == result.output)
   }
 
-  @Test func `writing stdout to a full disk is reported and exits 2`() throws {
+  @Test func `the program reports an error and exits with code 2 if stdout is on a full disk`() throws {
     let result = try Program.shell("( '\(Program.path)' rules > /dev/full )")
     #expect(result.status == 2)
     #expect(result.output.hasPrefix("pbftscope: stdout: the output is incomplete: "))

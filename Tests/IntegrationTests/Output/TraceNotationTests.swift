@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite struct `Traces that another tool has rewritten` {
+@Suite struct `Comparing trace files that another JSON tool has reformatted` {
   private let scratch: ScratchDirectory
   private let trace: String
 

@@ -118,7 +118,7 @@ import Testing
     #expect(try score("results.json") == 5)
   }
 
-  @Test func `a student's seed is derived from the file name without its extension`() throws {
+  @Test func `grading can derive each student's random seed from the submission's file name`() throws {
     try createFiles([
       "all/anna.txt": "heal", "all/anna.meier.txt": "heal", "all/bob/answer.txt": "heal",
     ])
@@ -132,7 +132,7 @@ import Testing
     }
   }
 
-  @Test func `a submission cannot disable a protocol rule by prefixing the command with "in pbft"`() throws {
+  @Test func `a submission cannot disable a rule through a protocol-specific command`() throws {
     try createFiles(["rule-by-in.txt": "in pbft rule quorum off\n"])
     let output = try run("grade exercises/19-stuck-at-high-watermark rule-by-in.txt").output
     #expect(output.contains("0 of 4") && output.contains("rules cannot be changed here"))
@@ -158,7 +158,7 @@ import Testing
     #expect(results.count == 2 && results.allSatisfy { $0.hasSuffix(",5") }, "\(results)")
   }
 
-  @Test func `the check command warns if an exercise gives points just for waiting`() throws {
+  @Test func `validating an exercise warns if a student could earn points just by waiting`() throws {
     try createFiles(["wait.pbft": "request alice get x\ntask \"Wait.\"\ngoal R1 prepared 1\n"])
     let result = try run("check wait.pbft")
     #expect(result.status == 0)

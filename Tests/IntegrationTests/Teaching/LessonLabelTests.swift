@@ -8,7 +8,7 @@ import Testing
     ("20-batches --stop 6", "4 requests shared 24 messages"),
     ("24-five-replicas-two-faults --stop 9", "needs 4 of 5 VIEW-CHANGEs"),
   ])
-  func `the screen labels at a pause in a lesson describe the cluster's state correctly`(
+  func `when a lesson pauses, the labels on screen match the cluster's state`(
     arguments: String, label: String
   ) throws {
     let screen = try Program.run("shot \(arguments)").output

@@ -24,7 +24,7 @@ import Testing
     return formatter.answer(query, in: world)
   }
 
-  @Test func `the why command explains what blocks a phase, or which votes completed it`() throws {
+  @Test func `the "why" command explains why a replica has or has not reached a phase`() throws {
     let stuckWorld = try world(["crash R3", "cut R2>R1", "request alice put x 1", "run 170ms"])
     #expect(
       try answer("why R1 prepared 1", in: stuckWorld).dropFirst() == [
@@ -106,7 +106,7 @@ import Testing
     }
   }
 
-  @Test func `every event is explained together with the rules behind it`() throws {
+  @Test func `every event's explanation includes the protocol rules that applied`() throws {
     var world = World(Self.configuration)
     var eventsByStep: [[TraceEvent]] = []
     for line in ["request alice put x 1", "crash R0", "run 4s", "forge R1>R2 COMMIT v7 n99 bogus"] {

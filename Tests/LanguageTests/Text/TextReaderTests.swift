@@ -35,7 +35,7 @@ import Testing
   }
 
   @Test(arguments: ["\n", "\r\n", "\r", "\u{2028}", "\u{2029}", "\u{85}", "\u{b}"], [true, false])
-  func `all encodings, line endings and chunk sizes give the same lines`(
+  func `a text is read as the same lines whatever its encoding, line endings or read size`(
     ending: String, endsWithLineBreak: Bool
   ) throws {
     let text = Self.lines.joined(separator: ending) + (endsWithLineBreak ? ending : "")
@@ -95,14 +95,14 @@ import Testing
     #expect(problem?.description.contains(name) == true)
   }
 
-  @Test func `the reader rejects an overlong line before its end has arrived`() throws {
+  @Test func `an overlong line is rejected without waiting for the end of the line`() throws {
     var reader = TextReader(maxLineLength: 8)
     try reader.append(Array("12345678\n123456789".utf8))
     #expect(try reader.nextLine()?.count == 8)
     #expect(throws: TextProblem.lineTooLong(line: 2, limit: 8)) { try reader.nextLine() }
   }
 
-  @Test func `the reader returns a short line at once, because a user may be typing`() throws {
+  @Test func `a short line is returned without waiting for more input`() throws {
     var reader = TextReader()
     try reader.append(Array("q\n".utf8))
     #expect(try reader.nextLine() == [UInt8(ascii: "q")])

@@ -3,7 +3,7 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Text from word processors and chat` {
+@Suite struct `Parsing text pasted from word processors and chat apps` {
   private func statements(_ text: String) throws(LanguageError) -> [Scenario.Statement] {
     try Scenario(parsing: text).lines.map(\.statement)
   }
@@ -86,7 +86,7 @@ import Testing
     ("step 1 # one", true), ("rule quorum off", true), ("crash R1", false), ("step 1", false),
     ("restart R2", false), ("request alice put x a", false), ("note \"my la", false),
   ])
-  func `a last session line without a newline is ignored if it may have been cut short`(
+  func `a session file's last line is ignored if it lacks a newline and may be truncated`(
     line: String, isRead: Bool
   ) throws {
     let session = try #require(Scenario(parsing: "world n=13\nsession 1 \"0.1\"\n" + line).session)

@@ -77,7 +77,7 @@ import Testing
     }
   }
 
-  @Test func `a key binding can name an action by its label in the command palette`() {
+  @Test func `the settings file can refer to an action by its label in the command palette`() {
     for entry in KeyTable.table where entry.group.tab == nil && entry.name?.contains("-") == true {
       guard entry.name?.hasPrefix("page-") == false,
         ![.nextPane, .previousPane].contains(entry.action)
@@ -87,7 +87,7 @@ import Testing
     }
   }
 
-  @Test func `a settings file can reassign an action's key before giving that action a new key`() {
+  @Test func `an action may lose its key on one settings line if a later line gives it a new key`() {
     #expect(DisplayPreferences(parsing: "key k up\nkey K state").parseErrors.isEmpty)
     #expect(DisplayPreferences(parsing: "key K state\nkey k up").parseErrors.isEmpty)
   }
@@ -125,7 +125,7 @@ import Testing
     #expect(driver.model.world.inFlight.count == inFlightCount - 1)
   }
 
-  @Test func `a letter bound to the up arrow moves the selection in lists and windows`() throws {
+  @Test func `a letter key bound to the "up" action moves the selection in lists and windows`() throws {
     var driver = try driver("key k up\nkey K state")
     driver.press(.character("R"), .down, .down, .character("k"))
     #expect(driver.model.tabs[RulesTab.self].selectedIndex == 1)
@@ -133,7 +133,7 @@ import Testing
     #expect(driver.model.shownWindow(FaultWindow.self)?.choice == 1)
   }
 
-  @Test func `rebound letters are still typed as text at the prompt`() throws {
+  @Test func `letters with custom key bindings can still be typed at the prompt`() throws {
     var driver = try driver("key s up\nkey e quit\nkey A picture\nkey E equivocate")
     driver.type(":se")
     #expect(driver.model.prompt.text == "se")
@@ -158,7 +158,7 @@ import Testing
     #expect(driver.model.overlay == nil && driver.press(.control("c")) == .quit)
   }
 
-  @Test func `tour texts and hints name the user's custom keys`() throws {
+  @Test func `the guided tour and on-screen hints show the user's custom key bindings`() throws {
     var driver = try driver("key n down\nkey N request\nkey ] step\nkey P phase")
     driver.model.toggleTour()
     driver.press(.character(" "), times: 2)

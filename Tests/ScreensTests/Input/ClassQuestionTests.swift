@@ -5,8 +5,8 @@ import Testing
 
 @testable import Screens
 
-/// Each question is answered in a new session on an 80x24 screen, with key presses and no typed
-/// commands.
+/// Checks that a lecturer can answer typical student questions with key presses alone, starting
+/// from a new session on an 80x24 screen.
 @Suite struct `Questions that students ask in a lecture` {
   struct Question: CustomTestStringConvertible {
     let testDescription: String
@@ -100,7 +100,7 @@ import Testing
     Question(
       "What if quorums were smaller?", "R q u o enter C e ] ] ] } }", "RULE OFF", "VIOLATED"),
   ])
-  func `each student question is answered within its limit of key presses`(_ question: Question)
+  func `a lecturer can show the answer to each typical question in a few key presses`(_ question: Question)
     throws
   {
     var driver = try ScreenDriver("")
@@ -111,7 +111,7 @@ import Testing
     }
   }
 
-  @Test func `the user can crash the primary by keyboard after only one replica has executed`() throws {
+  @Test func `key presses can crash the primary when only one replica has executed a request`() throws {
     var driver = try ScreenDriver("")
     driver.keys("1 b c o m m enter enter } 0 c")
     #expect(driver.model.world.replicas.map(\.lastExecuted.number) == [0, 1, 0, 0])

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `Answering in a lesson` {
+@Suite struct `Answering questions in a lesson` {
   private func driver(_ lines: String) throws -> ScreenDriver {
     var driver = try ScreenDriver(
       lesson: Lesson(
@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test(arguments: ["", "run 1s"])
-  func `a typed digit picks the choice with that value, and the answer is revealed at once`(
+  func `typing a digit picks the answer choice with that value and reveals the solution`(
     _ commandBeforeAnswer: String
   )
     throws

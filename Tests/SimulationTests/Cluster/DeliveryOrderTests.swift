@@ -87,8 +87,8 @@ private struct DeliveryOrderExplorer {
     }
   }
 
-  /// Checks the prepared-unique, committed-means-prepared and agreement invariants against the
-  /// replicas' logs.
+  /// Checks three safety invariants against the replicas' logs: `prepared-unique`,
+  /// `committed-means-prepared` and `agreement`.
   private mutating func checkInvariants(_ state: State) {
     let correctReplicas = state.replicas.filter { !faultyReplicas.contains($0.id) }
     let cluster = state.replicas[0].cluster
@@ -137,7 +137,7 @@ extension Message {
       })
   }
 
-  @Test func `three of four replicas execute a request in every delivery order`() {
+  @Test func `with one replica silent, the other three execute a request in every delivery order`() {
     // R3 is silent, so every remaining vote is needed.
     var explorer = DeliveryOrderExplorer(faultyReplicas: [r3])
     var state = initialState

@@ -24,7 +24,8 @@ import Testing
 
   @Test func `a state transfer that covers a pending request stops the view-change timer`() throws {
     var testCluster = TestCluster()
-    // R3 receives only the client's request until the other replicas have a stable checkpoint.
+    // Until the other replicas have a stable checkpoint, R3 receives nothing except the client's
+    // request.
     for other in [r0, r1, r2] { try testCluster.cut(other, r3) }
     try testCluster.request(alice, "a")
     try testCluster.perform(.fire(.client(alice), .retry))
@@ -149,7 +150,8 @@ import Testing
     #expect(
       testCluster.executedBatches(at: r0).isEmpty && testCluster.executedBatches(at: r1).isEmpty)
 
-    // R1 is alone in view 1 and R3 is silent, so only R2 can forward their earlier COMMITs to R0.
+    // R1 is alone in view 1 and R3 is silent, so R0 can get the earlier COMMITs of R1 and R3 only
+    // through R2.
     try testCluster.run(until: .accepted(alice), within: 120)
     try testCluster.run(until: .executed(1, by: r0), within: 120)
     #expect(testCluster.replica(r0).view == v0)

@@ -132,7 +132,7 @@ import Testing
     #expect(world.replicas[1].lastExecuted == n1)
   }
 
-  @Test func `a batch that arrives after the replica's VIEW-CHANGE does not count as prepared`()
+  @Test func `a batch is not prepared if its requests arrive after the replica has left the view`()
     throws
   {
     // R2 votes for a digest in view 1 without having its requests, and receives them only after

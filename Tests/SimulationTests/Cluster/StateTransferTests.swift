@@ -150,7 +150,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `the forge command rejects a state transfer that no replica has requested`() throws {
+  @Test func `forging a state-transfer reply fails if no replica has asked for state`() throws {
     var testCluster = TestCluster()
     #expect(throws: CommandError.self) {
       try testCluster.forge(r0, r3, .dataState(SequenceNumber(2)))

@@ -93,7 +93,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a single CHECKPOINT for a bogus state does not cause that state to be fetched`()
+  @Test func `a lagging replica does not fetch a bogus state that only one CHECKPOINT supports`()
     throws
   {
     var testCluster = try clusterWithLaggingR2("checkpoint", at: r3)

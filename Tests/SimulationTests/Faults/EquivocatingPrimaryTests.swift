@@ -21,7 +21,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `the request that two backups prepared executes first, after the view change`() throws
+  @Test func `after equivocation, the new view first executes the request that two backups prepared`() throws
   {
     var testCluster = try clusterWithSplitProposals()
     try testCluster.run(400)
@@ -63,7 +63,7 @@ import Testing
     #expect(testCluster.replicas(thatTriggered: .join).contains(r1))
     #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R1 R2"]])
     for replica in [r1, r2, r3] {
-      // R1 went through the phases a second time and did not run the request again.
+      // R1 repeated the three phases in the new view, but did not execute the request twice.
       #expect(testCluster.executedBatches(at: replica) == ["1:alice/1", "2:bob/1"])
       #expect(testCluster.phase(replica, 1, in: 1) == "committed alice/1")
     }

@@ -6,12 +6,12 @@ import Testing
 
 /// Compares the time-travel commands with a naive reference history, which stores the state of
 /// every step and searches linearly.
-@Suite struct `Time travel matches a reference history` {
+@Suite struct `Navigating the history, compared with a naive reference implementation` {
   private static let partCount = 4
   private static let runCount = 24
 
   @Test(arguments: 0..<partCount)
-  func `random moves forwards, backwards and across branches match the reference`(part: Int) throws
+  func `random navigation through the history matches a naive reference implementation`(part: Int) throws
   {
     for seed in Seeds.part(part, of: Self.partCount, outOf: Self.runCount) {
       var walk = RandomHistoryWalk(seed)
@@ -20,7 +20,7 @@ import Testing
     }
   }
 
-  @Test func `time travel matches the reference in a history that spans several snapshots`() throws
+  @Test func `navigating a long history with several snapshots matches a naive implementation`() throws
   {
     for seed in Seeds.part(0, of: 1, outOf: 2) {
       var walk = RandomHistoryWalk(seed)
@@ -46,7 +46,7 @@ import Testing
   }
 
   @Test(arguments: [1_023, 1_024, 1_025, 2_048])
-  func `a backward search by time finds the right step near snapshots and forks`(forkStep: Int)
+  func `searching backwards for a time finds the right step near snapshots and branch points`(forkStep: Int)
     throws
   {
     var history = try history(forkingAt: forkStep)
@@ -248,8 +248,8 @@ struct RandomHistoryWalk {
 
   // MARK: Comparing
 
-  /// Checks that the history and the reference agree on the command's success, their position and
-  /// the simulation state.
+  /// Checks that the history and the reference agree on three things: whether the command
+  /// succeeded, the current step and branch, and the simulation state.
   private func compareWithReference(_ succeeded: Bool, _ referenceSucceeded: Bool) {
     let position = (history.branch, history.step, history.end, history.branches.count)
     if succeeded != referenceSucceeded
@@ -296,8 +296,8 @@ struct RandomHistoryWalk {
     }
   }
 
-  /// Compares the tree structure, and the state and events at sampled steps of every branch, with
-  /// the reference.
+  /// Checks the whole branch tree against the reference, including the state and events at a sample
+  /// of each branch's steps.
   mutating func checkAllBranches() {
     checkTree()
     for branch in reference.nodeIndicesByBranch.indices {

@@ -2,8 +2,9 @@ import PBFT
 import Search
 import Simulation
 
-/// Generates arbitrary messages of every kind, as a Byzantine replica could with its own key and
-/// the messages that it has observed.
+/// Generates arbitrary messages of every kind.
+///
+/// Like a Byzantine replica, the fuzzer has only its own key and the messages that it has observed.
 struct Fuzzer {
   var randomSource: RandomSource
   let world: World

@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test(arguments: 0..<2)
-  func `a state's hash ignores event order, time and randomness, but nothing else`(
+  func `states hash alike exactly if they differ only in event order, time or randomness`(
     part: Int
   )
     throws

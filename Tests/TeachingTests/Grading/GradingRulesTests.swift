@@ -42,7 +42,7 @@ extension Exercise {
       ("allow heal", "kill R3", "`crash R3`: crash is not allowed here"),
       ("limit 0 faults", "crash primary", "`crash R0`: 1 replica is faulty"),
     ] as [(String, String, String?)])
-  func `a command prefix, suffix or alias cannot bypass an exercise's restrictions`(
+  func `rewording a forbidden command cannot bypass an exercise's restrictions`(
     restriction: String, line: String, expectedProblem: String?
   ) throws {
     let grade = try Exercise(Self.preamble + restriction).grade(line)
@@ -87,7 +87,7 @@ extension Exercise {
     ("delay R0>R3 1s", 4), ("delay R0>R3 1s\nrun 5s", 4),
     ("delay R0>R3 1s\nrun 5s\nrule quorum off", 4), ("delay *>R1 2s\nrun 5s", 3),
   ])
-  func `a condition that a student must maintain matters only until the goals are reached`(
+  func `an exercise stops enforcing a must-hold condition once its goals are reached`(
     lines: String, points: Int
   ) throws {
     let exercise = try Exercise(
@@ -105,7 +105,7 @@ extension Exercise {
     ("goal time 30s\nkeep not violated", [3]), ("goal time 20s and not time 21s", [3]),
     ("goal time 30s\nlimit 10s", []), ("keep not violated", [3]),
   ])
-  func `an exercise lists the goals that are reached by merely waiting`(
+  func `an exercise can list the goals that a student would reach just by waiting`(
     goals: String, expectedLineNumbers: [Int]
   )
     throws

@@ -1,7 +1,9 @@
 /// Checking MACs and replacing their keys (§5.2; TOCS 2002, §5.2.2).
 extension Replica {
-  /// Checks that a message with MACs came directly from its author under the current key; returns
-  /// the rejection, or nil.
+  /// Checks that a MAC-authenticated message came directly from its author and uses the current
+  /// key.
+  ///
+  /// Returns the reason for rejecting the message, or nil if it passes.
   mutating func checkMACs(
     of message: Message, link: Principal, _ effects: inout [Effect]
   ) -> RuleResult? {
@@ -47,8 +49,9 @@ extension Replica {
     .newKey(NewKey(counter: keyCounter, replica: id, by: signer))
   }
 
-  /// Starts the key-refresh timer at the first use of a key, so that an idle cluster has no timer
-  /// running.
+  /// Starts the key-refresh timer.
+  ///
+  /// This happens only when a key is first used, so that an idle cluster has no timer running.
   private mutating func startKeyTimer(_ effects: inout [Effect]) {
     guard let period = settings.keyRefresh, keyRefreshState.value.timerToken == nil else { return }
     // A key change invalidates the messages in flight, so on slow links repeated changes could
@@ -112,9 +115,9 @@ extension Replica {
     return .accepted(.keyCurrent, values)
   }
 
-  /// Records the receivers of a STATUS (a retransmission request) that is sent only once.
+  /// Records which replicas were sent a one-off STATUS (a retransmission request).
   ///
-  /// The record lets the replica repeat the STATUS if its MAC key turns out to be outdated.
+  /// The replica can then repeat the STATUS if its MAC key turns out to be outdated.
   mutating func recordPendingStatus(to receivers: [ReplicaID]) {
     guard settings.usesMACs, !settings.usesLegacy(.recoveringOnlyByTimer) else { return }
     for receiver in receivers { keyRefreshState.value.pendingStatusReceivers.insert(receiver) }

@@ -1,4 +1,5 @@
-/// The conditions that PRE-PREPARE, PREPARE and COMMIT share, and the buffer for later views.
+/// The view and watermark checks for PRE-PREPARE, PREPARE and COMMIT, and the buffering of messages
+/// for later views.
 extension Replica {
   /// Checks the view v and sequence number n of a message from replica i.
   ///

@@ -86,11 +86,11 @@ extension Replica {
       version: lastWriteSequence(of: request.operation.key, after: lastApplied), &effects)
   }
 
-  /// Returns the last sequence number that may have written `key`, or that of the last checkpoint
-  /// if it is later.
+  /// Returns the sequence number of the last possible write to `key`, or the last checkpoint's
+  /// sequence number if that is higher.
   ///
-  /// Every replica that has executed up to `n` holds the batches since that checkpoint, so all
-  /// compute the same value.
+  /// Every replica that has executed up to `n` holds the batches since that checkpoint, so all such
+  /// replicas compute the same value.
   private func lastWriteSequence(of key: String, after n: SequenceNumber) -> SequenceNumber {
     func writesKey(_ batch: Batch) -> Bool {
       (batch.clock != nil && key == Self.timeKey)

@@ -15,7 +15,7 @@ extension Replica {
   @inline(__always)
   var hasInitialMembership: Bool { state.memberships.isEmpty && epochProofs.isEmpty }
 
-  /// Returns the membership that orders sequence number n.
+  /// Returns the membership that is responsible for agreeing on sequence number n.
   @inline(__always)
   public func members(at n: SequenceNumber) -> Membership {
     hasInitialMembership ? settings.members : lookUpMembers(at: n)
@@ -48,7 +48,7 @@ extension Replica {
     }
   }
 
-  /// Returns the vote thresholds of the membership that orders sequence number n.
+  /// Returns the vote thresholds of the membership that is responsible for sequence number n.
   @inline(__always)
   func thresholds(at n: SequenceNumber) -> Thresholds {
     hasInitialMembership
@@ -83,8 +83,9 @@ extension Replica {
       reportDetail(result, &effects)
       return "refused: \(reason)"
     }
-    // The change takes effect at the next checkpoint, which is the same at every replica. It lies
-    // within the watermarks, because the log size is a multiple of the checkpoint interval.
+    // The change takes effect at the next checkpoint, which is the same at every replica. That
+    // checkpoint lies within the watermarks, because the log size is a multiple of the checkpoint
+    // interval.
     let interval = settings.checkpointInterval
     let nextCheckpoint = SequenceNumber((n.number + interval - 1) / interval * interval)
     let nextMembers = members.applying(

@@ -33,7 +33,7 @@ extension Replica {
     enter(newView, selection, &effects)
   }
 
-  /// ⟨NEW-VIEW, v, V, O⟩: the primary starts view v (§4.4).
+  /// Handles ⟨NEW-VIEW, v, V, O⟩, with which the primary starts view v (§4.4).
   mutating func receive(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult {
     let (v, i) = (newView.view, newView.replica)
     // The primary ignores its own NEW-VIEW when another replica sends it back.

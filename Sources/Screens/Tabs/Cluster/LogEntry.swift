@@ -3,7 +3,8 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// An event in a replica's log, or several repeats of one.
+/// One line of a replica's event log, which shows a single event or several repeats of the same
+/// event.
 struct LogEntry {
   /// The ID of the message, if the entry describes one.
   var messageID: Int?

@@ -1,7 +1,7 @@
 internal import Evidence
 internal import Simulation
 
-/// An action on the Ladder tab.
+/// An action on the Ladder tab, which shows messages as a sequence diagram.
 enum LadderAction: TabAction {
   /// Moves the selection down or up by this many rows.
   case move(Int)
@@ -58,8 +58,10 @@ extension LadderTab {
     refresh(&context)
   }
 
-  /// Handles Esc by clearing the message selection, the row selection or the filter, in that order;
-  /// false if none is set.
+  /// Handles Esc by clearing the first of these that is set: the message selection, the row
+  /// selection, the filter.
+  ///
+  /// Returns false if none is set.
   mutating func handleEscape(_ context: inout ActionContext) -> Bool {
     if context.scene.selectedInFlightMessage != nil {
       context.cursor.focus = .replicas

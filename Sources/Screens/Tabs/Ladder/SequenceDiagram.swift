@@ -4,11 +4,11 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The rows of a sequence diagram to draw, with the cached parts of the diagram (`chunks`) that
-/// record whether each message arrived.
+/// The data needed to draw a sequence diagram.
 struct SequenceDiagram {
   /// The rows to draw, oldest first.
   let diagramRows: [SequenceDiagramRow]
+  /// Cached sections of the diagram, used to look up whether each message arrived.
   let chunks: [SequenceDiagramChunk]
   var selectedPosition: SequenceDiagramIndex?
   /// Whether a message's arrival time is shown beside each arrowhead, where it fits.
@@ -226,8 +226,8 @@ extension LadderDrawing {
       }
       labels.append("\(message.kind.abbreviation) \(viewText)\(scene.compactSummary(message))")
     case .reply where !message.replySuffix.isEmpty:
-      // Abbreviate "tentative" and "digest" before abbreviating REPLY, so that adjacent replies
-      // show the same name.
+      // To shorten a label, abbreviate "tentative" and "digest" first and "REPLY" last, so that
+      // adjacent replies show the same message name.
       labels += ["REPLY \(scene.compactSummary(message))", "REPLY"].map { $0 + message.replySuffix }
       labels += [" digest", " dig."].map {
         "REPLY" + message.replySuffix(tentative: " tent.", digest: $0)

@@ -30,7 +30,7 @@ struct MessageDrawing: ClickableDrawing {
     drawDetails(&buffer, layout, selectedCopy)
   }
 
-  /// Draws the details of the message that the selected recipient was sent.
+  /// Draws the details of the message as it was sent to the selected recipient.
   ///
   /// A divider above the details shows the message's ID and the recipient.
   private func drawDetails(_ buffer: inout CellBuffer, _ layout: MessageLayout, _ copy: SentCopy) {
@@ -268,8 +268,8 @@ extension MessageDrawing {
       ? orderedFields.filter { $0 != .requests } : orderedFields
   }
 
-  /// Returns the values that one recipient was sent for the fields that differ between recipients,
-  /// such as `digest B`.
+  /// Describes the fields in which one recipient's copy of a message may differ from the other
+  /// copies, as in `digest B`.
   private func differingValuesText(_ copy: SentCopy, _ fields: [MessageField.Kind]) -> String {
     let copyFields = formatter.fields(copy.message)
     return fields.prefix(3).map { kind in

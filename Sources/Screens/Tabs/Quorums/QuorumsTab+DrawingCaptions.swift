@@ -24,8 +24,8 @@ extension QuorumsDrawing {
       + (digestDescriptions.isEmpty ? ["no messages yet"] : [])
   }
 
-  /// Returns the title lines: the sequence number, the view, and the requests that each digest
-  /// identifies.
+  /// Returns the title lines, which show the sequence number, the view, and the requests for each
+  /// digest.
   func titleLines(_ content: QuorumsContent, width: Int, atMost rows: Int) -> [[Span]] {
     let n = shownSequence
     let table = content.table
@@ -38,7 +38,7 @@ extension QuorumsDrawing {
         ([spans[0], Span("  \(discardedText)", .label)]).wrapped(width: width).prefix(rows))
     }
     if table.digests.isEmpty { spans.append(Span("   no messages yet", .muted)) }
-    // If the operations do not fit, identify the requests by name alone.
+    // If the title is too long with each request's operation, show only the requests' names.
     let titleAlternatives = [true, false].map { isLong in
       (spans + table.digests.flatMap { [Span("  ")] + legend($0, table, isLong: isLong) }).wrapped(
         width: width)
@@ -131,9 +131,9 @@ extension QuorumsDrawing {
   }
 }
 
-/// Describes how many messages a request has used.
+/// Describes how many messages were sent to process a request.
 extension QuorumsDrawing {
-  /// Describes how many messages each request at this sequence number has used.
+  /// Describes how many messages were sent to process each request at this sequence number.
   ///
   /// Returns alternative texts, from longest to shortest, so that the caller can pick one that
   /// fits.

@@ -122,7 +122,8 @@ extension [String] {
 
 /// Describes the Quorums tab for the line-based `--plain` mode, with one fact per line.
 extension QuorumsDrawing {
-  /// The title, the votes that each replica has and is missing, the replies, and the message cost.
+  /// Text lines with the title, each replica's received and missing votes, the replies, and the
+  /// number of messages sent.
   var plainQuorumLines: [String] {
     let content = quorumsContent
     return plainTitle(content)

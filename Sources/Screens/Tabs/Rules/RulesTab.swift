@@ -49,7 +49,7 @@ struct RulesTab: TabDefinition {
     selectedIndex = ruleToKeepSelected.flatMap(rules(in: scene).firstIndex) ?? 0
   }
 
-  /// Clears the search and selects `rule`, for a lesson that points at that rule.
+  /// Clears the search and selects `rule`, so that a lesson can highlight it.
   mutating func show(_ rule: Rule?, in scene: Scene) {
     (filter, matchingRules) = (TypedFilter(), Rule.allCases)
     selectedIndex = rule.flatMap(rules(in: scene).firstIndex) ?? selectedIndex
@@ -132,8 +132,10 @@ extension RulesDrawing {
     return "accepted \(counts[0]), blocked \(counts[1])"
   }
 
-  /// Lines for `--plain` mode that list the faults counting towards the limit f, the disabled rules
-  /// and the faulty links.
+  /// The text lines that `--plain` mode prints about faults.
+  ///
+  /// They list the replica faults that count towards the limit f, the disabled rules and the faulty
+  /// links.
   fileprivate var faultLines: [String] {
     var lines = [formatter.sentence(world.guarantee)]
     let disabledRules = settings.rulesDisabledByUser

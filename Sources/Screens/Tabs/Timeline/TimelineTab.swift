@@ -2,7 +2,8 @@ internal import Cells
 internal import Explanations
 internal import Simulation
 
-/// The Timeline tab: the tree of branches.
+/// The Timeline tab, which shows the alternative runs (branches) that the user has explored, as a
+/// tree.
 struct TimelineTab: TabDefinition {
   /// The index of the selected branch.
   var selectedBranch: Int = 0

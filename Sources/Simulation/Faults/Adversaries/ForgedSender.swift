@@ -1,7 +1,8 @@
 internal import PBFT
 
-/// An adversary that also sends each of its messages in the name of another replica, signed with
-/// the faulty replica's own key.
+/// An adversary that sends an extra copy of each message in the name of another replica.
+///
+/// The copy is signed with the faulty replica's own key.
 struct ForgedSender: Adversary {
   let claimedSender: ReplicaID
 

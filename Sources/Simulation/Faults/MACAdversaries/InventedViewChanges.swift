@@ -1,10 +1,9 @@
 internal import PBFT
 
-/// The fault `invent-view-changes`: the primary's NEW-VIEW contains VIEW-CHANGEs that their named
-/// senders never sent.
+/// The fault `invent-view-changes`: the primary's NEW-VIEW contains forged VIEW-CHANGEs.
 ///
-/// Each claims that nothing has prepared, which justifies an empty *O*. The primary can compute
-/// their MACs only with its own keys.
+/// Each forgery claims that nothing has prepared, which justifies an empty set *O*. The primary has
+/// only its own keys with which to compute the forgeries' MACs.
 struct InventedViewChanges: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let original = replica.ownNewView(in: message) else { return nil }

@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct `Replica panes and rows on the Cluster tab` {
   @Test(arguments: 4...16)
-  func `every replica is visible with its phase`(_ replicaCount: Int) throws {
+  func `the Cluster tab shows every replica and its phase, for 4 to 16 replicas`(_ replicaCount: Int) throws {
     var driver = try ScreenDriver("n=\(replicaCount)", "run until pre-prepared 1 at all correct")
     for (columns, rows) in [(60, 18), (80, 24), (120, 36), (200, 60)] {
       driver.resize(columns, rows)
@@ -25,7 +25,7 @@ import Testing
     #expect(driver.words(of: "R4").contains("R4 backup"))
   }
 
-  @Test func `vote tallies are not truncated and never exceed the quorum`() throws {
+  @Test func `displayed vote counts are not cut off and never exceed the quorum size`() throws {
     var driver = try ScreenDriver("n=16", "run until R12 prepared 1")
     for key in "CQCzy" {
       driver.press(.character(key))
@@ -82,7 +82,7 @@ import Testing
     }
   }
 
-  @Test func `larger screens add diagrams and longer logs, and the # key adds details`() throws {
+  @Test func `the Cluster tab shows more detail on a larger screen or at the press of a key`() throws {
     var driver = try ScreenDriver("", "run 400ms", "request bob append x b", "step 9")
     #expect(
       !driver.shows("seed 1") && driver.lines(of: "next").isEmpty
@@ -104,7 +104,7 @@ import Testing
         && driver.lines(of: "R1").count > height)
   }
 
-  @Test func `the Compare tab shows each protocol's replicas and diagram, and any violation`()
+  @Test func `the Compare tab shows the replicas, message diagram and violations of each protocol`()
     throws
   {
     var driver = try ScreenDriver("", "crash R0", "run 3290ms")

@@ -2,14 +2,14 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `Counting a request's latency in message delays when its replies are lost` {
-  @Test func `the count of message delays includes lost replies and the retransmission`() throws {
+@Suite struct `Measuring a request's latency when its replies are lost` {
+  @Test func `a request's latency in network hops includes lost replies and the retransmission`() throws {
     var driver: ScreenDriver = try ScreenDriver("", "cut *>alice", "run 700ms", "heal", "run 1s")
     driver.keys("D")
     driver.expect("7 message delays")
   }
 
-  @Test func `a request takes five message delays if a retry sent before execution arrives after it`()
+  @Test func `a client's retry that arrives after execution does not add to the counted latency`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver(
