@@ -9,22 +9,22 @@ package struct DeliveryGlyphs: Hashable, Sendable {
   /// The symbol for a message that arrived and was stored, but does not currently count towards a
   /// quorum.
   package var stored: Unicode.Scalar
-  /// The message arrived too late to matter, or contained nothing new.
+  /// The symbol for a message that arrived too late to matter, or contained nothing new.
   package var late: Unicode.Scalar
-  /// The message arrived and was rejected by a rule.
+  /// The symbol for a message that arrived and was rejected by a rule.
   package var rejected: Unicode.Scalar
-  /// The message was lost in transit.
+  /// The symbol for a message that was lost in transit.
   package var lost: Unicode.Scalar
-  /// A faulty sender withheld the message, so it was never sent.
+  /// The symbol for a message that a faulty sender withheld.
   package var withheld: Unicode.Scalar
-  /// The message is being held back on its link.
+  /// The symbol for a message that the network is holding back.
   package var held: Unicode.Scalar
   /// The arrowhead of a message in flight to the right.
   package var inFlightRight: Unicode.Scalar
   package var inFlightLeft: Unicode.Scalar
-  /// The current position of a message in flight along its arrow.
+  /// The symbol that shows how far along its arrow a message in flight has travelled.
   package var inFlightPosition: Unicode.Scalar
-  /// The message's delivery status has not been looked up yet.
+  /// The symbol for a message whose delivery status has not been looked up yet.
   package var unknown: Unicode.Scalar
   /// The start of the arrow for a message that the network duplicated.
   package var duplicateStart: Unicode.Scalar

@@ -48,7 +48,9 @@ package struct Glyphs: Hashable, Sendable {
 
   // MARK: Votes and phases
 
-  /// Marks a received proposal or a complete quorum, and the sender in the sequence diagram.
+  /// Marks a received proposal or a complete quorum.
+  ///
+  /// In the sequence diagram, it marks a message's sender.
   package var received: Unicode.Scalar
   /// Marks something incomplete: a partial quorum, or a proposal whose requests are missing.
   package var incomplete: Unicode.Scalar

@@ -19,7 +19,7 @@ enum PatternSlot: String {
   case clientName = "CLIENTNAME"
   /// A replica that is currently crashed.
   case crashedReplica = "CRASHED"
-  /// A replica that is misbehaving now.
+  /// A replica that currently has a Byzantine fault.
   case byzantineReplica = "BYZANTINE"
   /// One token, as it was typed.
   case text = "TEXT"
@@ -29,16 +29,16 @@ enum PatternSlot: String {
   case key = "KEY"
   /// The rest of the line, as it was typed.
   case restOfLine = "REST"
-  /// The rest of the line, to which quotation marks are added.
+  /// The rest of the line as free text; the resulting command puts it in quotation marks.
   case sentence = "SENTENCE"
-  /// A file name.
+  /// A file name; the resulting command puts it in quotation marks.
   ///
-  /// Quotation marks are added, and so is `.pbft` if the name is unquoted and has no extension.
+  /// `.pbft` is appended if the name was typed without quotation marks or an extension.
   case file = "FILE"
-  /// The rest of the line as the groups of a partition.
+  /// The rest of the line, read as the groups of nodes in a network partition.
   case groups = "GROUPS"
 
-  /// The largest count that the `REPEATS` slot accepts.
+  /// The largest count that the `REPEATS` placeholder accepts.
   static let maxRepeats: Int = 50
 }
 

@@ -18,9 +18,9 @@ struct Phrasing: Sendable {
   /// A matching line must contain one of them, unless the list is empty.
   let verbs: [String]
   let verbsByInitial: [UInt8?: [String]]
-  /// Whether the verb must start the line and no filler words are skipped.
+  /// Whether the verb must start the line and filler words, such as `the`, are kept.
   ///
-  /// Commands that can contain free text need this.
+  /// This is needed for commands that can contain free text.
   let isExact: Bool
   /// Filler words, such as `the` and `please`, that are skipped during matching.
   let ignoredWords: Set<String>

@@ -7,7 +7,7 @@ package import Simulation
 package struct PromptContext: Sendable {
   let vocabulary: Vocabulary
   private let configuration: Configuration
-  /// The running simulation; nil for a line of a file, which is parsed before anything has run.
+  /// The running simulation; nil when parsing a file, because that happens before anything has run.
   private let world: World?
   /// The replica named in the line that the user typed, if any; example commands use this replica.
   var mentionedReplica: String?
@@ -65,7 +65,8 @@ package struct PromptContext: Sendable {
     case "redo": ["\(redoSteps)"]
     case "nexttab": [tab(after: 1)]
     case "previoustab": [tab(after: TabSelection.tabNames.count - 1)]
-    // The remaining variables are used in examples, and always have exactly one value.
+    // The remaining template variables appear in example commands, and each always has exactly one
+    // value.
     case "replica": [exampleReplica]
     case "other": [names(runningMembers + members).first { $0 != exampleReplica } ?? "R0"]
     case "down": [mentionedReplica ?? values(of: "crashed").first ?? exampleReplica]
@@ -101,8 +102,7 @@ package struct PromptContext: Sendable {
     return runningMembers.filter { $0 != primary }
   }
 
-  /// A smallest set of correct backups that must time out for all other replicas to join the view
-  /// change.
+  /// A smallest set of correct backups whose timeouts make all other replicas join a view change.
   private var viewChangeInitiators: [ReplicaID] {
     guard let world else { return [] }
     let count: Int =

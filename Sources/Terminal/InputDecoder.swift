@@ -16,7 +16,8 @@ struct InputDecoder {
   /// The text received so far in a bracketed paste; nil outside a paste.
   private var pastedText: String?
   private var mouseDecoder = MouseDecoder()
-  /// The first bytes of the terminal reply that is being received; empty outside a reply.
+  /// The first bytes of the terminal's reply to a query, while that reply is arriving; otherwise
+  /// empty.
   private var replyBytes: [UInt8] = []
   /// Whether a query to the terminal is still unanswered.
   ///
@@ -68,8 +69,8 @@ struct InputDecoder {
     // Use a long timeout during a paste, so that pasted text that arrives late is not mistaken for
     // key presses.
     if pastedText != nil { return .seconds(10) }
-    // The Escape key sends ESC alone, whereas the rest of a sequence follows at once or after a
-    // short network delay.
+    // The Escape key sends a lone ESC byte. If the ESC starts an escape sequence instead, the
+    // remaining bytes follow at once or after a short network delay.
     if mayBeEscapeKey { return .milliseconds(awaitsReply ? 500 : 50) }
     if case .text = state { return nil }
     return awaitsReply ? .seconds(3) : .milliseconds(500)

@@ -16,7 +16,7 @@ import Testing
     #expect(cluster.prepareQuorum == quorum - 1)
     #expect(cluster.weakQuorum == weakQuorum)
     // Any two quorums share a correct replica, the correct replicas form a quorum, and a weak
-    // quorum includes a correct replica.
+    // quorum (f + 1) includes a correct replica.
     #expect(2 * cluster.quorum - n > f)
     #expect(n - f >= cluster.quorum)
     #expect(cluster.weakQuorum > f)
@@ -28,7 +28,7 @@ import Testing
     #expect(Cluster(replicaCount: n) == nil)
   }
 
-  @Test func `the primary is v mod n`() {
+  @Test func `the primary of view v is replica v mod n`() {
     #expect(
       (0..<9).map { Settings().primary(of: View($0)).index } == [0, 1, 2, 3, 0, 1, 2, 3, 0])
   }

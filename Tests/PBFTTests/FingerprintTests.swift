@@ -1,7 +1,7 @@
 import PBFT
 import Testing
 
-@Suite struct `Fingerprints` {
+@Suite struct `Fingerprints (64-bit hashes) of values, messages and replicas` {
   private func fingerprintBits<each Part: Fingerprintable>(_ part: repeat each Part) -> UInt64 {
     var fingerprint = Fingerprint()
     repeat fingerprint.combine(each part)

@@ -3,7 +3,7 @@ import Testing
 
 @testable import PBFT
 
-@Suite struct `The log` {
+@Suite struct `A replica's message log` {
   /// Returns a random sequence number: usually near the watermarks, and sometimes an extreme value
   /// that only a Byzantine replica would send.
   private func randomSequence(near low: Int, _ random: inout SplitMix64) -> SequenceNumber {

@@ -96,7 +96,7 @@ struct ReplicaFixture {
 }
 
 extension Replica {
-  /// Delivers a message from its author and returns the result of the replica's rule check.
+  /// Delivers a message as if sent directly by its author, and returns the replica's verdict on it.
   @discardableResult
   mutating func deliver(_ message: Message) -> RuleResult? {
     guard

@@ -10,7 +10,7 @@ import TmuxSupport
 extension RealProgram {
   @Suite struct `Branching the history in a terminal` {
     @Test
-    func `a session with two branches is restored after the program is killed`()
+    func `a session with two history branches is restored after the program is killed`()
       async throws
     {
       var mirror = try await MirroredTerminal.started(

@@ -3,7 +3,7 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  @Suite struct `Without colour` {
+  @Suite struct `Terminal output without colour` {
     @Test(arguments: ["env NO_COLOR=1", ""])
     func `monochrome output uses bold and reverse video but no colour on any tab`(
       environment: String

@@ -7,7 +7,7 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  @Suite struct `Saving and loading` {
+  @Suite struct `Saving and loading sessions` {
     @Test func `the export command in the command palette writes the run as an SVG figure`()
       async throws
     {
@@ -114,7 +114,7 @@ extension RealProgram {
       #expect(try String(contentsOfFile: invalidFilePath, encoding: .utf8) == text)
     }
 
-    @Test func `the offer to load the valid part of a file is shown in full on a small screen`()
+    @Test func `a small screen shows the whole suggestion to load the valid part of a damaged file`()
       async throws
     {
       var mirror = try await MirroredTerminal.started()
@@ -141,7 +141,7 @@ extension RealProgram {
       try await mirror.terminal.waitForText("step 1/1")
     }
 
-    @Test func `saved lesson progress is ignored if it skips one of the lesson's pauses`()
+    @Test func `loading ignores saved lesson progress that skips a pause in the lesson`()
       async throws
     {
       let mirror = try await MirroredTerminal.started()
@@ -178,7 +178,7 @@ extension RealProgram {
       #expect(try String(contentsOfFile: scenarioPath, encoding: .utf8) == sessionText)
       let remainingFiles = try FileManager.default.contentsOfDirectory(
         atPath: mirror.terminal.stateHome)
-      // Apart from the journal folder, only the scenario remains: there is no partly written file.
+      // Only the autosave folder and the scenario remain: there is no partly written file.
       #expect(remainingFiles.filter { $0 != "pbftscope" } == ["page.pbft"])
     }
 

@@ -61,7 +61,8 @@ extension RealProgram {
       try mirror.press(.backspace, "BSpace")
       try mirror.press(.enter, "Enter")
       #expect(try await mirror.waitUntilScreenMatches().contains("put \"账\" \"é主\""))
-      // Switch to the Cluster tab first, because q would start a search on the Start tab.
+      // Switch to the Cluster tab before quitting with q, because on the Start tab that key would
+      // start a search.
       try mirror.terminal.press("C", "q")
       try await mirror.terminal.expectExit(status: 0)
     }
@@ -99,7 +100,7 @@ extension RealProgram {
       }
     }
 
-    @Test func `the m key turns mouse reporting off and on`() async throws {
+    @Test func `pressing "m" turns mouse support off and on`() async throws {
       var mirror = try await startCrashDemo(80, 24)
       func mouseFlag() throws -> String { try mirror.terminal.expandFormat("#{mouse_any_flag}") }
       let initialFlag = try mouseFlag()

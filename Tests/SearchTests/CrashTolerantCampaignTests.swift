@@ -19,10 +19,10 @@ import Testing
       campaign.statistics.livenessFailureCount == 0 && campaign.statistics.abandonedRunCount < 4)
   }
 
-  /// The test allows 4,000 runs.
+  /// The limit of 4,000 runs comes from a separate model that was used to design the VR and
+  /// Multi-Paxos implementations.
   ///
-  /// A separate model, used to design these protocol implementations, found a violation for each
-  /// disabled rule within that many runs.
+  /// That model found a violation for each disabled rule within 4,000 runs.
   @Test(arguments: [
     (Rule.recoveringSilent, ReplicationProtocol.vr), (.latestNormalView, .vr),
     (.lastNormalOnNormal, .vr), (.transferKeepsLog, .vr), (.logInOrder, .vr),

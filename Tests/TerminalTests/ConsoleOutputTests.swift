@@ -47,7 +47,7 @@ extension RealTerminal {
     }
 
     @Test(.enabled(if: Tmux.canCompileTerminfo))
-    func `a direct-colour terminal receives palette colours as RGB values`() async throws {
+    func `a true-colour terminal receives palette colours as RGB values`() async throws {
       let folder = FileManager.default.temporaryDirectory.appendingPathComponent(UUID().uuidString)
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
       defer { try? FileManager.default.removeItem(at: folder) }

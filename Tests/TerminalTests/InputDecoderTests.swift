@@ -17,7 +17,7 @@ import Testing
     return decoder.takeInputs()
   }
 
-  @Test func `a burst of inputs can be read in order in batches of limited size`() {
+  @Test func `many queued inputs can be read in order, a limited number at a time`() {
     var decoder = InputDecoder()
     decoder.feed(Array("abcde".utf8))
     var batches: [[Input]] = []
@@ -51,7 +51,7 @@ import Testing
     }
   }
 
-  @Test func `a high byte is a character in Latin-1, and invalid UTF-8 is ignored`() {
+  @Test func `a byte above 127 decodes as a character in Latin-1, and invalid UTF-8 is ignored`() {
     #expect(inputs([0xE9], isLatin1: true) == [.key(.character("é"))])
     #expect(inputs([0xE9]).isEmpty)
     // These invalid UTF-8 sequences are an overlong encoding of a space, a lone surrogate, and a
@@ -83,7 +83,7 @@ import Testing
     ("rgb:f/f/f", true), ("rgb:fdfd/f6f6/e3e3", true), ("rgb:0000/2b2b/3636", false),
     ("rgba:ffff/ffff/ffff/8000", true), ("rgb:0000/ffff/0000", true), ("rgb:0/0/ffff", false),
   ])
-  func `a background-colour reply decodes as light or dark, even if split in two`(
+  func `the terminal's background-colour report decodes as light or dark, even if split in two`(
     colour: String, isLight: Bool
   ) {
     for terminator in ["\u{7}", "\u{1B}\\"] {
@@ -92,7 +92,8 @@ import Testing
         var decoder = InputDecoder()
         decoder.awaitsReply = true
         decoder.feed(bytes[..<splitIndex])
-        // A short delay at any point must not make the decoder abandon the reply.
+        // A short pause between any two bytes must not make the decoder abandon the terminal's
+        // reply.
         if let timeout = decoder.sequenceTimeout { #expect(timeout >= .milliseconds(500)) }
         decoder.feed(bytes[splitIndex...])
         #expect(
@@ -107,7 +108,7 @@ import Testing
     "]11;rgb:ffff/ffff", "]11;rgb:ffff/ffff/ffff/ffff", "]11;rgb:fffff/0/0", "]11;rgb:xx/00/00",
     "]11;rgb:", "]11;?", "]111;rgb:f/f/f", "]11;white", "P11;rgb:f/f/f", "]11;rgb:f/f/-f",
   ])
-  func `a malformed background-colour reply produces no input`(reply: String) {
+  func `a malformed background-colour report from the terminal is ignored`(reply: String) {
     #expect(inputs(Array("\u{1B}\(reply)\u{7}".utf8)).isEmpty)
   }
 
@@ -122,7 +123,7 @@ import Testing
     }
   }
 
-  @Test func `a background-colour reply can be taken from the queue before earlier key presses`() {
+  @Test func `the terminal's background-colour report can be read ahead of queued key presses`() {
     var decoder = InputDecoder()
     decoder.feed("ab\u{1B}]11;rgb:f/f/f\u{7}c".utf8)
     #expect(decoder.takeBackgroundReply() == .background(isLight: true))

@@ -10,8 +10,8 @@ protocol CrashTolerantReplica {
   var replicaTimers: ReplicaTimers { get set }
   /// The highest sequence number that this replica, as leader, has announced as committed.
   var lastAnnouncedCommit: SequenceNumber { get set }
-  /// The number of times that the leader has repeated its COMMIT to lagging replicas since its last
-  /// execution.
+  /// The number of times that the leader has resent its COMMIT to lagging replicas since it last
+  /// executed a batch.
   var commitResendCount: Int { get set }
 
   var id: ReplicaID { get }
@@ -43,7 +43,8 @@ protocol CrashTolerantReplica {
 
   // MARK: Timers
 
-  /// How long the replica waits for the leader, or nil if it is not waiting.
+  /// How long the replica waits before it suspects the leader, or nil if it is not waiting for the
+  /// leader.
   var leaderTimeout: Duration? { get }
   /// Whether the replica has sent a message that still needs an answer.
   var awaitsAnswer: Bool { get }

@@ -35,8 +35,8 @@ struct RequestExecutor: Hashable, Sendable {
   /// Handles a forged or already executed request and returns the result, or returns nil for a new
   /// request.
   ///
-  /// Only the leader answers a new request (VR Revisited §4.1). Unlike in that paper, every replica
-  /// answers a repeated request, because the leader may have crashed unnoticed.
+  /// In VR Revisited §4.1, only the leader replies. Here, every replica replies to a repeated
+  /// request, because the leader may have crashed unnoticed.
   func checkFreshness(_ request: Request, in view: View, _ effects: inout [Effect]) -> RuleResult? {
     guard request.isAuthentic(for: id) || isOff(.authentic) else { return .refused(.authentic) }
     guard let lastReply = state.replies[request.client], request.timestamp <= lastReply.timestamp
@@ -55,8 +55,8 @@ struct RequestExecutor: Hashable, Sendable {
 
   /// Queues a request at a non-leader, and forwards it to the leader if one is known.
   ///
-  /// In the paper, backups ignore clients (VR Revisited §4.1). Here they keep each client's newest
-  /// request, so that they notice if it is never executed.
+  /// In VR Revisited §4.1, backups ignore clients. Here, a backup keeps each client's newest
+  /// request, so that it notices if that request is never executed.
   mutating func forward(
     _ request: Request, _ link: Principal, to leader: ReplicaID?, in view: View,
     _ effects: inout [Effect]
@@ -129,7 +129,7 @@ struct RequestExecutor: Hashable, Sendable {
     effects.append(.send(.reply(reply), to: .client(request.client)))
   }
 
-  /// Reports a rule result, if the reporting options include details.
+  /// Reports the result of checking a protocol rule, if detailed reporting is enabled.
   func report(_ result: @autoclosure () -> RuleResult, _ effects: inout [Effect]) {
     if reporting.contains(.details) { effects.append(.observed(.held(result()))) }
   }

@@ -97,7 +97,7 @@ extension RuleResult {
       .contains(rule)
   }
 
-  /// Whether, in a cluster with MACs, the result rejects a message's authentication rather than its
+  /// Whether the result rejects a message because of its MAC authentication rather than its
   /// content.
   package var rejectsMAC: Bool {
     verdict == .refused && [.authentic, .keyCurrent, .ownWords].contains(rule)

@@ -30,8 +30,9 @@ package struct DiagramSource: Sendable {
   /// The last recorded step of the source history.
   private var lastRecordedStep: Int
 
-  /// Starts recording at the current step of `history`, which gets the step number `step` in the
-  /// diagrams.
+  /// Starts recording at the current step of `history`.
+  ///
+  /// The diagrams show that step with the number `step`.
   package init(_ history: History, at step: Int) {
     let world: World = history.world
     sequenceDiagramRows = SequenceDiagramChunk(from: step + 1)
@@ -44,8 +45,7 @@ package struct DiagramSource: Sendable {
 
   /// Records the events since the last call, and gives them all the step number `step`.
   ///
-  /// A simulation that runs alongside the main simulation for comparison can thereby share its step
-  /// numbers.
+  /// This lets a second simulation, run for comparison, use the main simulation's step numbers.
   package mutating func follow(_ history: History, at step: Int) {
     guard lastRecordedStep < history.step else { return }
     let world: World = history.world

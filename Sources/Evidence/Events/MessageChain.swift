@@ -9,12 +9,13 @@ struct MessageChain {
   /// The depth of each message, keyed by ID: the number of message delays from the client's request
   /// up to and including this message.
   private var depths: [Int32: Int] = [:]
-  /// The depth, in message delays, of the first message that a node received, by node and message
-  /// kind.
+  /// For each node and message kind, the number of message delays from the request to the first
+  /// such message received.
   ///
-  /// For replies, the greatest depth is stored instead.
+  /// For replies, the greatest number is stored instead.
   private var receivedDepths: [Principal: [Message.Kind: Int]] = [:]
-  /// The greatest depth, in message delays, of any reply sent so far, whether or not it arrived.
+  /// The greatest number of message delays from the request to any reply sent so far, whether or
+  /// not the reply arrived.
   private var maxReplyDepth: Int = 0
   /// The arrival step of the most recently received REQUEST or READ, and its depth in message
   /// delays.
@@ -41,8 +42,8 @@ struct MessageChain {
     }
   }
 
-  /// Returns the depth, in message delays, of the messages that the sender needed before it could
-  /// send `entry` (§4.1, §4.2, §5.1).
+  /// Returns the number of message delays that the sender had to wait through before it could send
+  /// the message in `entry` (§4.1, §4.2, §5.1).
   private func awaitedDepth(by entry: CostLedger.Entry, isRelayed: Bool, _ reply: Reply.Kind?)
     -> Int
   {
@@ -63,8 +64,8 @@ struct MessageChain {
       default: [.request]
       }
     let prerequisiteDepth: Int = prerequisiteKinds.compactMap { depthsAtSender[$0] }.first ?? 0
-    // Resending a cached reply requires both the execution and the client's retransmission, so use
-    // the greater depth.
+    // A replica resends a cached reply only after it has both executed the request and received the
+    // client's retry, so count the longer chain of messages.
     return entry.kind == .reply ? max(prerequisiteDepth, requestDepth ?? 0) : prerequisiteDepth
   }
 }

@@ -1,8 +1,8 @@
 package import PBFT
 package import Simulation
 
-/// Whether one replica has executed and discarded the sequence numbers up to the cluster's latest
-/// stable checkpoint (§4.3).
+/// One replica's progress in executing and discarding the sequence numbers up to the cluster's
+/// latest stable checkpoint (§4.3).
 package struct CheckpointedRange: Hashable, Sendable {
   package enum State: Hashable, Sendable {
     /// The checkpoint is stable at this replica too, so the replica has discarded the messages.

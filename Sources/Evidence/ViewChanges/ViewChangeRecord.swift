@@ -1,8 +1,8 @@
 package import PBFT
 package import Simulation
 
-/// The record of the change to one view: which replicas asked for it, which messages arrived where,
-/// and which replicas entered it.
+/// The record of one view change: which replicas asked for the new view, which messages arrived
+/// where, and which replicas entered the view.
 package struct ViewChangeRecord: Sendable {
   package let view: View
   /// Every VIEW-CHANGE for the view, sorted by sender; a Byzantine replica may have sent several
@@ -15,7 +15,8 @@ package struct ViewChangeRecord: Sendable {
   private(set) var crashTolerantViewChange: CrashTolerantViewChange
   /// When and why each replica started changing to the view, indexed by replica.
   package private(set) var initiations: [Initiation?]
-  /// When each replica entered the view, and with which set O, indexed by replica.
+  /// For each replica, when it entered the view and which re-proposals (the NEW-VIEW's set O) it
+  /// entered with.
   package private(set) var viewEntries: [ViewEntry?]
   /// The crash time of each replica that is down, indexed by replica.
   package private(set) var crashTimes: [Instant?]
@@ -62,7 +63,7 @@ package struct ViewChangeRecord: Sendable {
   /// The VIEW-CHANGEs as the replicas created them, before any Byzantine tampering, whether or not
   /// they were sent.
   private(set) var genuineViewChanges: [ViewChange] = []
-  /// The replicas that run twice and whose second copy (the twin) has requested the view.
+  /// The duplicated replicas (twins) whose second instance has requested this view.
   private(set) var initiatedByTwin: Set<ReplicaID> = []
   private let usesMACs: Bool
   private let primary: ReplicaID
@@ -226,10 +227,10 @@ package struct ViewChangeRecord: Sendable {
     return newViews.count - 1
   }
 
-  /// Adds the VIEW-CHANGEs that were never sent as separate messages.
+  /// Adds the VIEW-CHANGEs that a Byzantine replica withheld, or that appear only inside a
+  /// NEW-VIEW.
   ///
-  /// A Byzantine replica withheld them, or they appear only inside a NEW-VIEW. The function also
-  /// records that each sender holds its own VIEW-CHANGE.
+  /// Also records that each sender holds its own VIEW-CHANGE.
   private mutating func addUnsentViewChanges(_ world: World) {
     for replica in world.pbftReplicas {
       guard let initiation = initiations[replica.id.index] else { continue }

@@ -27,8 +27,9 @@ extension Reason {
   public enum ReadObstacle: Hashable, Sendable {
     /// The replica has executed this sequence number only tentatively.
     case uncommitted(SequenceNumber)
-    /// The replica must first re-execute this sequence number, because it may have sent a client
-    /// its result before a rollback or restart.
+    /// The replica must first re-execute this sequence number.
+    ///
+    /// A client may have received the result before the replica rolled back or restarted.
     case rolledBack(SequenceNumber)
     case changingView(View)
     /// The replica lacks the state of this checkpoint.
@@ -41,13 +42,14 @@ extension Reason {
   public enum MACProblem: Hashable, Sendable {
     case invalid
     case oldKey
-    /// The message was forwarded by this node, which is not its author.
+    /// The message was relayed by the given node rather than sent directly by its author.
     case forwarded(by: Principal)
   }
 }
 
 extension Reason.ReadObstacle {
-  /// Creates the obstacle that a result of `Replica.reasonToDeferReads` describes.
+  /// Converts a result of `Replica.reasonToDeferReads` into the reason why a read-only request must
+  /// wait.
   init(_ result: RuleResult, in view: View) {
     guard let n = result.values[.n].map({ SequenceNumber($0) }) else {
       self = .changingView(view)

@@ -12,8 +12,10 @@ extension WaitAnalyser {
     }
   }
 
-  /// Returns a reason for the replica's first fault that can affect messages of `kind`; empty if
-  /// there is none.
+  /// Returns the replica's first fault that can affect messages of `kind`, as an explanation for a
+  /// stall.
+  ///
+  /// The array is empty if there is no such fault.
   func byzantineCauses(_ id: ReplicaID, in kind: Message.Kind, to receiver: Principal? = nil)
     -> [Reason]
   {

@@ -5,15 +5,14 @@ package import Simulation
 package struct Remedies: Hashable, Sendable {
   /// The suggested commands, most promising first.
   package let commands: [Command]
-  /// Whether a trial run has shown that the first command is sufficient on its own.
+  /// Whether the first command alone ended the stall when it was tried on a copy of the simulation.
   package let isFirstSufficient: Bool
 }
 
 /// Finds the commands that unblock a stalled request or sequence number, by trying them on a copy
 /// of the simulation.
 extension World {
-  /// The simulated time within which a suggested command must achieve the goal to count as
-  /// sufficient.
+  /// The simulated time that a suggested command is given to end the stall when it is tried out.
   private static let trialDuration = Duration.seconds(10)
 
   /// Returns the commands that may bring sequence number `n` to the given phase at a replica.

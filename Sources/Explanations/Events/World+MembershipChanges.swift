@@ -32,10 +32,10 @@ extension World {
     return "\(sizeChanges); \(riskText) with \(faultyCount) faulty"
   }
 
-  /// Returns a membership change that swaps `replica` for another replica.
+  /// Returns a membership change that swaps `replica` with another replica.
   ///
-  /// A member is replaced by a running non-member. A non-member replaces the first primary of the
-  /// current membership.
+  /// If `replica` is a member, a running non-member replaces it. Otherwise `replica` replaces the
+  /// member that is first in the order of primaries.
   package func replacement(of replica: ReplicaID) -> MembershipChange? {
     let isMember = members.contains(replica)
     guard
@@ -48,10 +48,10 @@ extension World {
       leaving: [isMember ? replica : counterpart])
   }
 
-  /// Returns the membership change to suggest when the user selects a replica.
+  /// Returns the membership change to suggest for the selected replica.
   ///
-  /// A non-member joins, and a member leaves. If the cluster has only four members, the member is
-  /// replaced by a non-member where possible.
+  /// The change adds the replica if it is not a member, and removes it otherwise. In a cluster of
+  /// only four members, it replaces the replica instead of removing it, where possible.
   package func suggestedChange(of replica: ReplicaID) -> MembershipChange {
     let change = membershipChange(toggling: replica)
     let isTooSmall = !change.leaving.isEmpty && members.cluster.replicaCount <= 4

@@ -3,8 +3,9 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Builds the second half of the screen's "Waiting for" line: the next event that brings progress,
-/// or the reason why there is none.
+/// Builds the end of the screen's "Waiting for" line.
+///
+/// It names the next event that brings progress, or explains why no event will.
 extension Narrator {
   /// Returns alternative endings for the "Waiting for" line, from longest to shortest, so that the
   /// caller can pick one that fits.

@@ -3,8 +3,9 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Describes how replies count towards a client's quorum with tentative execution, read-only
-/// requests and digest replies (§5.1).
+/// Descriptions of how replies count towards a client's quorum under the optimisations of §5.1.
+///
+/// These are tentative execution, read-only requests and digest replies.
 extension QuorumFormatter {
   /// Describes how many of the required replies a client has; nil unless the cluster uses an
   /// optimisation from §5 of the paper.

@@ -83,8 +83,8 @@ extension ViewChangeFormatter {
 
   // MARK: The NEW-VIEW
 
-  /// Describes a NEW-VIEW: its set V, the range of O, its delivery to each backup, and the reason
-  /// for each entry of O.
+  /// Describes a NEW-VIEW: its VIEW-CHANGEs (V), the sequence numbers that it re-proposes (O), its
+  /// delivery to each backup, and the reason for each re-proposal.
   package func lines(_ derivation: NewViewDerivation) -> [String] {
     guard !derivation.viewChanges.isEmpty || derivation.newView != nil else {
       return [noViewChangesText]
@@ -184,7 +184,9 @@ extension ViewChangeFormatter {
       + (supportTexts + objections(row, derivation).map { $0[0] }).map { "\(label): \($0)" }
   }
 
-  /// Describes one sequence number of O, including each certificate in V and the replicas that have
+  /// Describes one sequence number that the NEW-VIEW re-proposes.
+  ///
+  /// The lines list its prepared certificate in each VIEW-CHANGE, and the replicas that have
   /// already executed it.
   package func details(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
     let certificateTexts: [String] = derivation.viewChanges.map { viewChange in

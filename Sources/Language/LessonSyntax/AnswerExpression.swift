@@ -22,7 +22,8 @@ package enum AnswerExpression: Hashable, Sendable {
   /// `R1 lacks COMMIT 1`: the number of further votes that the replica needs for the sequence
   /// number.
   case missingVotes(ReplicaID, Message.Kind, SequenceNumber)
-  /// `R1 request 2`: the short name of the digest that the replica accepted at the sequence number.
+  /// `R1 request 2`: the short display name of the request batch that the replica accepted at the
+  /// sequence number.
   case digest(ReplicaID, SequenceNumber)
   /// `R1 O`: the proposals in the NEW-VIEW with which the replica entered its view.
   case proposals(ReplicaID)

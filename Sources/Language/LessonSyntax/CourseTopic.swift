@@ -25,7 +25,7 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
   case recovery, membership, macs, nondeterminism, tentative
   case otherProtocols = "other-protocols"
 
-  /// The keywords of earlier releases, which scenarios and saved sessions may still contain.
+  /// The topic keywords of earlier releases, which scenarios and saved sessions may still contain.
   private static let formerKeywords: [String: CourseTopic] = [
     "intersection": .quorumIntersection,
     "messages": .messageCost,

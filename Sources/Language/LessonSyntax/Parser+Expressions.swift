@@ -6,7 +6,7 @@ internal import Simulation
 private let expressionWords = ["whether", "who", "primary", "copies", "rule", "n", "f", "quorum"]
 
 extension Parser {
-  /// Parses the expression after `answer`.
+  /// Parses the expression that follows the keyword `answer` in a lesson.
   mutating func expression() throws(LanguageError) -> AnswerExpression {
     let expectedText =
       "a query such as `R1 lacks COMMIT 1` or `who prepared 1`, or the answer itself"
@@ -74,8 +74,9 @@ extension Parser {
     .literal(value, given: consume("if") ? try condition() : nil)
   }
 
-  /// Parses the message pattern after `copies`, such as `PREPARE`, `PREPARE v0 n1` or `PREPARE
-  /// R1>R2`.
+  /// Parses the pattern of a `copies` expression, which counts sent messages.
+  ///
+  /// Examples are `PREPARE`, `PREPARE v0 n1` and `PREPARE R1>R2`.
   private mutating func sentMessagePattern() throws(LanguageError) -> LinkPattern {
     guard case .sent(let pattern, .atLeast, 1) = try sentCondition(nil) else {
       throw unexpected("the end of the line")

@@ -87,8 +87,8 @@ extension Parser {
 
   /// Parses the arguments of `hold`.
   ///
-  /// `#31` and `COMMIT R1>R2` hold back one message. `R1>R2` and `every COMMIT R1>R2` hold back all
-  /// future messages that match.
+  /// `hold #31` and `hold COMMIT R1>R2` hold back one message. `hold R1>R2` and `hold every COMMIT
+  /// R1>R2` hold back all future messages that match.
   private mutating func hold() throws(LanguageError) -> Command {
     if consume("every") { return .holdLink(try trafficPattern()) }
     if let next, next.kind == .word, secondToken?.kind != .punctuation || nextIsMessageKind {
@@ -115,8 +115,9 @@ extension Parser {
     }
   }
 
-  /// Parses the arguments of `timers` (`tie`, `spread` or `spread 250ms`) as the interval between
-  /// expiries.
+  /// Parses the arguments of `timers` (`tie`, `spread` or `spread 250ms`).
+  ///
+  /// Returns the gap to leave between timer expiries, which is zero for `tie`.
   private mutating func timerSpread() throws(LanguageError) -> Duration {
     if consume("tie") { return .seconds(0) }
     guard consume("spread") else { throw unexpected("tie or spread", among: ["tie", "spread"]) }

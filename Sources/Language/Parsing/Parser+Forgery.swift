@@ -2,8 +2,9 @@ package import PBFT
 internal import Simulation
 
 extension ReplicationProtocol {
-  /// Returns whether `forge` uses the generic syntax that VR and Multi-Paxos share for all messages
-  /// between replicas.
+  /// Returns whether the `forge` command takes this message kind in the generic syntax.
+  ///
+  /// VR and Multi-Paxos use that one syntax for all messages between replicas.
   package func usesGenericForgery(for kind: Message.Kind) -> Bool {
     toleratesOnlyCrashes && kind != .request && kind != .reply
   }
@@ -59,11 +60,10 @@ extension Parser {
     }
   }
 
-  /// Parses the fields of a forged message in the generic syntax, as in `v1 n1 of v9 alice/1
-  /// bob/1`.
+  /// Parses the fields of a forged VR or Multi-Paxos message, as in `v1 n1 of v9 alice/1 bob/1`.
   ///
-  /// The message's view comes first. It may be followed by a sequence number, `of` with the view of
-  /// the message's log entries, and digests.
+  /// `v1` is the message's view. The rest is optional: `n1` is a sequence number, `of v9` is the
+  /// view of the message's log entries, and the last words name request digests.
   private mutating func genericContent(_ kind: Message.Kind) throws(LanguageError)
     -> Forgery.Content
   {

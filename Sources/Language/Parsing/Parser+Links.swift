@@ -28,7 +28,8 @@ extension Parser {
 
   /// Parses a link and its filters, such as `R1>R2 v0 n1..3`, `R1<>R2` or `R1>*`.
   ///
-  /// With `compactFiltersOnly`, the spaced forms `v 0` and `n 1` are left for the caller to parse.
+  /// With `compactFiltersOnly`, filters written with a space (`v 0`, `n 1`) are left for the caller
+  /// to parse.
   mutating func link(
     _ kind: Message.Kind?, compactFiltersOnly: Bool
   ) throws(LanguageError) -> LinkPattern {
@@ -56,9 +57,9 @@ extension Parser {
     return (try principal(), false)
   }
 
-  /// Parses the optional filters `v0` and `n1..3`.
+  /// Parses the optional filters on view and sequence number, such as `v0` and `n1..3`.
   ///
-  /// Unless `compactFiltersOnly` is set, `v 0` and `n 1..3` are accepted too.
+  /// Unless `compactFiltersOnly` is set, they may contain a space, as in `v 0` and `n 1..3`.
   mutating func filter(
     of kind: Message.Kind?, compactFiltersOnly: Bool = false
   ) throws(LanguageError) -> MessageFilter {

@@ -40,8 +40,8 @@ public indirect enum StableRecord: Hashable, Sendable {
     }
   }
 
-  /// An accepted result for the rule that requires this write, with the record's sequence number
-  /// and view.
+  /// A record of the fact that this write satisfies its durability rule, with the sequence number
+  /// and view concerned.
   ///
   /// The value is nil if no rule requires the write.
   public var ruleResult: RuleResult? {
@@ -53,7 +53,8 @@ public indirect enum StableRecord: Hashable, Sendable {
     return .accepted(rule, view.map { Values(.view, $0.number) } ?? .none)
   }
 
-  /// The sequence number that the record refers to, or nil for a view record.
+  /// The sequence number that the record refers to; nil if it has none, as for a VIEW-CHANGE or
+  /// NEW-VIEW.
   public var sequence: SequenceNumber? {
     switch self {
     case .prePrepared(let prePrepare, _), .committed(let prePrepare, _, _): prePrepare.sequence
@@ -118,8 +119,9 @@ public struct StableStorage: Hashable, Sendable {
   /// The durable state for one sequence number.
   public struct Entry: Hashable, Sendable {
     public let sequence: SequenceNumber
-    /// The PRE-PREPARE accepted in the highest view, which belongs to the set Q of the PBFT journal
-    /// paper (TOCS 2002).
+    /// The PRE-PREPARE accepted in the highest view.
+    ///
+    /// This PRE-PREPARE belongs to the set Q of the PBFT journal paper (TOCS 2002).
     public internal(set) var acceptedPrePrepare: PrePrepare?
     /// The prepared certificate from the highest view (part of the set P).
     public internal(set) var preparedProof: PreparedProof?
@@ -165,7 +167,9 @@ public struct StableStorage: Hashable, Sendable {
   public private(set) var checkpoints: [Replica.OwnCheckpoint] = []
   /// The entries, sorted by sequence number.
   public private(set) var entries: [Entry] = []
-  /// The disk contents of a VR or Multi-Paxos replica, which leaves the other properties empty.
+  /// The disk contents of a VR or Multi-Paxos replica.
+  ///
+  /// Such a replica uses none of the other properties.
   public private(set) var crashTolerant: CrashTolerantDisk?
   /// The highest view in which a request committed, used to restore `Replica.lastExecutionView`.
   private(set) var lastExecutionView: View = View(0)

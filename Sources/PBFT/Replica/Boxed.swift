@@ -12,7 +12,8 @@ enum Boxed<Value: EmptyByDefault>: Hashable, Sendable {
     get { if case .filled(let value) = self { value } else { Value() } }
     _modify {
       var value: Value = self.value
-      // Releases the box, so that the value's arrays are changed in place.
+      // Release the box first, so that the value's arrays are uniquely referenced and can be
+      // changed without copying.
       self = .empty
       defer { if value != Value() { self = .filled(value) } }
       yield &value

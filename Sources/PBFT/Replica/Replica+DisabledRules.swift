@@ -1,15 +1,17 @@
 /// Behaviour that occurs only if the user has disabled a rule (not in the paper).
 extension Replica {
-  /// Returns whether a message for a view that the replica has left is accepted anyway, because the
-  /// user has disabled the rule `active` or `same-view`.
+  /// Returns whether the replica accepts a message for view `v` although it has left that view.
+  ///
+  /// This happens only if the user has disabled the rule `active` or `same-view`.
   @inline(__always)
   func disabledRuleAdmits(_ v: View) -> Bool {
     guard satisfies(.active, isActive) else { return false }
     return (v == enteredView && !isActive) || (v >= View(0) && v < enteredView && isOff(.sameView))
   }
 
-  /// Executes every committed batch when the rule `execute-in-order` is disabled, and returns
-  /// whether there was any.
+  /// Executes every committed batch regardless of order, and returns whether it executed any.
+  ///
+  /// This is used when the rule `execute-in-order` is disabled.
   mutating func executeOutOfOrder(_ effects: inout [Effect]) -> Bool {
     var executedAny: Bool = false
     for n in log.sequenceNumbers {

@@ -1,11 +1,12 @@
 /// The number of votes that a protocol step needs, with the paper's formula for that number.
 ///
-/// Disabling a rule can change the number. All displayed vote thresholds use this type, so that the
-/// formula is never shown as equal to a changed number.
+/// Disabling a rule can change the number, so that the formula does not apply. All displayed vote
+/// thresholds use this type, which avoids showing a false equation in that situation.
 public struct VoteRequirement: Hashable, Sendable {
   /// The protocol steps that need votes, each with a value in ``Thresholds``.
   public enum Step: Hashable, Sendable, CaseIterable {
-    /// The PREPAREs needed to become *prepared*, or in a prepared certificate (§4.2).
+    /// The PREPAREs that a request needs to become *prepared*, which also form its prepared
+    /// certificate (§4.2).
     case prepares
     /// The COMMITs needed for *committed-local*, or the VIEW-CHANGEs that start the NEW-VIEW timer
     /// (§4.2, §4.5.2).
@@ -77,9 +78,9 @@ public struct VoteRequirement: Hashable, Sendable {
   /// Whether the threshold is unchanged by disabled rules.
   public var isStandard: Bool { effectiveCount == standardCount }
 
-  /// The threshold as text, for use after a count such as `2 of`.
+  /// The threshold as text, such as `2f + 1 = 3`; only the number if n is not 3f + 1.
   ///
-  /// The text is `2f + 1 = 3`, for example, or only the number if n is not 3f + 1.
+  /// It completes a phrase such as "2 of …".
   public var thresholdText: String {
     let standardText =
       eligibleVoterCount == nil ? "\(formula) = \(standardCount)" : "\(standardCount)"

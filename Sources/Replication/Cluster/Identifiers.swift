@@ -18,8 +18,9 @@ public struct ReplicaID: Hashable, Comparable, Sendable, CustomStringConvertible
 
 /// One of the clients *c*, written by name: `alice`, `bob`, ….
 public struct ClientID: Hashable, Comparable, Sendable, CustomStringConvertible {
-  /// The client's zero-based number, with the top bit set for the administrator, the client that
-  /// may reconfigure the cluster.
+  /// The client's zero-based number.
+  ///
+  /// The top bit is set if the client is the administrator, who may reconfigure the cluster.
   public let number: UInt8
 
   public init(_ number: Int) {
@@ -36,7 +37,7 @@ public struct ClientID: Hashable, Comparable, Sendable, CustomStringConvertible 
   /// Whether this client may change the cluster's membership.
   public var isAdministrator: Bool { number & 0x80 != 0 }
 
-  /// The client's number without the top bit, which marks the administrator.
+  /// The client's zero-based number, with the administrator flag (the top bit) cleared.
   ///
   /// Equality and order depend only on this index.
   @inlinable public var index: Int { Int(number & 0x7F) }
@@ -54,7 +55,7 @@ public struct ClientID: Hashable, Comparable, Sendable, CustomStringConvertible 
   @inlinable public static func < (lhs: Self, rhs: Self) -> Bool { lhs.index < rhs.index }
 }
 
-/// An owner of a key, who can sign: a replica or a client.
+/// A replica or a client; each has its own signing key.
 public enum Principal: Hashable, Comparable, Sendable, CustomStringConvertible {
   case replica(ReplicaID)
   case client(ClientID)
@@ -66,8 +67,9 @@ public enum Principal: Hashable, Comparable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// The principal encoded as one integer, as in signed content: replicas from 0, clients from
-  /// 0x100.
+  /// The integer that represents this replica or client in signed data.
+  ///
+  /// Replicas are numbered from 0, and clients from 0x100.
   package var encodedID: Int {
     switch self {
     case .replica(let replica): replica.index

@@ -65,8 +65,9 @@ public struct Membership: Hashable, Sendable {
 
   @inlinable public func contains(_ replica: ReplicaID) -> Bool { members.contains(replica) }
 
-  /// Returns the primary of a view (§4), which is defined for any view number that a message may
-  /// claim.
+  /// Returns the primary of a view (§4).
+  ///
+  /// Any view number is allowed, because a message may contain an arbitrary one.
   @inlinable public func primary(of view: View) -> ReplicaID {
     var position: UInt64 = UInt64(truncatingIfNeeded: view.numberInEpoch)
     // This function runs for every vote, so skip the slow division when possible.
@@ -87,8 +88,9 @@ public struct Membership: Hashable, Sendable {
     (senders.mask & members.mask).nonzeroBitCount
   }
 
-  /// Returns whether `senders` are enough for a certificate: any two such sets share a correct
-  /// member (§4).
+  /// Returns whether `senders` form a quorum of members.
+  ///
+  /// Any two quorums share a correct member (§4).
   @inlinable public func isQuorum(_ senders: ReplicaSet) -> Bool {
     count(of: senders) >= cluster.quorum
   }

@@ -128,8 +128,9 @@ extension History {
 }
 
 extension Model {
-  /// The index and the position in the history of each pause that the lesson has reached, if its
-  /// branch still exists.
+  /// The lesson's pauses reached so far, each with its index and its position in the history.
+  ///
+  /// Pauses on deleted history branches are omitted.
   fileprivate var stopMoments: [(index: Int, moment: Moment)] {
     (lesson?.stopMoments ?? []).enumerated().compactMap { index, moment in
       moment.map { (index, $0) }

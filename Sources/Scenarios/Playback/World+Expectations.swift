@@ -10,7 +10,8 @@ private let legacyRejectingRules: RuleSet = [
 ]
 
 extension World {
-  /// Returns whether a scenario's `expect` or `control` line with this condition passes.
+  /// Returns whether a scenario's assertion (an `expect` or `control` line) with this condition
+  /// passes.
   ///
   /// For compatibility with release 0.1, `refused RULE` can also pass if the rule merely ignored a
   /// duplicate or late message. For compatibility with release 0.2, `not refused RULE` counts only

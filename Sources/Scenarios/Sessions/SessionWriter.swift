@@ -45,7 +45,9 @@ package struct SessionWriter: Sendable {
     let cursor: Cursor
   }
 
-  /// The branches written so far, which are the first branches of the history, in the same order.
+  /// The history branches written so far.
+  ///
+  /// They correspond, in order, to a prefix of the history's list of branches.
   var branches = [WrittenBranch(id: 0, parent: nil, name: "main", endStep: 0)]
   /// The position that a ``SessionReader`` reaches by replaying the lines written so far.
   var cursor = Cursor(branchID: 0, step: 0)
@@ -128,8 +130,10 @@ package struct SessionWriter: Sendable {
     Cursor(branchID: history.branches[history.branch].id, step: history.step)
   }
 
-  /// Converts the lesson's reached pauses from branch indices to branch IDs, omitting any whose
-  /// branch or step has been deleted.
+  /// Returns the pauses that the lesson has reached, with each branch index replaced by the
+  /// branch's stable ID.
+  ///
+  /// A pause is omitted if its branch or step has been deleted.
   private static func stops(_ reachedStops: [ReachedStop], _ history: History) -> [Stop] {
     reachedStops.compactMap { stop in
       let moment = stop.moment

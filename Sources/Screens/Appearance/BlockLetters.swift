@@ -8,7 +8,7 @@ struct BlockLetters {
   /// The rows of the text from top to bottom; a dot that is set is `true`.
   let rows: [[Bool]]
 
-  /// A text in block letters; a character that the font lacks leaves a gap.
+  /// Renders the text in block letters, leaving a gap for each character that the font lacks.
   init(_ text: String) {
     let glyphs = text.map { Self.font[$0] ?? ["    ", "    ", "    ", "    ", "    "] }
     rows = (0..<Self.height).map { row in

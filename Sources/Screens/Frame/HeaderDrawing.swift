@@ -133,10 +133,11 @@ struct HeaderDrawing: Drawing {
     [Span(text, Style(.header).underline), Span("  ", Style(.header))]
   }
 
-  /// Returns the fault and safety status, abbreviated to a level from 0 (full) to 3.
+  /// Returns the header's text on faults and safety.
   ///
-  /// The violation is shortened first, since the text below the tab describes it in full. The
-  /// warning about too many faults is shortened next, and the disabled rules last.
+  /// `abbreviationLevel` ranges from 0 (full text) to 3 (shortest). An invariant violation is
+  /// shortened first, since the text below the tab describes it in full. The warning about too many
+  /// faults is shortened next, and the disabled rules last.
   private func faultStatusSpans(abbreviationLevel: Int) -> [Span] {
     let headerStyle = Style(.header)
     let guarantee = world.guarantee

@@ -2,10 +2,11 @@ package import Cells
 internal import Language
 internal import Simulation
 
-/// One entry of the key table; the footer, the help, the command palette and key handling are all
-/// derived from it.
+/// The binding of keyboard keys to one action.
+///
+/// The footer, the help, the command palette and key handling are all derived from these bindings.
 package struct KeyBinding: Hashable, Sendable {
-  /// A section of the key help.
+  /// A section of the help on keyboard shortcuts.
   package enum Group: Hashable, Sendable, CaseIterable {
     case time, replica, message, display
     /// The bindings that apply only on one tab.
@@ -50,10 +51,10 @@ package struct KeyBinding: Hashable, Sendable {
   ///
   /// The value is nil if the footer does not normally show the binding.
   package let footerRank: Int?
-  /// Whether to omit the warning when the user's settings leave this binding without a key.
+  /// Whether the user's settings may leave this action without a key, with no warning.
   ///
-  /// This keeps older settings files valid if they use the binding's default key for something
-  /// else.
+  /// This keeps an older settings file valid if it assigns this action's default key to another
+  /// action.
   private(set) var mayBeUnbound: Bool = false
 
   /// The binding's name in the settings file, or nil to derive the name from `hint`.

@@ -205,8 +205,10 @@ extension Model {
     return .none
   }
 
-  /// Handles the Escape key by leaving the first of these that is active: a window, a quiz, the
-  /// zoom, the tour, a search, a selection or the tab.
+  /// Handles the Escape key by closing or cancelling one thing.
+  ///
+  /// The order of priority is: a window, a quiz, the zoom, the introductory tour, a search, a
+  /// selection, the tab.
   private mutating func handleEscape() {
     if overlay != nil {
       overlay = nil

@@ -40,7 +40,7 @@ struct QuizSession: Sendable {
 
 extension Model {
   /// Opens the answer prompt if a question is unanswered; otherwise asks a quiz question about the
-  /// current step.
+  /// current simulation state.
   mutating func askOrAnswer() {
     if let activeQuestion, !activeQuestion.isRevealed {
       if !display.isPlainMode { openPrompt("answer ") }

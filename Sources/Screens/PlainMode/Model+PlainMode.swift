@@ -11,10 +11,10 @@ internal import Simulation
 /// same features. Advancing the simulation prints one sentence per step or, after the `full`
 /// command, one line per event. Rewinding prints the new position.
 extension Model {
-  /// Handles one line of plain-mode input and prints the result, without escape codes or control
-  /// characters.
+  /// Handles one input line of `--plain` mode and prints the result, without escape codes or
+  /// control characters.
   ///
-  /// Any file operation that the caller must still carry out is returned as the effect.
+  /// Returns any file operation that the caller must still carry out.
   package mutating func handleLine(_ line: String, output: (String) -> Void) -> UpdateEffect {
     func printLine(_ text: String) { output(text.escapingControls) }
     (overlay, notice, display.isPlainMode) = (nil, nil, true)
@@ -36,7 +36,8 @@ extension Model {
     return effect
   }
 
-  /// Executes a line as a plain-mode command or query, or otherwise as a prompt command.
+  /// Executes a line as a command or query specific to `--plain` mode, or else passes it to the
+  /// general command prompt.
   mutating func respond(to line: String, _ printLine: (String) -> Void) -> UpdateEffect {
     let words: [String] = line.split(separator: " ").map { $0.lowercased() }
     let arguments: [String] = line.split(separator: " ").dropFirst().map(String.init)
@@ -87,7 +88,7 @@ extension Model {
   /// The maximum length of an input line in UTF-8 bytes, about twice the longest file path.
   static let maxLineLength = 10_000
 
-  /// Prints the pending notice, if there is one.
+  /// Prints and clears the pending status or error message, if there is one.
   package mutating func printNotice(_ output: (String) -> Void) {
     if let notice { output(notice.text.escapingControls) }
     notice = nil
@@ -114,8 +115,8 @@ extension Model {
     "step \(history.step) \(history.branches[history.branch].name)> "
   }
 
-  /// A copy of the model in plain mode with ASCII glyphs, so that a screen reader can speak all of
-  /// its output.
+  /// A copy of the model set to line-based `--plain` output and ASCII symbols, so that a screen
+  /// reader can speak all of its output.
   var plainModeModel: Model {
     var model = self
     (model.preferences.glyphs, model.display.isPlainMode) = (.ascii, true)
@@ -124,8 +125,8 @@ extension Model {
 
   /// Returns the lines that answer a query.
   ///
-  /// Crash-tolerant protocols keep no certificates, so the reasons why a phase was reached are
-  /// taken from the history.
+  /// VR and Multi-Paxos replicas keep no certificates, so the history is used to explain why they
+  /// reached a phase.
   func answer(_ query: Query) -> [String] {
     let lines = plainFormatter.answer(query, in: world)
     guard !world.supports(.certificates),
@@ -172,7 +173,8 @@ extension Model {
         printLine("steps \(nextStep) to \(steps.upperBound) were not printed")
         return
       }
-      // End each batch at the history's next snapshot, so that no step is replayed twice.
+      // Print the steps in groups that end at the history's snapshots, so that no step is replayed
+      // twice.
       let lastStep = min(
         steps.upperBound, (nextStep / History.snapshotInterval + 1) * History.snapshotInterval)
       history.visit(nextStep...lastStep) { events in

@@ -3,7 +3,8 @@ internal import Language
 internal import PromptLanguage
 internal import Simulation
 
-/// Executes the commands of the `:` prompt in the line-based `--plain` mode.
+/// Lets the line-based `--plain` mode execute the commands of the full-screen interface's command
+/// prompt.
 extension Model {
   /// Executes a command or evaluates a condition, and prints the result; prints an error if the
   /// line is neither.
@@ -35,7 +36,7 @@ extension Model {
       line, rejectedWith: LanguageError(line: 1, column: 1, problem: ""), in: promptContext)
   }
 
-  /// Prints leniently parsed commands in their standard spelling, and then executes them.
+  /// Prints the standard form of commands that the user worded informally, and then executes them.
   mutating func executeAndPrint(
     interpreted commands: [PromptCommand], _ printLine: (String) -> Void
   )

@@ -34,8 +34,8 @@ extension TabQuery {
 extension TabDefinition {
   /// Creates a command that prints this tab's contents in the line-based `--plain` mode.
   ///
-  /// The command first completes the history scans listed in `needs`, and then calls `answer` with
-  /// a copy of the tab's state.
+  /// The command first loads from the history the data that `needs` lists. It then calls `answer`
+  /// with a copy of the tab's state.
   static func query(
     _ name: String, as pattern: String? = nil, argumentCount count: Int? = nil,
     requiresPBFT: Bool = false,

@@ -4,10 +4,11 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// A command in progress that searches for an attack (`search`), finds the necessary faults
-/// (`needed`) or removes an earlier command (`retract`).
+/// The state of a long-running `search`, `needed` or `retract` command.
 ///
-/// The work is done on a copy of the history, so interrupting it changes nothing.
+/// `search` looks for an attack, `needed` finds which faults were necessary, and `retract` removes
+/// an earlier command. The work is done on a copy of the history, so interrupting it changes
+/// nothing.
 struct SearchWork: Sendable {
   /// The current stage of the work.
   ///
@@ -28,7 +29,8 @@ struct SearchWork: Sendable {
     ///
     /// The same description is also stored in notes on the attack's branch of the history.
     var isAttack: Bool = false
-    /// For `retract`, the last step before the removed command, where the new branch forks.
+    /// The step at which the `retract` command starts a new history branch: the last step before
+    /// the command that it removes.
     var forkStep: Int?
   }
 
@@ -38,8 +40,8 @@ struct SearchWork: Sendable {
   private var lastClockReading: Duration?
   private var elapsed: Duration = .seconds(0)
 
-  /// The number of steps that one call of `proceed` replays, and the number that it records on a
-  /// new branch.
+  /// The work limits for one call of `proceed`: the steps to replay, and the steps to record on a
+  /// new history branch.
   ///
   /// Either amount takes a few milliseconds.
   private static let (replayStepsPerCall, recordedStepsPerCall): (Int, Int) = (1_000, 16)

@@ -7,8 +7,9 @@ internal import Simulation
 /// The user opens the menu by pressing Enter or by clicking the selected item.
 struct ActionsMenu: ListWindow {
   var choice: Int = 0
-  /// The search text; nil until `/` starts a search, so that the listed shortcut keys work
-  /// directly.
+  /// The text that filters the menu; nil until the user presses `/`.
+  ///
+  /// While it is nil, key presses act as the actions' shortcuts.
   private var filter: TypedFilter?
   private var selectedItemName: String
   private var offeredActions: [OfferedAction]

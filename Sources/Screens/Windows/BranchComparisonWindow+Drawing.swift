@@ -46,7 +46,8 @@ struct BranchComparisonDrawing: Drawing {
     scene.drawList(&buffer, list, usesEllipsis: false) { body[$0] }
   }
 
-  /// Returns the regions for the heading and the replicas, and the width of each side.
+  /// Returns the regions for the heading and the list of replicas, and the width of each branch's
+  /// column.
   private func comparisonLayout(_ region: Region) -> (heading: Region, body: Region, sideWidth: Int)
   {
     let inside = region.inset(by: 1).inset(horizontally: 1)
@@ -155,8 +156,8 @@ struct BranchComparisonDrawing: Drawing {
           "h\(left.lowWatermark.number)-\(left.highWatermark.number)",
           "h\(right.lowWatermark.number)-\(right.highWatermark.number)"))
     }
-    // The state also includes the last replies to clients, which this window omits. If the states
-    // differ but the values shown do not, show the state digests.
+    // The states can differ in the last replies to clients, which this window does not show. Show
+    // the state digests if no visible value reveals the difference.
     if left.stateDigest != right.stateDigest, left.lastExecuted == right.lastExecuted,
       left.storeEntries == right.storeEntries
     {
@@ -208,8 +209,10 @@ struct BranchComparisonDrawing: Drawing {
     return facts
   }
 
-  /// Returns a label such as `12B PC·`: the sequence number, the letter of its request, and flags
-  /// for prepared, committed and executed.
+  /// Returns a label such as `12B PC·`.
+  ///
+  /// It consists of the sequence number (12), the request's label (B), and flags for prepared,
+  /// committed and executed.
   private func comparedLabel(
     _ n: SequenceNumber, _ slot: ReplicaFacts.LogSlot?, _ requestLabels: DigestList
   ) -> String {

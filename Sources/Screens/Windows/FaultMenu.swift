@@ -13,7 +13,8 @@ struct FaultMenuItem {
   let explanation: String
   /// The commands performed when the user presses Enter.
   let commands: [Command]
-  /// If not nil, Enter first asks which replicas should receive this type of message.
+  /// The message type for which the user must choose recipients before the fault is injected; nil
+  /// if no choice is needed.
   let asksForRecipientsOf: Message.Kind?
   /// The reason why the fault cannot be injected now; nil if it can.
   let unavailableReason: CommandError?
@@ -34,7 +35,7 @@ struct FaultMenuTemplate: Sendable {
   var isOn: @Sendable (ReplicaID, World) -> Bool = { _, _ in false }
   /// Returns the reason why the fault will take effect only later; nil if it starts at once.
   var delayReason: @Sendable (ReplicaID, World) -> String? = { _, _ in nil }
-  /// Returns whether the fault applies to the given protocol.
+  /// Returns whether the fault is available in the given replication protocol.
   var appliesTo: @Sendable (ReplicationProtocol) -> Bool = { _ in true }
 }
 

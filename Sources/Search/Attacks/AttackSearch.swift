@@ -56,7 +56,9 @@ package struct AttackSearch: SearchTotals {
     if currentBatch.isOver { record(currentBatch) }
   }
 
-  /// Stops trying new plans; ``proceed()`` still minimises the plans that have succeeded.
+  /// Stops trying new attack plans.
+  ///
+  /// ``proceed()`` still shortens the plans that have already reached the goal.
   package mutating func stopTryingPlans() {
     if let batch { record(batch) }
     (batch, isOutOfTime) = (nil, true)

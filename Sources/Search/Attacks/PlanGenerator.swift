@@ -16,12 +16,13 @@ struct PlanGenerator {
   private(set) var byzantineReplicas: [ReplicaID] = []
   private var stages: [Plan.Stage]
   private var moveCount: Int = 0
-  /// The plan's faults; some are dropped if the plan would exceed its limit on faults and view
-  /// changes.
+  /// The faults generated for the attack plan.
+  ///
+  /// Some are left out if faults and view changes together would exceed the plan's limit.
   private var faults: [Plan.Move] = []
 
-  /// A command, with the stage of the plan (one per view) and the time within that stage at which
-  /// it is performed.
+  /// A command and when to perform it: the stage of the attack plan (one stage per view), and the
+  /// time within that stage.
   typealias TimedCommand = (stage: Int, tick: Int, command: Command)
 
   /// Returns the attack plan that `seeds` determine, without the preparatory commands that lead to
@@ -71,14 +72,14 @@ struct PlanGenerator {
     return plan
   }
 
-  // MARK: Adding moves
+  // MARK: Adding faults and commands
 
   /// Adds one fault that consists of the given commands.
   mutating func addFault(_ commands: [TimedCommand]) {
     if !commands.isEmpty { faults.append(addMove(commands, isCounted: true)) }
   }
 
-  /// Adds one fault whose commands all run at the same tick.
+  /// Adds one fault whose commands all run at the same simulated time.
   mutating func addFault(_ commands: [Command], in stage: Int, at tick: Int) {
     addFault(commands.map { (stage, tick, $0) })
   }
@@ -158,7 +159,8 @@ struct PlanGenerator {
       stage == 0 || random.chance(20)
       ? randomTick(in: stage, &random) : random.element(of: [Plan.Action.beforeTimeoutsTick, 0])
     for replica in random.sample(random.element(of: [1, 2, 2, 3]), of: startingState.members) {
-      // Only a protocol with recovery tolerates a lost disk.
+      // Erase the disk only if the protocol has a recovery procedure, because other protocols
+      // cannot tolerate that loss.
       let losesDisk: Bool = settings.protocol.hasRecovery && random.chance(50)
       addFault(
         [.crash(replica), losesDisk ? .restartEmpty(replica) : .restart(replica)], in: stage,

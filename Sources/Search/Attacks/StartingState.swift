@@ -11,18 +11,18 @@ struct StartingState: Sendable {
   let preparations: Plan
   /// The simulation as it is after the preparatory commands; each attack plan runs in a copy of it.
   let run: PlanRun
-  /// The number of moves (faults, repairs and view changes) among the preparatory commands.
+  /// The number of faults, repairs and view changes needed to reach this state.
   ///
-  /// These count towards the maximum number of moves in an attack.
+  /// They count towards the limit on an attack's length.
   let moveCount: Int
   let members: [ReplicaID]
-  /// The client requests that an attack can try to have ordered at the same sequence number.
+  /// The client requests that an attack can make compete for the same sequence number.
   let competingRequests: [CompetingRequest]
   /// The lowest sequence number that some correct replica has not executed, and the lowest unused one.
   let openSequences: [SequenceNumber]
   private let view: View
 
-  /// A request that a client is waiting for, or would send next.
+  /// A client's pending request, or the request that the client would send next.
   struct CompetingRequest: Sendable {
     let name: RequestName
     let isSent: Bool

@@ -20,7 +20,7 @@ struct PartialReplay: Sendable {
   /// Whether the condition is checked only at the end of the run, because it already holds at the
   /// start.
   private let checksOnlyAtEnd: Bool
-  /// How long the replay continues after the last entry, because removing faults changes the
+  /// The extra time to run after the last recorded command, because leaving out faults changes the
   /// timing.
   private let gracePeriod: Duration
   private var entryIndex: Int = 0
@@ -79,9 +79,10 @@ struct PartialReplay: Sendable {
     checkCondition()
   }
 
-  /// Whether a command still has its original meaning after an earlier command was left out.
+  /// Returns whether a recorded command still has its original meaning after an earlier command was
+  /// left out.
   ///
-  /// There may be no link to heal, and a message ID may belong to a different message.
+  /// For example, `heal` may find no faulty link, or a message ID may refer to a different message.
   private func stillApplies(_ command: Command, of entry: RecordedRun.Entry) -> Bool {
     if case .heal = command { return !world.networkFaults.isEmpty }
     guard let reference = command.reference, case .number = reference,

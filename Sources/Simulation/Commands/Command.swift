@@ -11,7 +11,8 @@ public indirect enum Command: Hashable, Sendable {
   /// `run until CONDITION [within 60s]`: processes events until the condition becomes true.
   case runUntil(Condition, within: Duration?)
 
-  // Messages in flight
+  // Commands for messages in flight. `REF` is a message's ID (`#31`) or description (`PREPARE
+  // R2>R3`).
   /// `deliver REF`: delivers the message immediately.
   case deliver(MessageReference)
   /// `drop REF`: discards the message.
@@ -27,10 +28,10 @@ public indirect enum Command: Hashable, Sendable {
   /// the sender's key.
   case alter(MessageReference, Alteration)
   /// `drop each NEW-VIEW R1>* v1`: applies an action to every in-flight message that matches the
-  /// pattern, which must name a message kind.
+  /// pattern.
   ///
-  /// Delivering takes one simulation step per message. Any other action takes a single step for all
-  /// the messages.
+  /// The pattern must name a message kind. Delivering takes one simulation step per message. Any
+  /// other action takes a single step for all the messages.
   case each(CopyAction, LinkPattern)
   /// `drop REF if any`: performs the wrapped message command, or does nothing if no message
   /// matches.
@@ -148,8 +149,8 @@ public struct Equivocation: Hashable, Sendable {
 
   /// The request that the primary proposes to each group of backups: `alice/1>R1,R2 bob/1>R3`.
   ///
-  /// If the list is empty, the first authentic request goes to the half of the backups with the
-  /// lower IDs, and the second request to the rest.
+  /// If the list is empty, the backups are split in half by ID. The lower half gets the first
+  /// authentic request, and the upper half gets the second.
   public let shares: [GroupProposal]
   /// Whether the primary also sends each group a vote for that group's proposal (the `votes`
   /// option).
@@ -227,8 +228,10 @@ public struct Forgery: Hashable, Sendable {
     public let view: View
     /// The message's sequence number, such as `n1`.
     public let sequence: SequenceNumber?
-    /// `of v9`: the log's last normal view (VR), or the ballot in which the values were accepted
-    /// (Multi-Paxos).
+    /// The view that the message's log entries come from, written `of v9`.
+    ///
+    /// In VR it is the log's last normal view. In Multi-Paxos it is the ballot in which the values
+    /// were accepted.
     public let origin: View?
     /// `alice/1 bob/1`: the batches in the message, one for each sequence number.
     public let digests: [DigestName]
@@ -277,8 +280,9 @@ public struct Forgery: Hashable, Sendable {
 
   public let from: ReplicaID
   public let to: Principal
-  /// The number of replica IDs that a forgery can claim as its sender, which is the size of the
-  /// largest cluster.
+  /// The number of replica IDs that a forged message can name as its sender.
+  ///
+  /// It equals the size of the largest supported cluster.
   public static let claimableIDCount = Cluster.supportedSizes.max() ?? 0
 
   /// `as R2`: the claimed sender, which may be a non-member such as R9; nil means the real sender.

@@ -1,6 +1,6 @@
 public import PBFT
 
-/// A request by name: `alice/3`.
+/// A request's name, made of its client and timestamp, such as `alice/3`.
 public struct RequestName: Hashable, Sendable, CustomStringConvertible {
   public let client: ClientID
   public let timestamp: Timestamp
@@ -23,7 +23,7 @@ public enum DigestName: Hashable, Sendable {
   ///
   /// Digests get their letters in the order of their first PRE-PREPARE in this run.
   case letter(Int)
-  /// `alice/1`, or `alice/1+bob/1` for a batch.
+  /// A digest named by the requests in its batch, such as `alice/1` or `alice/1+bob/1`.
   case requests([RequestName])
   /// `null`: the digest of the null request.
   case null

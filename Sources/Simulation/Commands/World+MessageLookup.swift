@@ -40,8 +40,8 @@ extension World {
 
   /// Returns the oldest in-flight message that matches the reference, with its event-queue slot.
   ///
-  /// Messages that are held back are preferred if `isHeld` is true, and the other messages if it is
-  /// false.
+  /// If `isHeld` is true, held-back messages take priority. If it is false, messages that are not
+  /// held back take priority.
   func find(
     _ reference: MessageReference, isHeld: Bool? = nil
   ) throws(CommandError) -> (slot: Int, envelope: Envelope) {
@@ -87,9 +87,10 @@ extension World {
 
   // MARK: Commands with `if any`
 
-  /// Validates a command that ends in `if any`.
+  /// Validates a command with the suffix `if any`, which makes it do nothing if no message matches.
   ///
-  /// The pattern must always be valid, but the command itself is checked only if a message matches.
+  /// The message pattern is always validated, but the rest of the command only if a message
+  /// matches.
   func checkIfAny(_ command: Command) throws(CommandError) {
     guard let reference = command.reference else {
       throw CommandError(
@@ -113,7 +114,8 @@ extension World {
 }
 
 extension Command {
-  /// The message that this command acts on, or the pattern of an `each` command.
+  /// The message that this command acts on or, for a command such as `drop each COMMIT`, the
+  /// pattern that selects its messages.
   public var reference: MessageReference? {
     switch self {
     case .deliver(let reference), .drop(let reference), .duplicate(let reference),

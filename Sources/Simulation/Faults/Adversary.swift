@@ -2,8 +2,8 @@ internal import PBFT
 
 /// The Byzantine behaviour of a faulty replica.
 ///
-/// It sees each message that the honest code sends and decides, for each recipient, what is really
-/// sent. It can sign only with the replica's own key.
+/// The replica still runs the correct protocol code. The adversary intercepts each outgoing message
+/// and decides what each recipient really gets. It can sign only with the replica's own key.
 protocol Adversary: Equatable, Sendable {
   /// Returns the message that every recipient gets in place of `message`, or nil to send the
   /// original.
@@ -22,7 +22,8 @@ protocol Adversary: Equatable, Sendable {
   /// Returns the messages that the adversary sends unprompted after the replica has taken a step.
   mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage]
 
-  /// Returns the adversary's replies to a message, in addition to those of the honest code.
+  /// Returns extra replies to a message, which are sent in addition to the replies that the
+  /// protocol requires.
   func answers(to message: Message, at replica: Replica) -> [AddressedMessage]
 
   /// Returns the messages to send in place of `message` under VR or Multi-Paxos.
@@ -144,8 +145,9 @@ extension Replica {
       PrePrepare(view: view, sequence: n, digest: batch.digest, replica: id, by: signer), batch)
   }
 
-  /// Whether a recipient is in the higher-numbered half of the replicas, to which adversaries send
-  /// the false version of a message.
+  /// Returns whether the recipient is in the higher-numbered half of the replicas.
+  ///
+  /// Adversaries send the false version of a message to that half.
   func isInUpperHalf(_ recipient: Principal) -> Bool {
     guard case .replica(let recipientID) = recipient else { return false }
     return recipientID.index > cluster.replicaCount / 2

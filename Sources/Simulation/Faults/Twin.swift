@@ -6,7 +6,7 @@ internal import PBFT
 /// cluster talk to different copies. This produces attacks without attack-specific code (Bano et
 /// al., Twins).
 struct Twin: Equatable, Sendable {
-  /// The twin's state under PBFT; other protocols use `anyNode` instead.
+  /// The second copy's replica state under PBFT; other protocols use `anyNode` instead.
   var replica: Replica?
   var anyNode: AnyNode?
   /// Two groups of participants: the first is connected only to the original replica, and the
@@ -18,13 +18,13 @@ struct Twin: Equatable, Sendable {
   var firstGroup: [Principal] { groups.first ?? [] }
   var secondGroup: [Principal] { groups.last ?? [] }
 
-  /// Whether a participant exchanges messages with the twin or, if `isSecond` is false, with the
-  /// original.
+  /// Returns whether a replica or client is connected to the replica's second copy or, if
+  /// `isSecond` is false, to the original.
   func connects(_ participant: Principal, toSecondCopy isSecond: Bool) -> Bool {
     isSecond ? !firstGroup.contains(participant) : !secondGroup.contains(participant)
   }
 
-  /// Delivers a message to the twin.
+  /// Delivers a message to this second copy of the replica.
   mutating func receive(
     _ message: Message, over sender: Principal, into effects: inout [Effect]
   ) -> RuleResult? {
@@ -32,19 +32,19 @@ struct Twin: Equatable, Sendable {
       ?? anyNode?.node.receive(message, over: sender, into: &effects)
   }
 
-  /// Passes an event other than a message to the twin.
+  /// Passes an event other than a message to this second copy of the replica.
   mutating func step(_ event: Event, into effects: inout [Effect]) {
     replica?.step(event, into: &effects)
     anyNode?.node.step(event, into: &effects)
   }
 
-  /// Applies new settings to the twin.
+  /// Applies new settings to this second copy of the replica.
   mutating func use(_ settings: Settings, into effects: inout [Effect]) {
     replica?.use(settings, into: &effects)
     anyNode?.node.use(settings, into: &effects)
   }
 
-  /// Replaces the twin's signing key with another key of the same replica.
+  /// Replaces this copy's signing key with another key of the same replica.
   mutating func use(_ signer: Signer) {
     replica?.use(signer)
     anyNode?.node.use(signer)

@@ -104,8 +104,8 @@ extension World {
     guard case .replica(let sender) = envelope.from else {
       preconditionFailure("\(envelope.message.kind.rawValue) of \(envelope.from) has no fields")
     }
-    // Authenticate like the original: with MACs for the same receivers and keys, or with a
-    // signature.
+    // Authenticate the altered message in the same way as the original: with a signature, or with
+    // MACs for the same receivers and keys.
     return (allReplicas.epochSigner(of: sender) ?? configuration.signer(of: .replica(sender)))
       .withAuthenticator(envelope.message.authenticator)
   }
@@ -197,8 +197,9 @@ extension World {
     _ entryAlteration: Alteration, by key: Signer
   ) -> Message {
     let change = fieldChange(entryAlteration)
-    /// Alters or removes the target entry if `elements` belong to the target set; otherwise returns
-    /// them unchanged.
+    /// Returns `elements` with `entry` altered or removed.
+    ///
+    /// Returns them unchanged if `containingSet` is not the set being altered.
     func altered<Element: ViewChangeElement>(
       _ elements: [Element], in containingSet: ViewChangeSet
     ) -> [Element] {

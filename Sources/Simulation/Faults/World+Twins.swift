@@ -2,14 +2,16 @@ public import PBFT
 
 /// Twins: replicas that run as two copies with the same ID and key.
 extension World {
-  /// The second copy of a replica, while it has one.
+  /// Returns the second instance (the twin) of a replica that runs twice; nil for any other
+  /// replica.
   public func twin(of replica: ReplicaID) -> Replica? { twins[replica.index]?.replica }
 
   /// Whether a replica runs as two copies.
   public func hasTwin(_ replica: ReplicaID) -> Bool { twins[replica.index] != nil }
 
-  /// Whether a participant exchanges messages with a replica or, if `isTwin` is true, with the
-  /// replica's twin.
+  /// Returns whether a replica or client can exchange messages with `replica`.
+  ///
+  /// If `replica` runs as two instances, `isTwin` selects the second instance.
   public func isConnected(_ participant: Principal, to replica: ReplicaID, isTwin: Bool) -> Bool {
     twins[replica.index]?.connects(participant, toSecondCopy: isTwin) ?? true
   }
@@ -107,8 +109,10 @@ extension World {
     actsAsTwin ? twins[replica.index]?.replica ?? replicas[replica.index] : replicas[replica.index]
   }
 
-  /// Whether the copy of the sender that is currently acting (original or twin) is connected to the
-  /// recipient.
+  /// Returns whether the sender is connected to the recipient.
+  ///
+  /// If the sender runs as two instances, this checks the instance that is handling the current
+  /// event.
   func activeCopyCanSend(from: Principal, to: Principal) -> Bool {
     guard case .replica(let replica) = from, let twin = twins[replica.index] else { return true }
     return twin.connects(to, toSecondCopy: actsAsTwin)

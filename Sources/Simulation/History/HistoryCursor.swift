@@ -1,8 +1,9 @@
 internal import PBFT
 
-/// Tracks which steps on the current path through a history have been visited.
+/// Tracks which steps of a branching history a caller has already processed.
 ///
-/// With it, a caller can keep its results for the part of the path that has not changed.
+/// After a switch of branch, the caller can keep its results for the steps that both branches
+/// share.
 public struct HistoryCursor: Sendable {
   /// The visited step ranges, each with the stable ID of its branch.
   private var visitedSegments: [(id: Int, first: Int, last: Int)] = []
@@ -26,8 +27,8 @@ public struct HistoryCursor: Sendable {
 
   /// Passes the trace events of each unvisited step, up to the current one, to `body`.
   ///
-  /// One call covers at most `intervals` snapshot intervals. Callers must first discard their
-  /// results for the steps after ``lastCommonStep(with:)``.
+  /// `intervals` limits the work of one call; an interval is the steps between two snapshots.
+  /// Callers must first discard their results for the steps after ``lastCommonStep(with:)``.
   package mutating func follow(
     _ history: History, atMost intervals: Int?, _ body: ([TraceEvent]) -> Void
   ) {
@@ -36,7 +37,7 @@ public struct HistoryCursor: Sendable {
 
   /// Passes the range of unvisited steps, up to the current one, to `visit`.
   ///
-  /// One call covers at most `intervals` snapshot intervals.
+  /// `intervals` limits the work of one call; an interval is the steps between two snapshots.
   mutating func advance(
     along history: History, atMost intervals: Int?, _ visit: (ClosedRange<Int>) -> Void
   ) {

@@ -15,7 +15,8 @@ struct UncommittedResults: Equatable, Sendable {
 
   /// The requests that each client is waiting for.
   private var pendingRequests: [[Entry]]
-  /// The requests whose accepted results are backed only by tentative executions.
+  /// The requests for which a client has accepted a result that replicas have only executed
+  /// tentatively.
   var acceptedEntries: [Entry] = []
 
   init(clients: Int) { pendingRequests = Array(repeating: [], count: clients) }
@@ -48,8 +49,8 @@ struct UncommittedResults: Equatable, Sendable {
   }
 }
 
-/// The `client-agrees` invariant for results that are not yet committed when the client accepts
-/// them.
+/// Checks that the result a client accepts before the request commits agrees with the correct
+/// replicas (the `client-agrees` invariant).
 extension ServiceInvariantChecker {
   mutating func recordTentativeExecution(_ execution: TentativeExecution, by replica: ReplicaID) {
     for outcome in execution.outcomes where !outcome.isSkipped {
@@ -97,11 +98,10 @@ extension ServiceInvariantChecker {
     reportWrongAcceptedResult(entry, against: [committedExecution], &newViolations)
   }
 
-  /// Reports a violation for each tentative result that a client accepted and that has been
-  /// superseded.
+  /// Reports a violation for each tentative result that a client accepted but that was superseded.
   ///
-  /// A result is superseded once other batches have committed at every sequence number where its
-  /// request executed tentatively.
+  /// A result is superseded when every sequence number at which the request ran tentatively has
+  /// committed a batch without that request.
   mutating func checkAcceptedResults(_ newViolations: inout [Violation]) {
     for entry in uncommittedResults?.acceptedEntries ?? [] where areSuperseded(entry.executions) {
       uncommittedResults?.acceptedEntries.removeAll { $0.name == entry.name }
@@ -109,11 +109,11 @@ extension ServiceInvariantChecker {
     }
   }
 
-  /// Whether correct replicas have executed other batches at the sequence numbers of all these
-  /// tentative executions.
+  /// Returns whether correct replicas have executed a committed batch at the sequence number of
+  /// every given tentative execution.
   ///
-  /// Call this only for an uncommitted request, because any batch executed at those numbers is
-  /// assumed not to contain the request.
+  /// Call this only for an uncommitted request, because it assumes that those batches do not
+  /// contain the request.
   private func areSuperseded(_ executions: [Violation.Witness]) -> Bool {
     executions.compactMap(\.sequence).allSatisfy { n in
       n.number <= executionRecords.discardedUpTo

@@ -52,7 +52,8 @@ struct VoteRecord: SequenceRecord {
     return (agreements[index], otherAgreements)
   }
 
-  /// Returns the index of the agreement for this view and digest, adding one if needed.
+  /// Returns the index of the entry in `agreements` for this view and digest, adding an entry if
+  /// needed.
   @inline(__always)
   private mutating func indexOfAgreement(_ view: View, _ digest: Digest) -> Int {
     for index in agreements.indices

@@ -3,8 +3,8 @@ internal import PBFT
 /// A VR or Multi-Paxos replica, which exposes more to the simulation than the public ``Node``
 /// protocol does.
 ///
-/// These protocols never truncate their logs, so the methods read part of a log without visiting
-/// all of it.
+/// VR and Multi-Paxos logs are never truncated and can be long, so these methods read only the
+/// requested part of a log.
 protocol BuiltInNode: Node {
   /// Returns the replica's role and log for display, limited to the last `count` sequence numbers.
   func summary(ofLast count: Int) -> NodeSummary

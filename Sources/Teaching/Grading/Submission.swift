@@ -76,7 +76,9 @@ package struct Submission: Sendable {
 }
 
 extension Submission.Action {
-  /// Returns the action with its text parsed, and throws unless the text is a command or `step`.
+  /// Returns the action, parsing it first if it is still text.
+  ///
+  /// Throws unless the text is a simulation command or `step`.
   func parsed(in world: World) throws(LanguageError) -> Submission.Action {
     guard case .unparsed(let text) = self else { return self }
     switch try Scenario.Statement(typed: text, in: world) {

@@ -59,7 +59,9 @@ extension Bench {
   }
 
   #if os(Linux)
-    /// The word at the end of the screen's last row, which shows that a frame is complete.
+    /// The last word drawn on the screen.
+    ///
+    /// Once it appears in the output, the frame is complete.
     private static let endOfFrameText = "quit"
 
     /// Waits five seconds, and returns the CPU time that the program used meanwhile, in seconds.

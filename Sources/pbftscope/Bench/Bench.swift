@@ -24,7 +24,8 @@ struct Bench: ParsableCommand {
   }
 
   func run() throws {
-    // This memory measurement runs first, before there is freed memory that it could reuse.
+    // Measure memory use first, because reusing memory freed by other benchmarks would distort the
+    // result.
     try measureHistoryMemoryAndSeek("history", .ideal)
     let cryptoRequestCount = max(100, requests / 100)
     measureEngine("engine-ideal", .ideal, observing: [], requests)

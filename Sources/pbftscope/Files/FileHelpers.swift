@@ -3,7 +3,7 @@ internal import Language
 internal import Platform
 internal import PromptLanguage
 
-/// An error in a file or in access to it, described in one line.
+/// A one-line error about a file's contents, or about a failure to access the file.
 struct FileError: Error {
   let message: String
 
@@ -76,7 +76,7 @@ func xdgFolder(
   return "\(home)/\(fallback)/pbftscope"
 }
 
-/// A path as it would be typed, with ~ for the home folder.
+/// Returns the path with the home folder abbreviated to `~`.
 func shortPath(_ path: String, _ environment: [String: String]) -> String {
   guard let home = environment["HOME"], home.count > 1, path.hasPrefix(home + "/") else {
     return path

@@ -7,8 +7,9 @@ internal import Screens
 
 /// The shell completions for the program's arguments.
 extension CompletionKind {
-  /// Completes demo names and file paths; with an empty prefix, the only demos offered are the
-  /// lessons.
+  /// Completes demo names and file paths.
+  ///
+  /// If nothing has been typed yet, demos other than lessons are left out.
   static var scenario: CompletionKind {
     .custom { _, _, typedPrefix in
       let demos = BuiltInScenario.all.filter {

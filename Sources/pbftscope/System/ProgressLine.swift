@@ -6,7 +6,7 @@ struct ProgressLine {
   private let isShown: Bool = isatty(STDERR_FILENO) == 1
   private var lastSecond: Int = -1
 
-  /// Shows `text`, unless the line was already updated during this elapsed `second` of the search.
+  /// Shows `text`, at most once per second; `second` is the search's elapsed time.
   mutating func show(_ text: @autoclosure () -> String, atSecond second: Int) {
     guard isShown, second != lastSecond else { return }
     lastSecond = second

@@ -19,13 +19,13 @@ import TmuxSupport
     #expect(!output.contains("ignored"), "\(output)")
   }
 
-  @Test func `the run command plays a demo and exits 0`() throws {
+  @Test func `the run command plays a demo and exits with code 0`() throws {
     let result = try Program.run("run demos/1-normal-case.pbft")
     #expect(result.status == 0)
     #expect(result.output.contains("18 of 18 expectations held"))
   }
 
-  @Test func `the run command exits 1 and names the expectation that failed`() throws {
+  @Test func `the run command names a failed expectation and exits with code 1`() throws {
     let scratch = try ScratchDirectory()
     let file = try scratch.file("world seed=1\nrequest alice get x\nexpect executed 1\n")
     let result = try Program.run("run \(file)")
@@ -41,7 +41,7 @@ import TmuxSupport
     ("run until R1 preprared 1\n", "line 1"), ("restart R0\n", "R0 is running"),
     ("\u{0}\u{1}\u{2}", "its first line contains U+0000"),
   ])
-  func `an invalid scenario exits 2 with a one-line error`(
+  func `an invalid scenario gives a one-line error and exit code 2`(
     text: String, expectedText: String
   ) throws {
     let scratch = try ScratchDirectory()
@@ -52,13 +52,13 @@ import TmuxSupport
   }
 
   @Test(arguments: ["run no-such-file.pbft", "run demos", "demos/no-such-file.pbft"])
-  func `a missing scenario file exits 2 with a one-line error`(arguments: String) throws {
+  func `a missing scenario file gives a one-line error and exit code 2`(arguments: String) throws {
     let result = try Program.run(arguments)
     #expect(result.status == 2)
     #expect(result.output.split(separator: "\n").count == 1, "\(result.output)")
   }
 
-  @Test func `a usage error exits 64`() throws {
+  @Test func `a usage error gives exit code 64`() throws {
     #expect(try Program.run("run --no-such-option x").status == 64)
   }
 
@@ -82,7 +82,7 @@ import TmuxSupport
   }
 
   @Test(arguments: try RepositoryFiles.demos())
-  func `two processes write the same trace, byte for byte`(demo: String) throws {
+  func `running a demo in two separate processes gives identical traces`(demo: String) throws {
     let scratch = try ScratchDirectory()
     let (firstPath, secondPath) = (
       try scratch.file("", "one.jsonl"), try scratch.file("", "other.jsonl")

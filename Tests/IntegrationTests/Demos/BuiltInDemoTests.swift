@@ -97,7 +97,7 @@ import Testing
     ("zsh", ["_describe -V subcommand subcommands", #""_pbftscope_${words[1]}""#]),
     ("fish", [#"positional "pbftscope open" -eq 1"#]),
   ])
-  func `each completion script contains the strings that packaging patches`(
+  func `shell completion scripts contain the text that the packaging script edits`(
     _ shell: String, _ anchors: [String]
   )
     throws

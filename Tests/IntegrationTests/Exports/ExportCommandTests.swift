@@ -76,7 +76,7 @@ import Testing
   }
 
   @Test
-  func `export warns of a failed expectation and an omitted branch, but still succeeds`()
+  func `export succeeds with warnings if an assertion fails and a history branch is left out`()
     throws
   {
     _ = try scratch.file(
@@ -94,7 +94,7 @@ import Testing
     #expect(try files == ["a.html", "a.pbft"])
   }
 
-  @Test func `export --course does not overwrite a file that is not an earlier export`() throws {
+  @Test func `exporting the course overwrites only files that an earlier export created`() throws {
     _ = try scratch.file("<p>My page</p>", "index.html")
     let result = try run("export --course -o .")
     #expect(
@@ -103,7 +103,7 @@ import Testing
     #expect(try files == ["index.html"] && scratch.text(of: "index.html") == "<p>My page</p>")
   }
 
-  @Test func `exporting at the prompt gives the same file as exporting the saved session`()
+  @Test func `exporting from a live session gives the same file as exporting after saving it`()
     throws
   {
     _ = try scratch.file("mine", "mine.html")

@@ -64,7 +64,7 @@ import Testing
       "R0, the primary of view 0, is recovering"
     ),
   ])
-  func `an unexecuted sequence number is explained with its cause and a suggested fix`(
+  func `the explanation of why a sequence number has not executed gives a cause and a fix`(
     name: String, replica: Int, n: Int, remedy: String, cause: String
   ) throws {
     let world = try play(name).history.world
@@ -77,7 +77,7 @@ import Testing
     ("vr-wrong-wait", ["REPLY from R0 reaches alice", "R2 times out"], "alice retries"),
     ("paxos-wrong-wait", ["PROMISE from R2 reaches R1"], "reaches R0"),
   ])
-  func `the screen names what a client waits for`(
+  func `the screen shows what a client is waiting for`(
     name: String, expectedTexts: [String], unexpectedText: String
   )
     throws
@@ -96,7 +96,7 @@ import Testing
         + extraLines)
   }
 
-  @Test func `a VR lesson can ask for a replica's view`() throws {
+  @Test func `a question in a VR lesson can ask for a replica's view number`() throws {
     let player = try play("vr-answer")
     #expect(player.passed && player.solutions.count == 1)
     #expect(
@@ -109,7 +109,7 @@ import Testing
     ("pbft", "1", "primary", Message.Kind.commit, "3"), ("vr", "1", "primary", .prepareOk, "1"),
     ("paxos", "1.1", "leader", .accepted, "2"),
   ])
-  func `lesson answers and watched values are computed correctly in every protocol`(
+  func `lesson answers and watch expressions are evaluated correctly in every protocol`(
     protocolName: String, view: String, role: String, voteKind: Message.Kind, voteCountText: String
   ) throws {
     let history = try afterFailover(protocolName, then: "watch R1 view\n").history

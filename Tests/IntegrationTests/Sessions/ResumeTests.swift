@@ -38,8 +38,8 @@ import Testing
     let result = try resume()
     #expect(result.output.contains("the screen needs a terminal"), "\(result.output)")
     #expect(result.output.contains("`pbftscope run \(olderPath) --plain`"), "\(result.output)")
-    // A file without a session heading must not be appended to, because the additions could never
-    // be read back.
+    // `resume` must refuse a file that lacks the `session` header line, because commands appended
+    // to it could never be read back.
     for (index, text) in truncatedJournals.enumerated() where !text.isEmpty {
       let path = try writeJournal(2 + index, text)
       let result = try resume(path)
@@ -55,7 +55,7 @@ import Testing
       "\(emptyResult.output)")
   }
 
-  @Test func `an autosave file with an incomplete session heading is rejected and left unchanged`()
+  @Test func `an autosave file with a truncated header line is rejected and left unchanged`()
     throws
   {
     let text = scenario + "session 1\n"
@@ -132,7 +132,7 @@ import Testing
     #expect(result.output.contains("there is nothing to resume"), "\(result.output)")
   }
 
-  @Test func `a suggested command is quoted so that it can be pasted into a shell`() throws {
+  @Test func `the command that resume suggests is quoted, so that it can be pasted into a shell`() throws {
     let name = "it's a session.pbft"
     _ = try scratch.file(scenario + heading + "crash R1\nrestart R0\n", name)
     let quotedPath = "'\(scratch.path)/it'\\''s a session.pbft'"

@@ -1,8 +1,8 @@
 import PBFT
 import Simulation
 
-/// Records which kinds of value, such as a view or a vote count, each protocol rule has reported
-/// when it was checked.
+/// Records which kinds of value, such as a view or a vote count, have appeared in the results of
+/// each protocol rule.
 struct ObservedQuantities: Sendable {
   private var quantities: [Rule: Set<Quantity>] = [:]
   /// The rules that reported undeclared values or reported values in the wrong order, with one

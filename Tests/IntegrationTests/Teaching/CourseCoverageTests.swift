@@ -7,7 +7,7 @@ import Teaching
 import Testing
 import TmuxSupport
 
-@Suite struct `The course` {
+@Suite struct `The course of lessons and exercises` {
   private static func scenarioPaths(in folder: String) throws -> [String] {
     try RepositoryFiles.entryNames(in: folder).filter { $0.hasSuffix(".pbft") }.map {
       "\(folder)/\($0)"
@@ -73,7 +73,7 @@ import TmuxSupport
       """, at: "Sources/pbftscope/Manual.docc/Course.md")
   }
 
-  @Test func `every lesson and exercise passes the check command`() throws {
+  @Test func `the "check" command accepts every lesson and exercise`() throws {
     let result = try Program.run("check demos/*.pbft demos/exercises/*.pbft")
     #expect(result.status == 0, "\(result.output)")
     #expect(result.output.split(separator: "\n").count >= 45)
@@ -104,7 +104,7 @@ import TmuxSupport
     ("05-silent-primary", "fire R1 idle"), ("12-early-view-change", "fire R1 idle"),
     ("16-held-messages", "release COMMIT R0>R1"), ("22-different-views", "fire R1 idle"),
   ])
-  func `waiting until an exercise solves itself earns no points, even if a command follows`(
+  func `an exercise earns no points if its goal was reached only by waiting`(
     name: String, command: String
   ) throws {
     let exercise = try Exercise(
@@ -134,7 +134,7 @@ import TmuxSupport
     ("grade demos/1-normal-case.pbft README.md", "no task"),
     ("outline --html", "expected a lesson"),
   ])
-  func `invalid quiz, grade and outline arguments exit 2 with an explanation`(
+  func `the quiz, grade and outline commands explain invalid arguments and exit with code 2`(
     arguments: String, expectedText: String
   ) throws {
     let result = try Program.run(arguments)

@@ -127,7 +127,7 @@ import Testing
   ]
 
   @Test(arguments: situations)
-  func `a waiting request gets the expected explanation and at least one suggested fix`(
+  func `the explanation of why a request is waiting is correct and suggests a fix`(
     situation: Situation
   ) throws {
     let baseConfiguration = Configuration(

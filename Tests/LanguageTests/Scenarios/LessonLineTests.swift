@@ -54,7 +54,7 @@ import Testing
     (.proposals, "empty", "empty"),
     (.rule, "committed", "committed"), (.word, "view change", "view change"),
   ])
-  func `a typed answer is normalised in case, order and separators`(
+  func `a student's answer is normalised in letter case, item order and separators`(
     kind: AnswerValue.Kind, typedText: String, expectedText: String
   )
     throws
@@ -108,7 +108,7 @@ import Testing
       ),
       ("task \"x\"\ngoal R0 crashed\nsolution restart R0", "the solution fails at"),
     ] as [(String, String?)])
-  func `playing a lesson reports statements that do not match the simulation`(
+  func `a lesson whose claims contradict the simulation reports errors when it is played`(
     text: String, problem: String?
   ) throws {
     let failures = try failures(text)
@@ -132,7 +132,7 @@ import Testing
     ("task \"x\"\ngoal idle\nstep", "follows the task"), ("stop\nstop", "between this stop"),
     ("free \"x\"\nstep\nuntil idle", "not part of free play or a task"),
   ])
-  func `a misplaced lesson statement is detected without playing the lesson`(
+  func `a lesson statement in an invalid position is detected without playing the lesson`(
     text: String, problem: String
   ) throws {
     let errors = try Scenario(parsing: text).lessonErrors

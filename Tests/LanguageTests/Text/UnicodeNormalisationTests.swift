@@ -54,7 +54,7 @@ private let equivalentPairs = [
     #expect(command.text.utf8.elementsEqual("load \"\(name)\"".utf8))
   }
 
-  @Test func `a decomposed value survives saving and loading a session`() throws {
+  @Test func `a value in decomposed Unicode form survives saving and loading a session`() throws {
     var history = History(Configuration())
     try history.perform(.request(ClientID(0), .put(key: "x", value: "e\u{301}")))
     let scenario = try Scenario(parsing: "step\n")

@@ -10,7 +10,7 @@ import Testing
   static let sizes = [(64, 20), (80, 24), (100, 28)]
 
   @Test(arguments: Tab.allCases)
-  func `each tab's text, styles, monochrome and ASCII forms match its golden file`(_ tab: Tab)
+  func `each tab matches its golden file in colour, monochrome and ASCII`(_ tab: Tab)
     throws
   {
     var driver = try GoldenState.changed.driver()
@@ -32,7 +32,7 @@ import Testing
   }
 
   @Test(arguments: Tab.allCases)
-  func `switching the theme changes no cell's character or style role`(_ tab: Tab) throws {
+  func `switching the colour theme keeps every cell's character and semantic style`(_ tab: Tab) throws {
     var driver = try GoldenState.changing.driver()
     driver.press(.character(tab.shortcutKey), .function(12))
     #expect(driver.model.tab == tab)

@@ -5,7 +5,7 @@ import SeedSupport
 import Simulation
 import Testing
 
-@Suite struct `The quorum table` {
+@Suite struct `The table of votes towards each quorum` {
   @Test(arguments: 0..<4)
   func `every vote status and count in the quorum table matches the trace`(_ part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 24) {
@@ -20,7 +20,7 @@ import Testing
     }
   }
 
-  @Test func `incrementally tracked votes and message counts match the full trace on every branch`()
+  @Test func `running totals of votes and messages match a full recount on every history branch`()
     throws
   {
     for seed in Seeds.part(0, of: 1, outOf: 6) {

@@ -8,7 +8,7 @@ import Testing
 /// their input only lightly.
 @Suite struct `Fuzzing VR and Multi-Paxos replicas` {
   @Test(arguments: [ReplicationProtocol.vr, .paxos])
-  func `a fuzzed VR or Multi-Paxos replica never traps or executes beyond its log`(
+  func `fuzzed messages never make a VR or Multi-Paxos replica trap or execute past its log`(
     replicationProtocol: ReplicationProtocol
   ) throws {
     var verdicts: Set<Verdict> = []

@@ -168,7 +168,7 @@ import Testing
     }
   }
 
-  @Test func `giving a backup a primary-only fault reports the view in which the fault will apply`() {
+  @Test func `assigning a primary-only fault to a backup reports the view in which it will start`() {
     let world = TestCluster().world
     #expect(
       FaultKind.skipNumber.deferralReason(for: r2, in: world)
@@ -180,7 +180,7 @@ import Testing
         == "the fault starts when R0 becomes the primary of a new view (view 4 at the earliest)")
   }
 
-  @Test func `conflicting proposals cannot be scripted for a backup or for an executed request`()
+  @Test func `a scripted equivocation is rejected for a backup or for an already executed request`()
     throws
   {
     var testCluster = TestCluster()
@@ -210,8 +210,8 @@ import Testing
     let r9 = ReplicaID(9)
     #expect(throws: noR9Error) { try testCluster.forge(r9, r1, vote) }
     #expect(throws: noR9Error) { try testCluster.forge(r1, r9, vote) }
-    // A forgery may claim to come from a non-member, provided that the ID fits the largest cluster
-    // (R0 to R15).
+    // A forged message may name a sender outside this cluster, but only up to R15, the last ID of
+    // the largest cluster.
     let noR16Error = CommandError("there is no replica R16", help: "the replicas are R0 to R3")
     #expect(throws: noR16Error) {
       try testCluster.perform(
@@ -225,7 +225,7 @@ import Testing
     #expect(testCluster.discardCount(.knownSender, by: r2) == 1)
   }
 
-  @Test func `primary-only faults start in the right view when the order of primaries is shuffled`()
+  @Test func `a primary-only fault starts in its replica's view even if the primary order is shuffled`()
     throws
   {
     for seed in UInt64(1)...8 {

@@ -4,7 +4,8 @@ import SeedSupport
 @testable import Simulation
 import Testing
 
-/// A message that a rule would reject must not cause a trap when the user disables that rule.
+/// Checks that invalid messages do not crash the program when the rules that would reject them are
+/// disabled.
 @Suite struct `Fuzzing replicas with rules disabled` {
   private static let partCount = 4
   private static let runCount = 160
@@ -13,7 +14,7 @@ import Testing
   private static let optionalRules = Rule.allCases.filter { $0.reasonCannotBeDisabled == nil }
 
   @Test(arguments: 0..<partCount)
-  func `fuzzed messages cause no trap with random rules disabled`(part: Int) throws {
+  func `fuzzed messages do not crash the program when random rules are disabled`(part: Int) throws {
     for seed in Seeds.part(part, of: Self.partCount, outOf: Self.runCount) {
       var randomSource = RandomSource(seed ^ 0xF0F0)
       var rulesOff: RuleSet = []
@@ -27,7 +28,7 @@ import Testing
       let processedCount = try world.fuzz(
         victim, rounds: Self.roundCount, messagesPerRound: Self.messagesPerRound, &walk.randomSource
       )
-      // Check that the victim can also restart from whatever the fuzzing left on its disk.
+      // Check that the fuzzed replica can restart from whatever the fuzzing left on its disk.
       _ = try world.perform(.crash(victim))
       _ = try world.perform(.restart(victim))
       #expect(
@@ -83,7 +84,7 @@ import Testing
     [Rule.newViewQuorum], [.newViewQuorum, .withinWatermarks], [.newViewQuorum, .newViewComputed],
     [.newViewQuorum, .newViewComputed, .nullRequest, .highestView],
   ])
-  func `with NEW-VIEW checks off, extreme sequence numbers do not make the log unbounded`(
+  func `the log stays bounded if an unchecked NEW-VIEW has extreme sequence numbers`(
     rules: [Rule]
   )
     throws

@@ -63,7 +63,7 @@ import Testing
     )
   }
 
-  @Test func `a write that is sent as a READ is rejected`() throws {
+  @Test func `a write operation sent as a read-only request is rejected`() throws {
     try play(
       "reads=fast",
       """
@@ -73,7 +73,7 @@ import Testing
   }
 
   @Test(arguments: ["ideal", "ed25519"])
-  func `every recipient of a multicast gets the same authenticator, including its bad MACs`(
+  func `all recipients of a multicast get the same vector of MACs, even if some are invalid`(
     scheme: String
   ) throws {
     var world = try world("auth=macs scheme=\(scheme) latency=60ms")
@@ -182,7 +182,7 @@ import Testing
       """)
   }
 
-  @Test func `with MACs, seven replicas tolerate two Byzantine ones, one of which runs as two copies`() throws
+  @Test func `with MACs, seven replicas tolerate two Byzantine ones, even if one is cloned`() throws
   {
     try play(
       "n=7 auth=macs key-refresh=1s \(Self.optimisations)",

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Simulation
 
-@Suite struct `Changing the peers of the two copies of a duplicated replica (a twin)` {
+@Suite struct `Network connections of a replica that runs as two copies` {
   private let settings = "latency=60ms scheme=ideal clients=2"
 
   @Test func `the two copies of a duplicated replica keep their state when they swap peers`() throws

@@ -4,7 +4,7 @@ import Testing
 @testable import Simulation
 
 /// Tests histories in which each branch forks from the previous one after a few hundred steps.
-@Suite struct `A chain of branches` {
+@Suite struct `Deeply nested history branches` {
   /// Returns a history with `branchCount` nested branches, each forking about `stepsPerBranch`
   /// steps after the previous one.
   private func branchChain(_ branchCount: Int, every stepsPerBranch: Int) throws -> History {
@@ -21,7 +21,7 @@ import Testing
   }
 
   @Test(arguments: [(1, 600), (2, 1_023), (30, 300), (20, 700)])
-  func `every step in a chain of branches has a nearby snapshot`(
+  func `every step of deeply nested history branches has a state snapshot nearby`(
     branchCount: Int, stepsPerBranch: Int
   ) throws {
     let history = try branchChain(branchCount, every: stepsPerBranch)
@@ -32,7 +32,7 @@ import Testing
   }
 
   @Test(arguments: [(1, 600), (2, 1_023), (12, 300)])
-  func `going back by a duration finds the right step across a chain of branches`(
+  func `rewinding by a duration finds the right step across nested history branches`(
     branchCount: Int, stepsPerBranch: Int
   ) throws {
     let history = try branchChain(branchCount, every: stepsPerBranch)
@@ -52,7 +52,7 @@ import Testing
     }
   }
 
-  @Test func `searching across branches for a kind of event matches a step-by-step scan`()
+  @Test func `searching history branches for an event finds the same step as a linear scan`()
     throws
   {
     var history = try branchChain(12, every: 150)

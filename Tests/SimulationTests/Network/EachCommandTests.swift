@@ -14,7 +14,7 @@ import Testing
   @Test(
     arguments: ["drop", "hold", "deliver"],
     ["COMMIT", "COMMIT *>R2", "COMMIT R1>* v0 n1", "COMMIT n1"])
-  func `a bulk command such as "drop each" acts like one command per matching message`(
+  func `a bulk command has the same effect as one command for each matching message`(
     verb: String, pattern: String
   )
     throws
@@ -47,7 +47,7 @@ import Testing
     )
   }
 
-  @Test func `the "deliver each" command skips messages caused by its own deliveries`() throws {
+  @Test func `delivering all matching messages skips new messages that those deliveries cause`() throws {
     var harness = try ScenarioHarness()
     try harness.play(
       "request alice append x a\ndrop REQUEST alice>R0\nfire alice retry\ndeliver each REQUEST")
@@ -56,7 +56,7 @@ import Testing
   }
 
   @Test(arguments: ["drop", "hold", "deliver", "release"])
-  func `a bulk command that matches no message is rejected unless it ends in "if any"`(verb: String)
+  func `a bulk command that matches no message is an error unless it is marked optional`(verb: String)
     throws
   {
     var harness = try harnessWithCommitsInFlight()
@@ -66,7 +66,7 @@ import Testing
     #expect(harness.world.stateHash == hashBefore)
   }
 
-  @Test func `an exercise with a command limit forbids bulk commands such as "drop each"`() throws {
+  @Test func `an exercise that limits the number of commands forbids acting on many messages at once`() throws {
     let scenario = try Scenario(parsing: "task \"Stop it.\"\ngoal view 1\nlimit 2 commands\n")
     let assignment = try #require(scenario.exercise?.assignment)
     #expect(

@@ -26,7 +26,7 @@ import Testing
     ("", "R1 view 1.0", "spare=1"), ("", "R1 changing = 1.1", "spare=1"),
     ("", "violated held-once", "protocol=vr"),
   ])
-  func `a condition that needs a disabled feature is rejected, naming the required setting`(
+  func `a condition on a disabled feature gives an error that names the setting to enable`(
     settings: String, condition: String, requiredSetting: String
   ) throws {
     for lines in [

@@ -125,7 +125,7 @@ import Testing
     #expect(history.branches.count == 1 && history.end == end && history.step == 11)
   }
 
-  @Test func `a refused command changes nothing`() throws {
+  @Test func `a rejected command leaves the history unchanged`() throws {
     var history = History(Configuration(seed: 7, scheme: .ideal))
     try history.perform(.request(alice, .append(key: "x", value: "a")))
     let worldBefore = history.world

@@ -8,7 +8,7 @@ import Testing
 /// ignores time and the order of events).
 ///
 /// The tests replace one property at a time with its value from another step of a random run.
-@Suite struct `Comparing states` {
+@Suite struct `Equality and hashing of simulation states` {
   /// The successive states of each sample run: random PBFT runs with optional features, a VR run,
   /// and a run with rules disabled.
   static let statesByRun: [[World]] =
@@ -119,7 +119,7 @@ import Testing
     #expect(Set(settingsVariants.map(hash)).count == settingsVariants.count)
   }
 
-  @Test func `a slot's hash depends on every property except its derived vote counts`() {
+  @Test func `a log slot's hash depends on every property except its derived vote counts`() {
     let fields: [Field<Slot>] = [
       Field("sequence", \.sequence), Field("prePrepare", \.prePrepare), Field("batches", \.batches),
       Field("prepareVotes", \.prepareVotes), Field("commitVotes", \.commitVotes),
@@ -225,8 +225,9 @@ extension Array {
     Set(Mirror(reflecting: value).children.compactMap(\.label)).subtracting(map(\.name))
   }
 
-  /// Returns the names of the fields that do not affect `key`: replacing the field with its value
-  /// from another state of the same run never changes the key.
+  /// Returns the names of the fields that do not affect the result of `key`.
+  ///
+  /// Each field is tested by replacing it with its value from another state of the same run.
   fileprivate func ignoredFields<Root>(in runs: [[Root]], by key: (Root) -> some Equatable) -> Set<
     String
   > where Element == Field<Root> {

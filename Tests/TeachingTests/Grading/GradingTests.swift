@@ -3,7 +3,7 @@ import Simulation
 import Teaching
 import Testing
 
-@Suite struct `Grading` {
+@Suite struct `Grading exercise submissions` {
   private static let scenarioText = """
     title "Save it"
     world n=4 seed=1

@@ -4,7 +4,7 @@ import Simulation
 import Teaching
 import Testing
 
-@Suite struct `A saved session as a submission` {
+@Suite struct `Grading a saved session that a student submits` {
   /// Returns the session file that `save` writes after `typedLines` have been entered in an
   /// exercise.
   private func sessionText(
@@ -39,7 +39,7 @@ import Testing
       (["in pbft rule quorum off", "run 5s"], 0, "rules cannot be changed here"),
       (["goto 0", "request alice append x a", "run 1s"], 0, "the task has not started"),
     ] as [([String], Int, String?)])
-  func `a saved session is graded on the branch where it was saved`(
+  func `a saved session is graded on the history branch that was current when it was saved`(
     typedLines: [String], points: Int, problem: String?
   )
     throws
@@ -58,7 +58,7 @@ import Testing
     ("limit 1 command", "limit 2 commands", ["crash R0", "heal", "run 9s"]),
     ("n=4", "n=7", ["crash R6", "heal"]),
   ])
-  func `editing the exercise inside a saved session earns no points`(
+  func `a student who tampers with the exercise text in a saved session earns no points`(
     originalText: String, replacementText: String, typedLines: [String]
   ) throws {
     let text = try sessionText(
@@ -84,7 +84,7 @@ import Testing
   }
 
   @Test(arguments: 2...5 as ClosedRange<UInt64>)
-  func `a session that uses message IDs still earns its points when graded with another seed`(
+  func `a session whose commands name message IDs keeps its points under another random seed`(
     seed: UInt64
   ) throws {
     let scenarioText = """

@@ -1,8 +1,8 @@
 /// The procedure that chooses a new view's checkpoint and re-proposals from VIEW-CHANGEs that use
 /// MACs (TOCS 2002, §4.5).
 ///
-/// It keeps all intermediate counts. The new primary, the backups that check its NEW-VIEW and the
-/// user interface all use this type.
+/// It also records which replicas support each candidate. The new primary, the backups that check
+/// its NEW-VIEW and the user interface all use this type.
 public struct ClaimDecision: Hashable, Sendable {
   /// A checkpoint that some replica lists in the set *C* of its VIEW-CHANGE.
   public struct CheckpointCandidate: Hashable, Sendable {
@@ -17,10 +17,11 @@ public struct ClaimDecision: Hashable, Sendable {
   public struct Candidate: Hashable, Sendable {
     public let entry: Claims.Entry
     public let claimants: [ReplicaID]
-    /// The replicas that, at this sequence number, prepared neither a batch in a later view nor a
-    /// different batch in the same view.
+    /// The replicas that report no conflict with this candidate.
     ///
-    /// Choosing the candidate needs a quorum of these replicas (condition A1 of TOCS 2002).
+    /// A conflict is a batch prepared at this sequence number in a later view, or a different batch
+    /// prepared in the same view. Choosing the candidate needs a quorum of these replicas
+    /// (condition A1 of TOCS 2002).
     public let nonConflictingReplicas: [ReplicaID]
     /// The replicas that pre-prepared this batch in the claimed view or later.
     ///
@@ -53,7 +54,7 @@ public struct ClaimDecision: Hashable, Sendable {
 
   /// The quorum size, *2f + 1*.
   public let quorum: Int
-  /// The fewest replicas that must include a correct replica, *f + 1*.
+  /// The size of the smallest group that is certain to include a correct replica, *f + 1*.
   public let weakQuorum: Int
   /// The claimed checkpoints, highest sequence number first.
   public let checkpointCandidates: [CheckpointCandidate]
@@ -174,8 +175,10 @@ public struct ClaimDecision: Hashable, Sendable {
     return rows[..<(lastProposedIndex.map { $0 + 1 } ?? 0)]
   }
 
-  /// The batches that the new view re-proposes or, if no decision is possible yet, the vote count
-  /// that is too low.
+  /// The batches that the new view re-proposes.
+  ///
+  /// If no decision is possible yet, the value instead gives the number of votes held and the
+  /// number needed.
   public var choice: Selection.Choice {
     guard claims.count >= quorum else {
       return .waits(

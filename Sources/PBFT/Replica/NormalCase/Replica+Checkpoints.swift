@@ -1,4 +1,4 @@
-/// Checkpoints, stability, garbage collection (§4.3).
+/// Taking checkpoints, making them stable, and garbage-collecting the log (§4.3).
 extension Replica {
   /// Produces a checkpoint and multicasts ⟨CHECKPOINT, n, d, i⟩ (§4.3).
   mutating func takeCheckpoint(_ effects: inout [Effect]) {
@@ -25,7 +25,8 @@ extension Replica {
     stabilise(checkpoint.sequence, &effects)
   }
 
-  /// ⟨CHECKPOINT, n, d, i⟩: the state of replica i after n has digest d (§4.3).
+  /// Handles ⟨CHECKPOINT, n, d, i⟩, which reports that replica i's state after executing n has
+  /// digest d (§4.3).
   mutating func receive(_ checkpoint: Checkpoint, _ effects: inout [Effect]) -> RuleResult {
     let (n, d, i) = (checkpoint.sequence, checkpoint.digest, checkpoint.replica)
     guard satisfies(.changeAtCheckpoint, isCheckpoint(n)) else {
@@ -49,7 +50,8 @@ extension Replica {
     return .checkpointCounted(n, have: matchingCount, need: thresholds(at: n).stableCheckpoint)
   }
 
-  /// Whether a checkpoint is taken after n: when it is divisible by K (§4.3).
+  /// Returns whether sequence number n gets a checkpoint, which it does if it is a multiple of the
+  /// checkpoint interval K (§4.3).
   @inline(__always)
   func isCheckpoint(_ n: SequenceNumber) -> Bool {
     n > .zero
@@ -131,7 +133,8 @@ extension Replica {
     guard isOn(.garbageCollection) else { return keepLog(despite: proof, &effects) }
     deferredStableProof = nil
     stableProof = proof
-    // h becomes n, and H = h + L. All messages up to n and all earlier checkpoints are discarded.
+    // Move the watermarks to h = n and H = h + L. Discard all messages up to n and all earlier
+    // checkpoints.
     log.advance(to: proof.sequence)
     epochState.sendersAboveWindow = 0
     checkpoints.removeAll { $0.sequence <= proof.sequence }

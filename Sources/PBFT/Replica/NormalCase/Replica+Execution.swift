@@ -1,4 +1,4 @@
-/// Execution in order and exactly once (§4.1, §4.2).
+/// Executing committed requests in sequence order, each exactly once (§4.1, §4.2).
 extension Replica {
   /// The result of a request, and whether it was skipped because it had been executed before.
   typealias Outcome = (result: String, isSkipped: Bool)

@@ -51,7 +51,9 @@ extension Replica {
     @inline(__always) _modify { yield &epochState.isActive }
   }
 
-  /// The last view that the replica entered, to which its logged votes belong.
+  /// The last view that the replica entered.
+  ///
+  /// The votes in its log belong to this view.
   public internal(set) var enteredView: View {
     @inline(__always) get { epochState.enteredView }
     @inline(__always) _modify { yield &epochState.enteredView }
@@ -88,10 +90,10 @@ extension Replica {
     @inline(__always) _modify { yield &epochState.newView }
   }
 
-  /// The number of consecutive views that the replica has left without executing a new request,
-  /// used for back-off (§4.5.2).
+  /// The number of consecutive views that the replica has left without executing a new request.
   ///
-  /// The count includes the replica's own timeouts and the first view change that it joins.
+  /// The count determines the timeout's back-off (§4.5.2). It includes the replica's own timeouts,
+  /// and the first time that it joins a view change started by other replicas.
   public internal(set) var consecutiveTimeouts: Int {
     @inline(__always) get { epochState.consecutiveTimeouts }
     @inline(__always) _modify { yield &epochState.consecutiveTimeouts }

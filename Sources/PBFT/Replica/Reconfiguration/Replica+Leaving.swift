@@ -7,9 +7,9 @@ extension Replica {
     ownCheckpoints.removeAll()
   }
 
-  /// Records, at a removed replica, that a new member holds the service state.
+  /// Records that a new member holds the service state; only a removed replica tracks this.
   ///
-  /// Once a quorum of new members does, the removed replica discards its checkpoints.
+  /// Once a quorum of new members holds the state, the removed replica discards its checkpoints.
   mutating func recordNewMemberWithState(_ sender: Principal, _ effects: inout [Effect]) {
     guard case .replica(let replica) = sender, var confirmedMembers = newMembersWithState else {
       return
@@ -24,8 +24,9 @@ extension Replica {
     stopServingState()
   }
 
-  /// Resends a removed replica's reconfiguration proofs to each new member that has not confirmed
-  /// that it holds the state.
+  /// Resends the proofs of the reconfiguration from this removed replica to the new members.
+  ///
+  /// Members that have confirmed that they hold the state are skipped.
   func notifyNewMembers(_ effects: inout [Effect]) {
     guard let newMembersWithState else { return }
     for member in settings.members.replicas where !newMembersWithState.contains(member) {
@@ -38,7 +39,7 @@ extension Replica {
     }
   }
 
-  /// Makes a removed replica, after a restart, check again which new members hold the state.
+  /// Makes a removed replica that has restarted check again which new members hold the state.
   mutating func resumeServingState() {
     if !settings.usesLegacy(.noRecoveryAcrossEpochs), newMembersWithState.isNil, view.epoch > 0,
       !ownCheckpoints.isEmpty
@@ -54,7 +55,7 @@ extension Replica {
     case .epoch, .status, .fetch, .data, .newKey: return nil
     case .checkpoint(let checkpoint) where checkpoint.sequence <= lowWatermark: return nil
     case .request, .read:
-      // The client's membership is out of date, so send it the epoch proofs.
+      // The client has an outdated list of replicas, so send it the proofs of the reconfigurations.
       if view.epoch > 0 { _ = reconcileEpoch(0, of: message.author, &effects) }
     default: break
     }

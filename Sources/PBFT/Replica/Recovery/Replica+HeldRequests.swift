@@ -30,7 +30,8 @@ extension Replica {
     return nil
   }
 
-  /// Resumes each accepted PRE-PREPARE whose missing requests have since arrived.
+  /// Resumes processing each PRE-PREPARE that was accepted without its requests, if the requests
+  /// have since arrived.
   mutating func completeBatches(_ effects: inout [Effect]) {
     for n in log.sequenceNumbers {
       guard log.hasSlot(n), let prePrepare = log[at: n].prePrepare,

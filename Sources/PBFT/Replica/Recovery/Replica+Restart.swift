@@ -2,8 +2,8 @@
 extension Replica {
   /// Restores a crashed replica from its disk alone.
   ///
-  /// The replica never becomes active in a view that it has left, and repeats the votes recorded on
-  /// the disk.
+  /// The replica repeats the votes recorded on the disk. It never becomes active again in a view
+  /// that it has left.
   public init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
     telling reporting: ReportingOptions = .everything
@@ -62,7 +62,8 @@ extension Replica {
     }
   }
 
-  /// Re-enters the latest epoch whose starting checkpoint is stable on the disk.
+  /// Restores the latest membership period (epoch) whose starting checkpoint the disk records as
+  /// stable.
   private mutating func resumeEpoch() {
     if let latestMembers = state.memberships.last(where: { $0.since <= stableProof.sequence }),
       latestMembers.epoch > view.epoch
@@ -185,10 +186,10 @@ extension StableStorage {
 }
 
 extension Replica {
-  /// Writes a record to disk ahead of the message that depends on it.
+  /// Writes a record to disk before the message that depends on the record is sent.
   ///
-  /// Nothing is written unless disk writes are simulated and `rule`, which requires the write, is
-  /// enabled.
+  /// `rule` is the protocol rule that requires the write. Nothing is written if that rule is
+  /// disabled or disk writes are not simulated.
   @inline(__always)
   func write(_ rule: Rule, _ record: @autoclosure () -> StableRecord?, _ effects: inout [Effect]) {
     guard reporting.contains(.writes), !isOff(rule), let record = record() else { return }

@@ -35,7 +35,8 @@ extension Replica {
     // If the replica was not itself changing to this view, its timeout returns to the base value T.
     if isActive || view != v { consecutiveTimeouts = 0 } else { keepBackOff() }
     leaveView(for: v, &effects)
-    // The paper keeps old votes until a stable checkpoint; later VIEW-CHANGEs need only the certificates.
+    // Discard the old view's votes, because later VIEW-CHANGEs need only the prepared certificates.
+    // The paper keeps the votes until a stable checkpoint.
     log.discardVotes()
     viewChanges.removeAll { $0.view <= v }
     self.newView = newView
@@ -63,7 +64,8 @@ extension Replica {
     if lastExecuted < n { startStateTransfer(n, digest, from: sources, &effects) }
   }
 
-  /// Each PRE-PREPARE of O goes into the log, and each backup multicasts a PREPARE for it (§4.4).
+  /// Logs one PRE-PREPARE from the NEW-VIEW's set O and, at a backup, multicasts a PREPARE for it
+  /// (§4.4).
   mutating func acceptReproposal(_ prePrepare: PrePrepare, _ effects: inout [Effect]) {
     let (n, d) = (prePrepare.sequence, prePrepare.digest)
     log.addSlotIfMissing(n)

@@ -1,7 +1,8 @@
 internal import Evidence
 package import Simulation
 
-/// A scan of the history that a tab or a window needs while it is shown.
+/// A kind of data that a visible tab or window needs, and that is found by scanning the
+/// simulation's history.
 enum Lookup: Sendable {
   case messages, costs, violations, watched
   case values([WatchExpression])
@@ -9,16 +10,18 @@ enum Lookup: Sendable {
 
 /// The cached results of scanning the history, shared by tabs and windows.
 ///
-/// The history is scanned a few chunks at a time, so that key presses are not delayed.
+/// The history is scanned in small chunks of steps, so that key presses are not delayed.
 package struct Lookups: Sendable {
-  /// The number of history chunks that a scan reads after each key press or tick.
+  /// The number of chunks (blocks of history steps) that a scan reads after each key press or timer
+  /// tick.
   ///
   /// Reading two chunks takes about half the time of one screen frame.
   static let chunksPerInput: Int = 2
 
   /// The simulation one step earlier; nil at the first step.
   @CopyOnWrite package internal(set) var previousWorld: World?
-  /// The step that the slowest scan has reached; nil when all are complete.
+  /// The step that the slowest background scan of the history has reached; nil when all scans are
+  /// complete.
   var scannedStep: Int?
   var messages: MessageLog = MessageLog()
   private(set) var costs: MessageCostTracker = MessageCostTracker()
@@ -28,7 +31,8 @@ package struct Lookups: Sendable {
   /// The past values of the expressions listed in the Values window.
   private(set) var values: WatchHistory = WatchHistory()
 
-  /// Continues a scan by at most `chunkLimit` chunks of the history, or to the end if that is nil.
+  /// Scans up to `chunkLimit` further blocks of history steps, or the rest of the history if
+  /// `chunkLimit` is nil.
   mutating func continueScan(
     _ lookup: Lookup, in history: History, atMost chunkLimit: Int? = chunksPerInput
   ) {
@@ -52,8 +56,9 @@ package struct Lookups: Sendable {
     }
   }
 
-  /// Records how far a scan has got; a scan that is behind the current step continues on the next
-  /// tick.
+  /// Records the step that a scan of the history has reached.
+  ///
+  /// If that is before the current step, the scan continues on the next timer tick.
   mutating func recordProgress(_ reachedStep: Int, in history: History) {
     if reachedStep < history.step { scannedStep = min(scannedStep ?? reachedStep, reachedStep) }
   }

@@ -4,7 +4,8 @@ internal import Simulation
 
 /// The sequence diagram's rows around the selected row.
 ///
-/// They are loaded from the history a few chunks of steps at a time.
+/// The history is divided into chunks of consecutive steps, and the rows are loaded a few chunks at
+/// a time.
 struct LadderRows: Sendable {
   var filter = LadderFilter()
   /// The selected row; nil selects whichever row is newest.
@@ -36,9 +37,10 @@ struct LadderRows: Sendable {
 
   /// The number of rows that are loaded before and after the selected one.
   static let rowsPerSide = 120
-  /// The number of history chunks to turn into rows after each key press or timer tick.
+  /// The maximum number of chunks (blocks of history steps) to load after each key press or timer
+  /// tick.
   ///
-  /// The limit keeps that work, together with a jump to another step, under 1/60 of a second.
+  /// The limit keeps an update under 1/60 of a second, even if it also jumps to another step.
   static let chunksPerInput = 3
 
   /// Loads the rows for the history's current step.
@@ -47,8 +49,8 @@ struct LadderRows: Sendable {
   mutating func update(_ history: History, inFlight: [Int: Envelope], foldsStatus: Bool) {
     collapsesStatus = foldsStatus && !filter.isActive
     let lastCommonStep = cache.synchronise(with: history)
-    // After a switch of history branch, clear a selection that lies beyond the steps shared by both
-    // branches. The row there may differ.
+    // After a switch to another history branch, the rows after the last shared step may differ.
+    // Clear the selection if it is among them.
     if let position = selectedPosition, position.step > lastCommonStep { selectedPosition = nil }
     if countedFilter != filter { matchCountsByChunk = [:] }
     for chunkIndex in matchCountsByChunk.keys.sorted()
@@ -96,7 +98,8 @@ struct LadderRows: Sendable {
     return chunk
   }
 
-  /// Returns whether a chunk is already known to contain no row that matches the filter.
+  /// Returns whether a block of history steps is already known to have no row that matches the
+  /// filter.
   private func hasNoMatches(_ chunkIndex: Int, _ history: History) -> Bool {
     guard filter.isActive, let cachedMatches = matchCountsByChunk[chunkIndex] else { return false }
     return cachedMatches.count == 0
@@ -151,13 +154,15 @@ struct LadderRows: Sendable {
     collapsesStatus ? diagramRows.withStatusFolded : diagramRows
   }
 
-  /// Loads the later parts of the history in which the listed messages arrive or are lost, which
-  /// may be long after they were sent.
+  /// Finds out whether the messages in the loaded rows arrived or were lost.
+  ///
+  /// This loads later parts of the history, because a message may arrive long after it was sent.
   private mutating func loadDeliveryOutcomes(
     _ history: History, _ inFlight: [Int: Envelope], _ chunkBudget: inout Int
   ) {
     let lastChunkIndex = SequenceDiagramCache.chunkIndex(of: history.step)
-    // Only a few chunks can be computed per call, so start with the rows nearest the selection.
+    // Each call can load only a small part of the history, so start with the rows nearest the
+    // selection.
     for diagramRow in loadedRows.indices.sorted(by: {
       abs($0 - selectedIndex) < abs($1 - selectedIndex)
     }).map({
@@ -166,7 +171,8 @@ struct LadderRows: Sendable {
       let sendingChunkIndex = SequenceDiagramCache.chunkIndex(of: diagramRow.position.step)
       let sendingChunk = cache.chunks[sendingChunkIndex]
       for copy in diagramRow.copies where inFlight[copy.id] == nil {
-        // Most messages arrive or are lost within the chunk in which they were sent.
+        // Most messages arrive or are lost within the same block of history steps in which they
+        // were sent.
         if sendingChunk?.hasFinalStatus(for: copy.id, upTo: history.step) ?? false { continue }
         var outcome = DeliveryOutcome()
         for chunkIndex

@@ -91,7 +91,8 @@ extension MessageTab {
     guard let sentMessage,
       let currentIndex = sentMessage.copies.firstIndex(where: { $0.id == messageID })
     else {
-      // The selected message has not been sent yet, so moving up selects the last message that has.
+      // The selected message has not been sent yet, so moving up selects the most recently sent
+      // message.
       if distance < 0, context.world.copiesSent > 0 {
         return choose(context.world.copiesSent, &context)
       }

@@ -23,7 +23,7 @@ struct MessageTab: TabDefinition {
   var futureSendStep: Int?
   /// The events that the selected message caused in the step in which it arrived.
   var consequences: [TraceEvent] = []
-  /// Identifies the state for which `sentMessage`, `futureSendStep` and `consequences` were
+  /// Identifies the state for which `sentMessage`, `futureSendStep` and `causedEvents` were
   /// computed.
   var cacheKey: CacheKey?
 

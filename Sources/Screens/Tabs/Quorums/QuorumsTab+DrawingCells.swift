@@ -17,8 +17,10 @@ extension QuorumsDrawing {
     }
   }
 
-  /// Formats a vote in `width` columns: its status symbol, the letter of the request voted for, and
-  /// a remark, as space allows.
+  /// Formats a vote to fit in `width` columns.
+  ///
+  /// As space allows, the cell shows a status symbol, the letter (A, B, …) that labels the request,
+  /// and a remark.
   func quorumCell(_ voteStatus: VoteStatus, _ digests: [Digest], width: Int) -> Span {
     let mark = text(glyph(voteStatus))
     switch voteStatus.state {
@@ -121,7 +123,7 @@ extension QuorumsDrawing {
       Style(.success, .bold))
   }
 
-  /// Returns the name of the state that enough votes of this kind establish, and whether the
+  /// Returns the state that a quorum of these votes leads to, such as `prepared`, and whether the
   /// replica has reached it.
   private func phaseStatus(
     from kind: VoteKind, _ n: SequenceNumber, _ column: QuorumColumn

@@ -6,7 +6,7 @@ internal import Simulation
 /// Draws the Rules tab.
 ///
 /// Each row shows a protocol rule, whether it is enabled, the property that it protects, and how
-/// often it accepted or blocked something.
+/// many messages or actions it has accepted and blocked.
 struct RulesDrawing: ClickableDrawing {
   let scene: Scene
   let tab: RulesTab
@@ -85,8 +85,8 @@ struct RulesDrawing: ClickableDrawing {
     return text.prefix(max(width - 2, 0)) + Screens.text(glyphs.ellipsis) + " "
   }
 
-  /// Returns two numbers: how often the rule has accepted something so far, and how often it has
-  /// blocked something.
+  /// Returns two counts: the messages or actions that the rule has accepted so far, and those that
+  /// it has blocked.
   func counts(of rule: Rule) -> [Int] {
     let counts = world.coverage[rule]
     return [counts.accepted, counts.heldBack]

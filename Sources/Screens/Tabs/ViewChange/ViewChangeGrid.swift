@@ -46,7 +46,8 @@ struct ViewChangeGrid {
       wideEntry: entryWidth(isWide: true), narrowEntry: entryWidth(isWide: false), contents: 26,
       deliverySymbol: (table.deliveryColumns.count > 8 || width < 56) && table.members.count <= 10
         ? 2 : 3)
-    // Without a selection, scroll to the first sequence number that needs an explanation.
+    // Without a selection, scroll to the first sequence number at which the VIEW-CHANGEs disagree,
+    // leave a gap, or differ from the NEW-VIEW.
     let sequence: SequenceNumber? =
       if case .sequence(let n) = selectedItem { n } else { captions.disputedSequence }
     let column: ViewChangeTable.Column? =
@@ -68,7 +69,7 @@ struct ViewChangeGrid {
     return min(start, columns.dividerX)..<columns.dividerX
   }
 
-  /// The two lines of headings.
+  /// The two lines of column headings at the top of the table.
   var headings: [ViewChangeLine] {
     var lines: [ViewChangeLine] = (0..<2).map { index in
       ViewChangeLine(
@@ -290,8 +291,10 @@ struct ViewChangeGrid {
         + notSentPieces)
   }
 
-  /// The footer line, with the paper's min-s and max-s marks and the timers of the replicas that
-  /// have moved to this view.
+  /// The table's footer line.
+  ///
+  /// It marks the paper's min-s and max-s, and shows the timers of the replicas that have moved to
+  /// this view.
   var footer: ViewChangeLine {
     var pieces: [Piece] = [
       Piece(

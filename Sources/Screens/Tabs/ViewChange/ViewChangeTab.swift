@@ -93,7 +93,7 @@ struct ViewChangeTab: TabDefinition {
     ) { tab, context, words in tab.viewChangeLines(for: words, in: context.scene) }
   ]
 
-  /// The View change tab's content for one view, as plain lines.
+  /// Returns the tab's contents for one view change as lines of plain text.
   mutating func viewChangeLines(for words: [String], in scene: Scene) -> [String]? {
     let viewNumber: Int? = words.firstNumber
     guard

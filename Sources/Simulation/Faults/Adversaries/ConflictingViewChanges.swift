@@ -1,10 +1,10 @@
 internal import PBFT
 
-/// The fault `two-faced`: a replica sends its true VIEW-CHANGE to some replicas and one with an
-/// empty P to the others.
+/// The fault `two-faced`: a replica sends conflicting VIEW-CHANGEs.
 ///
-/// The recipients listed in the fault command get the false one. If none are listed, the
-/// higher-numbered half of the replicas gets it.
+/// The false version has an empty prepared set P. It goes to the recipients listed in the fault
+/// command or, if none are listed, to the higher-numbered half of the replicas. The others get the
+/// true version.
 struct ConflictingViewChanges: Adversary {
   /// Whether the fault command lists recipients.
   ///

@@ -16,7 +16,8 @@ struct InsufficientNewView: Adversary {
 
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let original = replica.ownNewView(in: message) else { return nil }
-    // With MACs, V can hold more than a quorum.
+    // With MACs, the set V can hold more than a quorum of VIEW-CHANGEs, so trim it to a quorum
+    // first.
     var viewChanges: [ViewChange] =
       replica.settings.usesMACs
       ? Array(original.viewChanges.prefix(replica.settings.voteThresholds.newView))

@@ -47,7 +47,7 @@ import Testing
     }
   }
 
-  @Test func `Enter opens a demo, and restarts the one that is open`() throws {
+  @Test func `pressing Enter opens the selected demo, or restarts it if it is already open`() throws {
     var driver = try ScreenDriver.onStartTab()
     #expect(
       driver.shows("►crash") && driver.shows("open now") && driver.shows("Enter restarts this demo")
@@ -60,7 +60,7 @@ import Testing
     #expect(driver.press(.enter) == .open("demos/rules/one-vote.pbft"))
   }
 
-  @Test func `Tab jumps to the next section, and wraps around at both ends`() throws {
+  @Test func `the Tab key jumps between the Start tab's sections and wraps around at both ends`() throws {
     var driver: ScreenDriver = try ScreenDriver.onStartTab()
     for row in ["Rule demo    Without one-vote", "Rule demo    Without join", "n ", "normal"] {
       driver.press(.tab)
@@ -70,14 +70,14 @@ import Testing
     #expect(driver.shows("►n "), "\(driver.text)")
   }
 
-  @Test func `an open file that is not a demo is listed first and can be reopened`() throws {
+  @Test func `the Start tab lists the user's own open file first, and can reopen it`() throws {
     var driver = try ScreenDriver.onStartTab()
     driver.model.openFile = "/lectures/monday.pbft"
     #expect(driver.shows("The open file") && driver.shows("►/lectures/monday.pbft  open now"))
     #expect(driver.press(.enter) == .open("/lectures/monday.pbft"))
   }
 
-  @Test func `with no demos, the Start tab says so and the / key prompts for a file to open`()
+  @Test func `with no demos, the Start tab shows a message, and pressing "/" asks for a file to open`()
     throws
   {
     var driver = try ScreenDriver()
@@ -143,7 +143,7 @@ import Testing
     #expect(driver.press(.enter) == .startCluster(driver.model.world.configuration))
   }
 
-  @Test func `MACs and the optimisations are chosen like any other setting`() throws {
+  @Test func `the Start tab's settings can enable MACs and the optimisations`() throws {
     var driver = try ScreenDriver.onStartTab()
     #expect(!driver.shows("key-refresh"))
     for setting in ["auth", "reads"] {
@@ -167,7 +167,7 @@ import Testing
     #expect(driver.model.preferences.speed == .fast && driver.shows("pace           x2"))
   }
 
-  @Test func `stepping works on the Start tab, and Esc returns to the Cluster tab`() throws {
+  @Test func `the simulation can be stepped from the Start tab, and Esc returns to the Cluster tab`() throws {
     var driver = try ScreenDriver.onStartTab()
     driver.press(.right, .right)
     #expect(driver.model.history.step == 3 && driver.model.tab == .start)

@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `The Timeline tab` {
-  @Test func `each branch is drawn as a bar under its parent, aligned by step`() throws {
+  @Test func `each history branch is drawn as a bar below its parent, on the same step axis`() throws {
     let driver = try ScreenDriver.withBranches()
     for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
       try expectGolden(driver.render(columns, rows), "timeline-\(columns)x\(rows)")
@@ -31,7 +31,7 @@ import Testing
     try expectGolden(screen, "timeline-80x24-ascii")
   }
 
-  @Test func `each branch's row shows its final step, view, last executed seq and safety`() throws {
+  @Test func `a history branch's row shows its last step, view, execution progress and safety status`() throws {
     let driver = try ScreenDriver.withBranches()
     let rows = driver.render(100, 36).text.split(separator: "\n")
     for (index, branch) in driver.model.history.branches.enumerated() {
@@ -81,7 +81,7 @@ import Testing
   }
 
   @Test
-  func `clicking a branch's bar jumps to that step, and clicking its name selects it`() throws {
+  func `clicking a branch's bar jumps to the clicked step; clicking its name selects the branch`() throws {
     for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
       let driver = try ScreenDriver.withBranches()
       for bar in driver.bars(columns, rows) {
@@ -170,7 +170,7 @@ import Testing
     #expect(driver.shows("silence-R1: branch 3 of 3"), "\(driver.text)")
   }
 
-  @Test func `the notes of the chosen branch are listed, with their steps`() throws {
+  @Test func `the user's notes on the selected branch are listed with their step numbers`() throws {
     var driver = try ScreenDriver.withBranches()
     try driver.addNote("R2 stays up here")
     driver.press(.character("T"))

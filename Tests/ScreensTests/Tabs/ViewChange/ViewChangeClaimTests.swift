@@ -42,7 +42,7 @@ import Testing
     #expect(text.containsWords(expectedText), "\(text)")
   }
 
-  @Test func `a NEW-VIEW that is accepted after being held back is shown as verified`() throws {
+  @Test func `a NEW-VIEW that a backup accepts only after a wait is shown as verified`() throws {
     var driver = try driver("unconfirmed")
     driver.command("heal")
     driver.command("run until R2 view 1")
@@ -90,7 +90,7 @@ import Testing
         && text.containsWords("R2's claim of B fails: only R2"), "\(text)")
   }
 
-  @Test func `a gap in the NEW-VIEW is shown as a null request, with seven replicas`() throws {
+  @Test func `with seven replicas, a sequence gap in the NEW-VIEW is shown as a null request`() throws {
     var driver = try ScreenDriver(
       "n=7 auth=macs latency=60ms", "cut PREPARE *>* n1 v0", "request bob append x b", "run 500ms",
       "crash R0", "run until R3 view 1")

@@ -70,7 +70,7 @@ struct ViewChangeFuzzer {
     }
   }
 
-  /// Returns the data from which the View change tab displays the change to `view`.
+  /// Returns the record of the view change to `view`, as the View change tab displays it.
   func record(of view: View) -> ViewChangeRecord {
     ViewChangeRecord(of: view, viewChangeEvents, in: world)
   }
