@@ -11,7 +11,7 @@ package struct LabelPlacer: Sendable {
     (self.region, occupiedRegions, self.gap) = (region, obstacles, gap)
   }
 
-  /// Finds and reserves a free position for a label that covers a cell.
+  /// Finds and reserves a free position at which a label covers the given cell.
   ///
   /// - Parameters:
   ///   - width: The label's width in columns.

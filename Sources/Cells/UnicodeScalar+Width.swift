@@ -81,7 +81,7 @@ extension Unicode.Scalar {
   var isJoiningJamo: Bool { (0x1160..<0x1200).contains(value) || (0xD7B0..<0xD800).contains(value) }
 
   /// Whether the scalar extends a preceding emoji: a joiner, emoji selector, skin tone, tag or half
-  /// of a flag.
+  /// of a flag emoji.
   var extendsEmoji: Bool {
     switch value {
     case 0x200D, 0xFE0F, 0x1F3FB..<0x1F400, 0xE0020..<0xE0080: true
@@ -89,8 +89,9 @@ extension Unicode.Scalar {
     }
   }
 
-  /// Whether a terminal may merge the scalar with a neighbour, as with half a flag, a skin tone or
-  /// a Hangul initial.
+  /// Whether a terminal may merge the scalar with an adjacent scalar.
+  ///
+  /// Examples are half of a flag emoji, a skin tone and the initial consonant of a Hangul syllable.
   var joinsNeighbours: Bool {
     extendsEmoji || (0x1100..<0x1160).contains(value) || (0xA960..<0xA980).contains(value)
   }

@@ -23,8 +23,9 @@ extension World {
 
   /// Returns the sequence numbers for which the user can query a replica's progress.
   ///
-  /// The range starts above the replica's low watermark and includes its next sequence number. It
-  /// also includes those in use at other replicas, because this replica may have missed them.
+  /// The range starts above the replica's low watermark and includes the next sequence number to
+  /// execute. It also includes the sequence numbers that other replicas have logged, because this
+  /// replica may have missed them.
   package func queryableSequences(at id: ReplicaID) -> ClosedRange<Int> {
     let replica: ReplicaSummary = summary(of: id)
     let lastSequence: Int = max(

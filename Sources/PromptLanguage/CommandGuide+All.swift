@@ -2,11 +2,11 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The guide to every command of the prompt.
+/// The help entries for all commands that can be typed at the prompt.
 extension CommandGuide {
   package static let all: [CommandGuide] = chapters.flatMap(\.guides)
 
-  /// The guides by subject, in the order in which `help commands` lists them.
+  /// The help entries grouped by topic, in the order in which `help commands` lists them.
   package static let chapters: [(title: String, guides: [CommandGuide])] = [
     ("Running", runningGuides), ("Replicas", replicaGuides), ("Byzantine faults", byzantineGuides),
     ("Network", networkGuides), ("Time travel", timeTravelGuides), ("Display", displayGuides),

@@ -23,8 +23,9 @@ struct PatternMatcher {
     (self.line, self.terms, self.context, self.ignoredWords) = (line, terms, context, ignoredWords)
   }
 
-  /// Finds the first of the phrasing's patterns that matches the whole line, and returns its
-  /// meaning and the values of its placeholders.
+  /// Finds the first pattern of `phrasing` that matches the whole line.
+  ///
+  /// Returns that pattern's meaning and the values matched by its placeholders.
   func firstMatch(of phrasing: Phrasing) -> (meaning: Meaning, slots: [[String]])? {
     let argumentMatchers: [PatternMatcher] = removingVerb(of: phrasing)
     for form in phrasing.patterns where !argumentMatchers.isEmpty {
@@ -40,8 +41,9 @@ struct PatternMatcher {
     return nil
   }
 
-  /// Returns one matcher for each occurrence of the command's verbs in the line, with that
-  /// occurrence removed.
+  /// Returns one matcher for each place where the line contains one of the command's verbs.
+  ///
+  /// Each matcher holds the rest of the line, without that verb.
   private func removingVerb(of phrasing: Phrasing) -> [PatternMatcher] {
     func matcher(_ terms: [Term]) -> PatternMatcher {
       PatternMatcher(
@@ -51,7 +53,8 @@ struct PatternMatcher {
     var argumentMatchers: [PatternMatcher] = []
     for start in terms.indices.prefix(phrasing.isExact ? 1 : terms.count) {
       for verb in phrasing.verbsByInitial[terms[start].text.utf8.first] ?? [] {
-        // A single letter is a verb only at the start: the `s` in `5 s` is not `step`.
+        // A one-letter abbreviation counts as a command only at the start of the line, so that the
+        // `s` in `5 s` is not read as `step`.
         guard start == 0 || verb.utf8.count > 1, let end = end(of: verb, at: start) else {
           continue
         }

@@ -50,9 +50,11 @@ extension RandomWalk {
           content: .reply(world.summary(of: replica).view, name, result: "LIE"))))
   }
 
-  /// Returns a random view from the membership epoch of `current` or an earlier epoch.
+  /// Returns a random view from the same epoch (period of fixed membership) as `current`, or from
+  /// an earlier epoch.
   ///
-  /// The view's number within its epoch is at most three higher than that of `current`.
+  /// Counted from the start of its epoch, the view's number exceeds that of `current` by at most
+  /// three.
   private mutating func view(near current: View) -> View {
     let viewsPerEpoch: Int = current.numberInEpoch + 4
     let index: Int = randomSource.number(0...(current.epoch + 1) * viewsPerEpoch - 1)

@@ -5,19 +5,22 @@ internal import Simulation
 extension Trial {
   /// A legitimate reason why two correct replicas can end in different states.
   enum DivergenceCause: Hashable, Sendable {
-    /// A replica missed a dropped message while no request was pending, so it cannot detect the
-    /// gap.
+    /// A message to the replica was dropped.
+    ///
+    /// The replica has no pending request, so it cannot detect the loss.
     case messageLoss
-    /// A replica started a view change that no other replica has a reason to join, and views never
-    /// decrease (§4.4).
+    /// A replica started a view change that no other replica joins.
+    ///
+    /// It cannot return to its previous view (§4.4).
     case loneViewChange
   }
 
-  /// Whether a Byzantine sender gave `replica` a proposal or vote that conflicts with what other
-  /// replicas executed.
+  /// Returns whether a Byzantine sender gave `replica` a proposal or vote that conflicts with what
+  /// other replicas executed.
   ///
-  /// Only the first message of each sender counts (§4.2). The next checkpoint or view change
-  /// repairs the log, so the replica has to catch up only once requests resume.
+  /// The replica accepts only the first such message from each sender (§4.2), so it is stuck until
+  /// the next checkpoint or view change. It is therefore not expected to catch up until clients
+  /// send more requests.
   private func wasMisled(_ replica: Replica) -> Bool {
     let n: SequenceNumber = replica.lastExecuted.next
     guard let slot = replica.log[n] else { return false }
@@ -77,10 +80,11 @@ extension Trial {
     attempt(.heal(nil))
   }
 
-  /// Checks that the correct replicas converge within a minute after all links are healed.
+  /// Checks that the correct replicas converge within a simulated minute after all links are
+  /// healed.
   ///
-  /// Both ends of a healed link announce that the link works again. Requests still in progress
-  /// after the minute are left to the liveness check.
+  /// The replicas at both ends of a healed link announce that it works again. Requests that are
+  /// still in progress after the minute are covered by the separate liveness check.
   mutating func checkConvergence(until isOver: () -> Bool = { false }) {
     // Replicas request missing messages when the resend timer fires, so they need not converge if
     // resending is disabled.

@@ -6,11 +6,11 @@ package import Simulation
 package struct WalkOutcome: Sendable {
   package let seed: UInt64
   package let configuration: Configuration
-  /// Whether the run used the additional checks of the `soak --mixed` command.
+  /// Whether the run included the extra checks that `pbftscope soak --mixed` enables.
   let isMixed: Bool
   /// All commands that the run performed.
   package let commands: [Command]
-  /// How many of the commands came before the faults stopped.
+  /// The number of commands performed before fault injection stopped.
   package let faultCommandCount: Int
   package let statistics: WalkStatistics
   /// The invariants that did not hold.

@@ -20,7 +20,7 @@ import Testing
     #expect(replica == replicaBefore)
   }
 
-  @Test func `a stale timer does nothing`() {
+  @Test func `a replica ignores the expiry of an outdated timer`() {
     var replica = RejectedMessageCase.fixture.replica(1)
     replica.deliver(RejectedMessageCase.prePrepareOfA)
     let replicaBefore = replica
@@ -53,7 +53,7 @@ import Testing
     #expect(replica.log[SequenceNumber(1)]?.batch == fixture.batchA)
   }
 
-  @Test func `a backup sends PREPARE only once it has the requests for the digest`() {
+  @Test func `a backup sends PREPARE only after it has the requests that match the proposed digest`() {
     let fixture = RejectedMessageCase.fixture
     var replica = fixture.replica(1)
     let effectsWithoutBatch = replica.step(

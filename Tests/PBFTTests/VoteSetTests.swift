@@ -30,8 +30,8 @@ import Testing
           expectedVotes.removeAll { $0.replica == removedVote.replica }
         } else {
           let vote = randomVote(&random)
-          // A replica votes twice only when a rule is disabled, so only every third seed allows
-          // duplicates.
+          // A replica can vote twice only if a protocol rule is disabled, so the test allows
+          // duplicate votes for just one seed in three.
           if seed % 3 > 0, voteSet.contains(vote.replica) { continue }
           voteSet.append(vote)
           expectedVotes.append(vote)

@@ -103,7 +103,7 @@ extension RealProgram {
       try await mirror.terminal.expectExit(status: 0)
     }
 
-    @Test func `closing the terminal during a long run ends the program and keeps the journal`()
+    @Test func `closing the terminal during a long run ends the program and keeps the autosave file`()
       async throws
     {
       let mirror = try await startLongRun()
@@ -134,7 +134,7 @@ extension RealProgram {
       return path
     }
 
-    @Test func `cancelling a slow load keeps the current session open`() async throws {
+    @Test func `cancelling the loading of a large session file keeps the current session open`() async throws {
       var mirror = try await MirroredTerminal.started(columns: 100, rows: 28)
       try mirror.press(.right, "Right")
       try await mirror.waitUntilScreenMatches()
@@ -150,7 +150,7 @@ extension RealProgram {
     }
 
     @Test(arguments: ["", "resume "])
-    func `cancelling a slow load at launch exits and leaves the file unchanged`(
+    func `cancelling the loading of a session file at launch exits and leaves the file unchanged`(
       command: String
     ) async throws {
       let terminal = try Tmux(columns: 160)

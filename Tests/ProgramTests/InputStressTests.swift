@@ -4,7 +4,7 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  @Suite struct `Input stress` {
+  @Suite struct `Stress tests of keyboard, mouse and resize input` {
     @Test func `the screen stays correct when rapid resizes interleave with key presses`()
       async throws
     {
@@ -40,12 +40,12 @@ extension RealProgram {
       try await mirror.waitUntilScreenMatches()
     }
 
-    @Test func `the screen stays correct for letter keys, with and without the help window`()
+    @Test func `the screen stays correct as letter keys are pressed, with the help window open or closed`()
       async throws
     {
       var mirror = try await MirroredTerminal.started()
-      // The keys s (write files) and S (list demos) are omitted because the in-process model, which
-      // predicts the screen, cannot perform those actions.
+      // The test skips the keys s (write files) and S (list demos). It predicts the screen with an
+      // in-process model, and that model cannot perform those two actions.
       let letters = "abcdefghijklmnoprtuvwxyzABCDEFGHIJKLMNOPQRTUVWXYZ"
       for letter in letters {
         try mirror.type(String(letter))

@@ -9,7 +9,7 @@ extension RealProgram {
       ("two-changes", "e0 +R4 after seq 4", 5), ("primary-leaves", "e0 +R4 -R0", 4),
       ("all-replaced", "e0 4►4 replicas", 4),
     ])
-    func `the header shows the current epoch when stepping across a membership change`(
+    func `the header shows the new epoch number after the user steps past a membership change`(
       scenario: String, headerBefore: String, replicaCountAfter: Int
     ) async throws {
       // The header abbreviates the epoch and the cluster size when space is short.

@@ -1,8 +1,10 @@
 import PBFT
 import Simulation
 
-/// Recomputes the invariants of the replicated service, such as exactly-once execution, naively
-/// from a run's events.
+/// A simple, independent checker of the replicated service's invariants, such as exactly-once
+/// execution.
+///
+/// It works from a run's trace events.
 struct ReferenceServiceChecker {
   private struct Execution {
     let replica: ReplicaID

@@ -26,9 +26,10 @@ import Testing
     for message in sampleMessages.values { checkVerification(of: message) }
   }
 
-  /// Checks the verification result of `message` when it is signed in four ways: correctly, with
-  /// another replica's key, with corrupted signature bytes, and by a signer that has erased the key
-  /// of the message's epoch.
+  /// Checks the verification result for four differently signed copies of `message`.
+  ///
+  /// One copy is signed correctly, one uses another replica's key, and one has corrupted signature
+  /// bytes. The signer of the fourth has erased its key for the message's membership epoch.
   private func checkVerification(of message: Message) {
     let signedVariantsByScheme = Scheme.allCases.map { scheme in
       let authorSigner = Signer(owner: message.author, seed: 1, scheme: scheme)

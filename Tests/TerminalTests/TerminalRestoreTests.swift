@@ -118,9 +118,9 @@ extension RealTerminal {
       "PROF", "SYS", "SEGV", "ABRT",
     ]
 
-    /// The program is suspended by Ctrl-Z or by SIGSTOP.
+    /// The test suspends the program with Ctrl-Z or with SIGSTOP.
     ///
-    /// On Ctrl-Z it restores the terminal before it stops; on SIGSTOP it has no chance to.
+    /// Only Ctrl-Z lets the program restore the terminal before it stops.
     @Test(arguments: terminatingSignals, ["C-z", "STOP"])
     func `a signal ends a background program and leaves the terminal restored`(
       signal: String, suspendMethod: String
@@ -157,7 +157,7 @@ extension RealTerminal {
       }
     }
 
-    @Test func `a program resumed with bg takes over the terminal again after fg`()
+    @Test func `a program sent to the background takes over the terminal again in the foreground`()
       async throws
     {
       let terminal = try Tmux()

@@ -43,7 +43,7 @@ extension ViewstampedReplica {
     }
   }
 
-  /// The result of checking that enough other replicas have entered this view to form a quorum.
+  /// The result of checking whether enough other replicas have entered this view to form a quorum.
   private var startViewChangeTally: RuleResult {
     .tally(
       .twoExchanges, have: viewChangeSenders.count, need: settings.voteThresholds.quorum - 1,
@@ -61,10 +61,10 @@ extension ViewstampedReplica {
     doViewChanges.append(doViewChange)
   }
 
-  /// Joins the sender's view change, and records that the sender takes part in it.
+  /// Joins the sender's view change, and records the sender as a participant.
   ///
-  /// One message is enough, because VR assumes no Byzantine replicas (VR Revisited §4.2). Returns
-  /// the reason to ignore the message, or nil if it counts.
+  /// One message is enough to join, because VR assumes no Byzantine replicas (VR Revisited §4.2).
+  /// Returns the reason for ignoring the message, or nil if the message is accepted.
   private mutating func joinViewChange(
     _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult? {
@@ -181,7 +181,8 @@ extension ViewstampedReplica {
     return .accepted(.startViewOnce, values)
   }
 
-  /// The current view and the last view with normal status, as labelled numbers for a `RuleResult`.
+  /// The current view and the last view in which the replica operated normally, for reporting in a
+  /// `RuleResult`.
   private var lastNormalViewValues: Values {
     Values(.view, view.number, .ownView, lastNormalView.number)
   }

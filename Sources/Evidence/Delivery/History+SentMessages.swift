@@ -7,10 +7,11 @@ public import Simulation
 /// that sent the message. After that step, an interval between two snapshots is replayed only if it
 /// may affect the message.
 extension History {
-  /// The maximum number of intervals between snapshots that are replayed to follow a message after
-  /// it is sent.
+  /// The maximum number of snapshot intervals that are replayed to find out what happened to a
+  /// message.
   ///
-  /// The interval in which it was sent does not count. The limit amounts to about 10 ms of work.
+  /// The interval in which the message was sent does not count. The limit amounts to about 10 ms of
+  /// work.
   private static let maxReplayedIntervals = 4
 
   /// Returns the step at which the message with this ID was sent, or nil if the current history
@@ -46,13 +47,12 @@ extension History {
     let originalID: Int?
     /// All trace events of the step.
     let traceEvents: [TraceEvent]
-    /// The trace events of the following steps, as far as they are available without another
-    /// replay.
+    /// The trace events of any following steps that are already available without another replay.
     var laterEvents: [[TraceEvent]] = []
 
     init?(_ id: Int, in traceEvents: [TraceEvent]) {
-      // Skip a step in which the user withholds a message: it looks like a send, but the message
-      // was sent earlier.
+      // Skip a step in which the user withholds an in-flight message. Its event resembles a send,
+      // but the message was sent in an earlier step.
       if case .command(.alter(_, .withheld))? = traceEvents.first?.kind { return nil }
       for traceEvent in traceEvents {
         if let outgoingMessage = traceEvent.kind.outgoingCopy, outgoingMessage.id == id {
@@ -143,7 +143,7 @@ extension History {
 /// Tracks the delivery of one message to each of its recipients, step by step.
 private struct DeliveryTracker {
   var sentMessage: SentMessage
-  /// The index in `sentMessage.copies` of each copy, keyed by its ID.
+  /// Maps the message ID of each recipient's copy to its index in `sentMessage.copies`.
   private var indexByID: [Int: Int] = [:]
   /// Whether some recipient has buffered the message for a view that it has not entered yet.
   private(set) var awaitsView = false

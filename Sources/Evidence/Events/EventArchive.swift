@@ -1,11 +1,11 @@
 internal import PBFT
 public import Simulation
 
-/// The trace events of one infrequent kind, kept from the start of the run.
+/// All trace events of one infrequent kind since the start of the run.
 ///
 /// ``History/recentEvents`` holds only the latest events, whereas an archive can show which replica
-/// rejected a vote or requested a view a thousand steps ago. Callers update the archive before
-/// querying it; an update visits only new steps.
+/// rejected a vote a thousand steps ago. Callers must update the archive before querying it. An
+/// update scans only the new steps.
 public struct EventArchive: Sendable {
   /// The kind of event that an archive keeps.
   public enum Subject: Hashable, Sendable {
@@ -34,7 +34,7 @@ public struct EventArchive: Sendable {
   /// The indices in ``traceEvents`` for each sequence number or request, so that a query need not
   /// scan a long run.
   ///
-  /// Only an archive of `strayVotes` has this index.
+  /// The dictionary is filled only if `subject` is `strayVotes`.
   private var eventIndicesByTopic: [Topic: [Int]] = [:]
 
   enum Topic: Hashable, Sendable {
@@ -78,7 +78,8 @@ public struct EventArchive: Sendable {
   /// later than the current step.
   public func lastVisitedStep(of history: History) -> Int { cursor.lastCommonStep(with: history) }
 
-  /// Returns the archived vote and reply events for `topics` up to `step`, in order.
+  /// Returns the archived vote and reply events for the sequence numbers and requests in `topics`,
+  /// in order, up to `step`.
   func voteEvents(about topics: [Topic], upTo step: Int) -> [TraceEvent] {
     Set(topics).flatMap { eventIndicesByTopic[$0] ?? [] }.sorted().map { traceEvents[$0] }.filter {
       $0.step <= step

@@ -1,7 +1,7 @@
-/// The cost of one request in message delays, messages, signatures and MACs.
+/// The cost of one request, measured in message delays, messages, signatures and MACs.
 ///
-/// The cost covers the messages that ``MessageCostTracker`` counts. Messages shared by a batch
-/// count in full for each of its requests.
+/// Only the messages that ``MessageCostTracker`` counts are included. A message that serves a whole
+/// batch is counted once for every request in the batch.
 public struct RequestCost: Hashable, Sendable {
   /// How often signatures or MACs were computed and verified.
   public struct Operations: Hashable, Sendable {

@@ -2,8 +2,9 @@ internal import PBFT
 package import Simulation
 
 extension TraceEvent.Kind {
-  /// Whether this event resends an agreement or view-change message; `cause` is the first event of
-  /// its step.
+  /// Returns whether this event retransmits a normal-case or view-change message.
+  ///
+  /// `cause` is the first event of the same simulation step.
   package func isResend(after cause: TraceEvent.Kind) -> Bool {
     guard case .send(_, let message, _, _, _) = self else { return false }
     switch cause.unwrappingTwin {

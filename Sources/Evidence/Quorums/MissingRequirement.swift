@@ -3,15 +3,17 @@ package import Simulation
 
 /// What a replica still needs to execute a sequence number and make its checkpoint stable.
 package enum MissingRequirement: Hashable, Sendable {
-  /// The replica is not in the given membership, whose replicas order this sequence number.
+  /// The replica is not one of the members that are responsible for this sequence number.
   case notMember(Membership)
   /// The replica is fetching the state of this checkpoint.
   case checkpointState(SequenceNumber)
   /// Nothing is missing: this stable checkpoint covers the sequence number, so its messages are
   /// discarded (§4.3).
   case discarded(StableProof)
-  /// Nothing is missing: the replica executed this digest, although it has since accepted a
-  /// different one.
+  /// Nothing is missing.
+  ///
+  /// The replica executed the given digest, and later accepted another digest for the same sequence
+  /// number.
   case executedOtherDigest(Digest)
   case nothing
   /// The replica has executed the sequence number, but the next checkpoint is not stable yet.

@@ -3,8 +3,8 @@ package import Simulation
 
 /// The part of a sequence diagram that covers a range of steps.
 ///
-/// A chunk holds the messages sent in its steps. It also holds the delivery events of those steps,
-/// even for messages sent earlier.
+/// A chunk holds the messages sent in that range. It also holds every delivery event in the range,
+/// even if the message was sent before the range began.
 package struct SequenceDiagramChunk: Sendable {
   package let firstStep: Int
   /// The last step whose events have been added to this chunk.

@@ -1,8 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// Explains why no view has a quorum of active replicas, or why one replica has not joined the
-/// others' view (§4.4).
+/// Explains why no view has a quorum of active replicas, or why one replica is in a different view
+/// from the rest (§4.4).
 extension WaitAnalyser {
   /// Explains why no view has an active quorum, by examining the view that most correct replicas
   /// are in or changing to.
@@ -78,7 +78,7 @@ extension WaitAnalyser {
     ]
   }
 
-  /// Explains each VIEW-CHANGE for `view` that a replica is missing.
+  /// Explains why the replica lacks each of its missing VIEW-CHANGEs for `view`.
   mutating func whyNoViewChanges(_ view: View, at replica: Replica) -> [Reason] {
     let isPrimary = replica.id == world.settings(of: view).primary(of: view)
     var causes: [Reason] = []
@@ -126,8 +126,9 @@ extension WaitAnalyser {
       .fewActive(view, have: activeCount, need: world.settings.voteThresholds.quorum), causes)
   }
 
-  /// Explains when the backups will give up waiting for a NEW-VIEW: it names their timer, or says
-  /// why no timer is running.
+  /// Explains when the backups will stop waiting for a NEW-VIEW.
+  ///
+  /// The result names their timer, or says why no timer is running.
   private mutating func whyNoNewViewTimeout(for view: View) -> Reason {
     if let timer = earliestViewChangeTimerReason { return timer }
     guard let replica = runningMembers.first(where: { $0.view == view && !$0.isActive }) else {
@@ -139,8 +140,9 @@ extension WaitAnalyser {
     return viewChangeCountReason(at: replica, view, whyNoViewChanges(view, at: replica))
   }
 
-  /// Explains why a replica is not active in the others' view: it has left that view, or has not
-  /// entered it yet.
+  /// Explains why a replica is not active in the same view as the other replicas.
+  ///
+  /// The replica has either left that view or not entered it yet.
   mutating func whyInOtherView(_ replica: Replica, from expectedView: View? = nil) -> Reason {
     if world.isCrashed(replica.id) { return crashReason(replica.id) }
     if let reason = whyInEarlierEpoch(replica) { return reason }

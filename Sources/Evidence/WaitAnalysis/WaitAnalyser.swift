@@ -1,10 +1,11 @@
 internal import PBFT
 internal import Simulation
 
-/// Explains why a request or a sequence number is not progressing in one cluster state.
+/// Explains why a request or a sequence number is not progressing in the given state of the
+/// cluster.
 ///
-/// For each missing message, the analyser finds the expected sender, and then either the delivery
-/// status or the reason for not sending. It never explains the same wait twice, so every chain of
+/// For each missing message, the analyser finds the expected sender. It then reports what happened
+/// to the message, or why it was not sent. Each question is answered only once, so every chain of
 /// reasons terminates.
 struct WaitAnalyser {
   let world: World
@@ -15,11 +16,13 @@ struct WaitAnalyser {
   /// The members that are not down.
   let runningMembers: [Replica]
   var answeredQuestions: Set<Question> = []
-  /// The request whose wait is being explained; nil when explaining a sequence number.
+  /// The stalled request that is being explained; nil if a sequence number is being explained
+  /// instead.
   var request: Request?
 
-  /// Identifies a wait that has been explained, so that the analyser does not explain it again in a
-  /// cycle.
+  /// A question of the form "why is this stalled?".
+  ///
+  /// The analyser records each question that it answers, to avoid circular explanations.
   enum Question: Hashable {
     case milestone(Milestone, SequenceNumber, ReplicaID)
     case checkpoint(ReplicaID)
@@ -144,10 +147,10 @@ struct WaitAnalyser {
       .message(kind, from: from, to: to, problem), remedy: .heal(LinkPattern(from: from, to: to)))
   }
 
-  /// Returns a reason if the two nodes cannot communicate because one of them runs as two copies
-  /// (twins).
+  /// Returns a reason if one of the two nodes runs as two copies (twins) and its first copy is not
+  /// connected to the other node.
   ///
-  /// The analyser examines only the first copy, so a connection to the second copy does not count.
+  /// The analyser examines only first copies, so it ignores connections to the second copy.
   private func twinSeparation(_ first: Principal, _ second: Principal) -> Reason? {
     for (endpoint, peer) in [(first, second), (second, first)] {
       guard case .replica(let replica) = endpoint,
@@ -174,15 +177,15 @@ struct WaitAnalyser {
 
   /// Explains why a lost message has not been resent yet.
   ///
-  /// `requester` must first ask `responder` for it: a replica by sending STATUS, and a client by
-  /// retrying its request.
+  /// `responder` resends only when `requester` asks. A replica asks by sending STATUS, and a client
+  /// asks by retrying its request.
   func whyNotResent(_ requester: Principal, _ responder: Principal) -> Reason {
     let timerName: TimerName = if case .client = requester { .retry } else { .resend }
     let kind: Message.Kind = if case .client = requester { .request } else { .status }
     if case .replica(let replica) = requester, world.isCrashed(replica) {
       return crashReason(replica)
     }
-    // Only PBFT has STATUS.
+    // Only PBFT has STATUS messages, which request retransmission.
     if kind == .request || world.supports(.certificates),
       let fault = linkFault(kind, requester, responder)
     {
@@ -256,9 +259,9 @@ struct WaitAnalyser {
       + retryTimerReasons
   }
 
-  /// Ensures that `reason` suggests a command to the user.
+  /// Returns `reason` with at least one command that the user can run to make progress.
   ///
-  /// If it suggests none, the usual fallback is to run until the next event.
+  /// If `reason` has no such command, the usual suggestion is to run until the next event.
   func withFallbackRemedy(_ reason: Reason) -> Reason {
     guard reason.remedies.isEmpty else { return reason }
     if let due = world.nextEvent?.due {

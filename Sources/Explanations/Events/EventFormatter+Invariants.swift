@@ -101,8 +101,10 @@ extension EventFormatter {
       + (sequenceLabels.count == 1 ? "another batch has committed" : "other batches have committed")
   }
 
-  /// Describes the results that the linearizability checker has skipped, as in `key x is no longer
-  /// checked`; nil if there are none.
+  /// Describes what the linearizability checker has left unchecked, as in `key x is no longer
+  /// checked`.
+  ///
+  /// Returns nil if everything has been checked.
   package func clause(_ backlog: LinearizabilityBacklog) -> String? {
     var parts: [String] = []
     if let key = backlog.abandonedKeys.first {
@@ -172,7 +174,7 @@ extension EventFormatter {
 
   /// The number of correct replicas that must prepare a request before it commits, as text.
   ///
-  /// The text reads like `f + 1 = 2` when the number equals f + 1, and is the bare number
+  /// The text has the form `f + 1 = 2` if the number equals f + 1, and is just the number
   /// otherwise.
   private var requiredPreparersText: String {
     cluster.blockingSetSize == cluster.weakQuorum

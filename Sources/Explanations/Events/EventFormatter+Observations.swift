@@ -77,7 +77,7 @@ extension EventFormatter {
         ? [] : ["O should be {\(expectedRows.joined(separator: ", "))}"])
   }
 
-  /// Describes an observation of a replica or client in a sentence.
+  /// Returns a sentence that describes a protocol event reported by a replica or client.
   func sentence(_ observation: Observation, of owner: Principal) -> String {
     switch observation {
     case .judged(let ruleResult), .held(let ruleResult):

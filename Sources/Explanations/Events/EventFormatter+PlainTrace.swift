@@ -93,8 +93,9 @@ extension EventFormatter {
     (fields.nodes, fields.details + ["second copy"])
   }
 
-  /// Returns a label such as `#31 PREPARE v0 seq 1 A`, which also names the author if another node
-  /// sends the message.
+  /// Returns a label such as `#31 PREPARE v0 seq 1 A`.
+  ///
+  /// If the sender `from` is not the message's author, the label also names the author.
   package func labelWithID(_ id: Int, _ message: Message, _ from: Principal) -> String {
     "#\(id) " + (message.author == from ? "" : "\(message.author)'s ") + shortLabel(message)
   }
@@ -115,8 +116,10 @@ extension EventFormatter {
     "at " + decimalSeconds(instant.microseconds, atLeast: 3)
   }
 
-  /// Returns two trace fields: the verdict, such as `accepted`, and the rule with its values, such
-  /// as `prepare-counts 2 of 2`.
+  /// Returns the two trace fields for a rule check.
+  ///
+  /// The first is the verdict, such as `accepted`. The second is the rule's name with the values
+  /// checked, such as `prepare-counts 2 of 2`.
   func traceFields(_ result: RuleResult) -> [String] {
     [
       result.verdict.keyword,

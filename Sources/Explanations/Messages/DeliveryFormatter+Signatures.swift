@@ -45,8 +45,9 @@ extension DeliveryFormatter {
       detail: "The signature is not valid for \(author)\(consequence). ")
   }
 
-  /// Whether messages are unsigned, as in crash-tolerant protocols unless the `authentic` rule is
-  /// enabled.
+  /// Whether messages are unsigned.
+  ///
+  /// VR and Multi-Paxos sign messages only if the user enables the `authentic` rule.
   private var isUnsigned: Bool {
     !world.settings.protocol.signsMessages && world.rulesOff.contains(.authentic)
   }
@@ -112,7 +113,8 @@ extension DeliveryFormatter {
     }.joined()
   }
 
-  /// A description of the signatures of the embedded messages; nil if there are none.
+  /// A description of the signatures on the messages nested inside this message; nil if there are
+  /// none.
   package var embeddedSignaturesText: SignatureText? {
     if world.settings.usesMACs, sentCopy.message.kind == .newView { return embeddedViewChangesText }
     let innerMessages = Self.embeddedMessages(in: sentCopy.message)

@@ -3,7 +3,7 @@ internal import Language
 package import PBFT
 internal import Simulation
 
-/// The progress of a sequence number in words.
+/// Describes how far a sequence number has progressed through the protocol's phases.
 extension EventFormatter {
   /// Names the phase of a sequence number in at most twelve characters.
   package func phaseWord(_ progress: SequenceProgress) -> String {

@@ -69,8 +69,8 @@ extension Command {
       -> LinkEffect
     {
       let words = LinkPattern(from: nil, to: nil, only: links.filter).text.split(separator: " ")
-      // A delay or percentage of zero exempts the messages from a broader fault, so it is labelled
-      // "normal".
+      // A zero delay or percentage cancels a more general fault for these messages, so label the
+      // effect "normal".
       return .other(
         ([hasNoEffect ? "normal" : effect] + words.filter { $0 != "*>*" }.map(String.init))
           .joined(separator: " "))
@@ -87,7 +87,7 @@ extension Command {
       effectLabel("loses \(percent)%", links, hasNoEffect: percent == 0)
     case .duplicateLink(let links, let percent):
       effectLabel("duplicates \(percent)%", links, hasNoEffect: percent == 0)
-    // The remaining link fault is a partition, which cuts its links.
+    // The only other kind of link fault is a partition, which cuts every link that it affects.
     default: .cut
     }
   }

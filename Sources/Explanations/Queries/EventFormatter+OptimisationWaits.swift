@@ -3,7 +3,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The reasons for waiting that arise with MACs and the optimisations of section 5.
+/// Describes delays that are caused by MACs or by the optimisations in §5 of the paper.
 extension EventFormatter {
   /// Describes a reason for waiting that arises from MACs or an optimisation; nil for any other
   /// reason.

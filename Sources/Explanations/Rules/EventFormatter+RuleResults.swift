@@ -2,8 +2,9 @@ internal import Language
 package import PBFT
 
 extension EventFormatter {
-  /// The sentences that describe each possible verdict of a protocol rule; nil means that a generic
-  /// sentence is used.
+  /// The sentence for each verdict that a protocol rule can give.
+  ///
+  /// If a property is nil, a generic sentence is used for that verdict.
   struct VerdictSentences {
     var accepted: String?
     var kept: String?
@@ -49,8 +50,9 @@ extension EventFormatter {
       ?? "rejected by rule \(rule.name)"
   }
 
-  /// Returns alternative short texts, from longest to shortest, for why `rule` rejects a message;
-  /// empty if the rule has no such text.
+  /// Returns short descriptions of why `rule` rejects a message; empty if the rule has none.
+  ///
+  /// The descriptions are alternatives, ordered from longest to shortest.
   package func briefReasons(rejectedBy rule: Rule) -> [String] {
     sentences(of: rule, RuleValueFormatter(values: .none, formatter: self)).briefRejections
   }

@@ -6,7 +6,10 @@ internal import Simulation
 /// Descriptions of the view change with MACs, in which VIEW-CHANGEs carry unproven claims instead
 /// of certificates (TOCS 2002, §4.5).
 extension ViewChangeFormatter {
-  /// Formats a count as `3 (need 2)`, because "3 of 3" would read as a share of all replicas.
+  /// Formats a count and its threshold as `3 (need 2)`.
+  ///
+  /// The form "3 of 3" is avoided because readers would mistake the threshold for the number of
+  /// replicas.
   package static func tally(_ actualCount: Int, _ requiredCount: Int) -> String {
     "\(actualCount) (need \(requiredCount))"
   }
@@ -23,8 +26,9 @@ extension ViewChangeFormatter {
     authors.count == 1 ? "\(authors[0])'s VIEW-CHANGE" : "the VIEW-CHANGEs of \(list(authors))"
   }
 
-  /// Describes what the new primary needs before it can send NEW-VIEW, as a verb phrase to follow
-  /// its name.
+  /// Describes what the new primary needs before it can send NEW-VIEW.
+  ///
+  /// The result is a verb phrase whose subject is the primary.
   func describe(_ obstacle: NewViewObstacle) -> String {
     switch obstacle {
     case .acknowledgements(let actualCount, let requiredCount):
@@ -216,7 +220,8 @@ extension ViewChangeFormatter {
 
   /// Lists the replicas that support each candidate request for a sequence number.
   ///
-  /// If no candidate is chosen, a last line lists the replicas that allow a null request.
+  /// If no candidate is chosen, a last line lists the replicas whose VIEW-CHANGEs support proposing
+  /// the null request.
   package func supportLines(_ row: ClaimDecision.Row, _ decision: ClaimDecision) -> [String] {
     let candidateLines: [String] = Self.candidates(row).map { candidate in
       "\(formatter.phrase(for: candidate.entry.digest)) from view \(candidate.entry.view.name), "

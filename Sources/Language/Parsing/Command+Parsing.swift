@@ -10,7 +10,7 @@ extension Command {
 }
 
 extension Condition {
-  /// Reads one condition.
+  /// Parses one condition.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     self = try Parser(text, in: vocabulary).parseLine { parser throws(LanguageError) in
       try parser.condition()

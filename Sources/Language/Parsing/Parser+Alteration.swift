@@ -40,8 +40,10 @@ extension Parser {
       among: keywords)
   }
 
-  /// Parses an alteration that applies both to messages and to set entries; nil if the token names
-  /// none.
+  /// Parses an alteration that can apply either to a whole message or to one entry of a view-change
+  /// set.
+  ///
+  /// Returns nil if the token is not the keyword of such an alteration.
   private mutating func commonAlteration(_ token: Token) throws(LanguageError) -> Alteration? {
     switch token.text.lowercased() {
     case "view": .view(try view())

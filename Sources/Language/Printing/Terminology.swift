@@ -13,7 +13,8 @@ package struct Terminology: Sendable {
   package let primary: String
   /// The term for a replica that does not propose: `backup` or `follower`.
   package let backup: String
-  /// The term for the replica that a view belongs to, as in `the owner of ballot 1.1`.
+  /// The term for the replica that leads a given view, such as "owner" in `the owner of ballot
+  /// 1.1`.
   package let viewOwner: String
   /// The verb for becoming active in a view.
   package let enterViewVerb: String

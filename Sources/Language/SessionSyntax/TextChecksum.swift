@@ -4,11 +4,11 @@ package import Simulation
 /// The running checksum of a session file's text.
 ///
 /// If a replay differs from the saved run, the checksum shows whether the file was edited or the
-/// engine changed. Each `checksum` line covers the previous checksum and the lines after it. Line
-/// endings, blank lines, comment lines and whitespace around a line are ignored.
+/// engine changed. Each `checksum` line hashes the previous checksum and all lines since that
+/// checksum. Line endings, blank lines, comment lines and whitespace around a line are ignored.
 package struct TextChecksum: Hashable, Sendable {
   private var fingerprint: Fingerprint = Fingerprint()
-  /// The number of the last `checksum` line read; 0 if there was none.
+  /// The line number of the last `checksum` line read; 0 if there was none.
   package private(set) var lastChecksumLine: Int = 0
   /// Whether lines were added after the last `checksum` line.
   package private(set) var hasUncoveredLines: Bool = false
@@ -35,7 +35,7 @@ package struct TextChecksum: Hashable, Sendable {
     return value
   }
 
-  /// Compares the lines added so far with a checksum that was read.
+  /// Compares the checksum of the lines added so far with the checksum saved in the file.
   mutating func verify(_ savedChecksum: StateHash, line: Int) {
     if savedChecksum.bits != fingerprint.bits, mismatchedLines == nil {
       mismatchedLines = (lastChecksumLine + 1)...line

@@ -9,8 +9,8 @@ package enum TextLimits {
 
   /// The maximum number of lines in a file.
   ///
-  /// An autosave journal never reaches this limit, because it exceeds `maxFileSize` at under four
-  /// million lines.
+  /// An autosaved session never reaches this limit, because it would exceed `maxFileSize` before it
+  /// had four million lines.
   package static let maxLineCount: Int = 5_000_000
 
   /// The maximum number of commands in a scenario or session, which equals the default limit on the
@@ -25,6 +25,7 @@ package enum TextLimits {
   /// The limit is high because the line for a NEW-VIEW may list a replica's whole log.
   package static let maxTraceLineLength: Int = 64_000_000
 
-  /// The maximum number of protocol prefixes, such as `in vr`, on one command.
+  /// The maximum number of prefixes, such as `in vr`, that restrict one command to particular
+  /// protocols.
   static let maxProtocolPrefixes: Int = 16
 }

@@ -49,7 +49,7 @@ package struct TextReader: Sendable {
     isFinished = true
   }
 
-  /// The next line, or nil if it needs more bytes or the input has ended.
+  /// Returns the next line, or nil if the reader needs more bytes or the input has ended.
   package mutating func nextLine() throws(TextProblem) -> ArraySlice<UInt8>? {
     guard encoding != nil else { return nil }
     if followsCarriageReturn, lineStart < buffer.count {

@@ -4,7 +4,8 @@
 /// signed a CHECKPOINT for that state.
 public struct EpochProof: Hashable, Sendable {
   public let members: Membership
-  /// The digest of the store and the last-reply table at the end of the previous epoch.
+  /// The digest of the key-value store and of each client's last reply, at the end of the previous
+  /// epoch.
   public let service: Digest
   /// The previous members' CHECKPOINTs for the final state of their epoch.
   public let checkpoints: [Checkpoint]
@@ -44,7 +45,7 @@ public struct EpochProof: Hashable, Sendable {
 /// ⟨EPOCH, e, proofs, i⟩σi: announces that the sender is in membership epoch e (not in the paper).
 ///
 /// A receiver in an earlier epoch uses the proofs to catch up. A receiver in a later epoch treats
-/// the message as a request for its own proofs.
+/// the message as a request to send its proofs back.
 public struct Epoch: Hashable, Sendable {
   public let number: Int
   /// The proof of each reconfiguration, oldest first.

@@ -1,6 +1,6 @@
 /// ⟨VIEW-CHANGE, v + 1, n, C, P, i⟩σi (§4.4).
 public struct ViewChange: Signed {
-  /// The view that its sender wants to enter: *v + 1*.
+  /// The view that the sender wants to enter: *v + 1*.
   public let view: View
   /// The sender's checkpoint and prepared batches: proved by certificates, or merely stated if MACs
   /// are used.

@@ -1,7 +1,7 @@
 extension RandomAccessCollection {
-  /// The first index at which a condition holds, or `endIndex`, by binary search.
+  /// Returns the first index whose element satisfies `predicate`, or `endIndex` if there is none.
   ///
-  /// The condition must also hold for all later elements.
+  /// The search is binary, so every element after that index must satisfy `predicate` too.
   @inlinable package func partitionPoint(where predicate: (Element) -> Bool) -> Index {
     var (low, high): (Index, Index) = (startIndex, endIndex)
     while low < high {

@@ -12,8 +12,10 @@ public enum Operation: Hashable, Sendable, CustomStringConvertible {
   case get(key: String)
   /// Removes a key; the result is the former value.
   case delete(key: String)
-  /// Requests a reconfiguration, which the replica applies itself because the store does not hold
-  /// the membership.
+  /// Requests a change of membership.
+  ///
+  /// The replica applies this operation directly, because the membership is not kept in the
+  /// key-value store.
   case members(MembershipChange)
 
   public var key: String {
@@ -128,7 +130,7 @@ public struct ReplyTable: Hashable, Sendable {
     /// skipped.
     public let timestamp: Timestamp
     public let result: String
-    /// The replies to the client's other executed requests.
+    /// The replies to the client's executed requests other than the one at `timestamp`.
     ///
     /// They are kept because a client with several outstanding requests may still retransmit those
     /// requests.
@@ -192,10 +194,11 @@ public struct Snapshot: Hashable, Sendable {
   /// The digest of the state, which includes the memberships if the cluster has been reconfigured.
   public var digest: Digest { Self.digest(of: serviceDigest, memberships) }
 
-  /// Returns the state digest for a service digest and the memberships after each reconfiguration.
+  /// Combines the digest of the service's state with the list of memberships, and returns the
+  /// digest of the whole state.
   ///
-  /// This lets a receiver that knows only the service digest verify that the memberships belong to
-  /// the state.
+  /// A receiver can thus verify the memberships against a checkpoint without having the service's
+  /// state.
   public static func digest(of serviceDigest: Digest, _ memberships: [Membership]) -> Digest {
     if memberships.isEmpty { return serviceDigest }
     var encoder = Encoder(tag: "state with members")

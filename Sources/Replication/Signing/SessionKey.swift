@@ -1,6 +1,6 @@
 /// Identifies the secret key that one sender shares with one receiver.
 struct SessionKeyName: Hashable, Sendable {
-  /// The sender, together with the message's membership epoch if the message has one.
+  /// The sender's identity, which includes the membership epoch if the message belongs to one.
   let sender: KeyName
   let receiver: Principal
   let keyNumber: Int
@@ -30,7 +30,7 @@ struct SessionKey: Sendable {
   }
 }
 
-/// One entry of an authenticator, and its verification by its receiver.
+/// The MAC for one receiver of a message, and the result of verifying that MAC.
 package struct MACCheck: Hashable, Sendable {
   package let receiver: Principal
   package let keyNumber: Int

@@ -33,7 +33,7 @@ struct SVGWriter {
 
   let isForWebPage: Bool
 
-  /// An estimate of the width of a text, which errs on the wide side.
+  /// Estimates the width of a text, preferring an overestimate to an underestimate.
   static func width(of text: String, size: Int) -> Double { Double(text.columns * size) * 0.58 }
 
   /// Returns an SVG `<g>` element that draws `content` in one colour.

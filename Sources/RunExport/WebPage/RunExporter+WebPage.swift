@@ -9,7 +9,9 @@ internal import Simulation
 
 /// Exports a run as one self-contained HTML file.
 extension RunExporter {
-  /// The maximum number of frames in a web page, which keeps the file to about 15 MB.
+  /// The maximum number of animation frames in an exported web page.
+  ///
+  /// The limit keeps the file to about 15 MB.
   private static let pageFrameLimit: Int = 20_000
   private static let tabScreenshotSize: Size = Size(columns: 100, rows: 36)
 
@@ -65,8 +67,9 @@ extension RunExporter {
           ? "" : ", \(shownStopIndices.count) of \(pluralised(lessonStopCount, "stop"))"))
   }
 
-  /// Returns HTML templates for a cluster's legend and for each of its diagrams, with every state
-  /// of every arrow.
+  /// Returns HTML templates for one cluster's legend and sequence diagrams.
+  ///
+  /// A diagram's template draws each message arrow in all of its delivery states.
   private static func diagramTemplates(ofCluster index: Int, _ parts: [RecordedCluster]) -> [String]
   {
     let writer: SVGWriter = SVGWriter(isForWebPage: true)

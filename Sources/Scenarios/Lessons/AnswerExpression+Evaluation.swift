@@ -8,8 +8,8 @@ package import Simulation
 extension AnswerExpression {
   /// Evaluates the expression in the simulation's current state.
   ///
-  /// - Throws: `CommandError` if the expression names an unknown replica or client, or if a literal
-  ///   answer's condition is false.
+  /// - Throws: `CommandError` if the expression names an unknown replica or client, or if it is a
+  ///   fixed answer whose accompanying condition is false.
   package func value(in world: World) throws(CommandError) -> AnswerValue {
     switch self {
     case .whether(let condition):

@@ -7,8 +7,9 @@ extension ScenarioPlayer {
   /// earlier release.
   ///
   /// Release 0.1 had different timers, and its replicas sent no STATUS message when a link
-  /// recovered (the `reconnect` rule). It also put clients that a `partition` command omitted into
-  /// the first group. An edit is suggested only if the scenario passes with it.
+  /// recovered (the `reconnect` rule). In that release, a client joined the first group of a
+  /// partition if no group listed the client. An edit is suggested only if it makes the scenario
+  /// pass.
   package func upgradeAdvice() -> [String] {
     guard scenario.session == nil else { return [] }
     let uneditedScenario: EditedScenario = EditedScenario(scenario: scenario)

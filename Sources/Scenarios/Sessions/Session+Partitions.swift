@@ -1,10 +1,10 @@
 internal import PBFT
 internal import Simulation
 
-/// Conversion of `partition` commands to and from their form in a saved session.
+/// Converts `partition` commands to and from their form in a saved session.
 ///
-/// For compatibility with the earliest sessions, a client that a saved partition omits belongs to
-/// the first group. A client that reaches all groups is therefore listed in each of them.
+/// In a session file, a client that no group lists belongs to the first group; the earliest session
+/// files rely on this. A client that can reach all groups must therefore be listed in every group.
 extension Command {
   /// Returns the command in the form that a session file stores, for a cluster with `count`
   /// clients.

@@ -8,7 +8,8 @@ package struct SessionProblem: Error, Sendable, CustomStringConvertible {
   package let line: Int
   /// The column, counted from one; nil if the problem concerns the whole line.
   package let column: Int?
-  /// The step that the replay had reached; nil for an error in the scenario before the session.
+  /// The step that the replay had reached; nil if the error is in the scenario at the top of the
+  /// session file.
   package internal(set) var step: Int?
   /// What is wrong, in a few words.
   package let problem: String

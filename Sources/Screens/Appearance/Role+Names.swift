@@ -44,7 +44,7 @@ extension Role {
     self = index.map { [.digestA, .digestB, .digestC, .digestD][$0 % 4] } ?? .plain
   }
 
-  /// The colour of a kind of message.
+  /// Creates the colour role for a kind of message.
   package init(_ kind: Message.Kind) {
     switch kind {
     case .request, .reply, .read: self = .client

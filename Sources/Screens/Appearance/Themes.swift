@@ -88,7 +88,9 @@ package enum Themes {
     ] + colours.requestColours.map { attributes($0, .bold) }
   }
 
-  /// The table for dark terminals with 8 or 16 colours; it keeps the terminal's own background.
+  /// The text attributes of each role on dark terminals with 8 or 16 colours.
+  ///
+  /// The terminal's own background colour is kept.
   private static let sixteenOnDark: [TextAttributes] = [
     TextAttributes(), TextAttributes(), TextAttributes(emphasis: [.reverse, .bold]),
     TextAttributes(.index(1), emphasis: [.reverse, .bold]),
@@ -105,10 +107,10 @@ package enum Themes {
     TextAttributes(.index(5), emphasis: .bold), TextAttributes(.index(2), emphasis: .bold),
   ]
 
-  /// The table for light terminals with 8 or 16 colours, where only red, blue and magenta are dark
-  /// enough to read.
+  /// The text attributes of each role on light terminals with 8 or 16 colours.
   ///
-  /// Many terminals brighten bold text, so few coloured roles are bold.
+  /// Only red, blue and magenta are dark enough to read there. Coloured text is rarely bold,
+  /// because many terminals brighten bold text.
   private static let sixteenOnLight: [TextAttributes] = {
     let (red, blue, magenta): (Colour, Colour, Colour) = (.index(1), .index(4), .index(5))
     let bold: TextAttributes = TextAttributes(emphasis: .bold)

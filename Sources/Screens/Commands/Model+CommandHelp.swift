@@ -22,8 +22,8 @@ extension Model {
     if topic == "commands" { return Self.commandList }
     let firstWord: String = String(topic.prefix { $0 != " " })
     let guide: CommandGuide? = CommandGuide(meaning: topic) ?? CommandGuide(meaning: firstWord)
-    // If the topic is both a key binding's name and a command alias, prefer the key binding, except
-    // in the line-based `--plain` mode.
+    // If the topic names both a key binding and a command alias, show help for the key binding. The
+    // line-based `--plain` mode shows help for the command instead.
     if guide?.name != topic, !display.isPlainMode || guide == nil,
       let binding = keyBinding(named: topic),
       binding.command == nil || guide == nil
@@ -46,8 +46,9 @@ extension Model {
     "there is no help for \(topic); try `help \(CommandGuide.nearestVerb(to: topic) ?? "commands")`"
   }
 
-  /// Returns the current tab's key binding that `words` names, by its on-screen hint or by its name
-  /// in the settings file.
+  /// Finds a key binding of the current tab by name.
+  ///
+  /// `words` may be the binding's on-screen hint or its name in the settings file.
   func keyBinding(named words: String) -> KeyBinding? {
     let name: String = words.lowercased().split(whereSeparator: " -_".contains).joined(
       separator: "-")

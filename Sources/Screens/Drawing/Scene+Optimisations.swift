@@ -5,7 +5,9 @@ internal import PBFT
 
 /// Labels and legend entries that appear only with MACs or the optimisations of §5.
 extension Scene {
-  /// The symbol that starts the arrow of a digest-only reply, in place of the usual dot.
+  /// The symbol at the start of a reply's arrow when the reply carries only a digest.
+  ///
+  /// Other arrows start with a dot.
   static let digestReplyMark: String = "d"
 
   /// Returns name-value pairs that describe the replica state used by MACs and the optimisations of
@@ -82,7 +84,7 @@ extension Scene {
 }
 
 extension Message {
-  /// The suffix for the name of a tentative or digest-only reply; empty for other messages.
+  /// The text appended to the label of a tentative or digest-only reply; empty for other messages.
   var replySuffix: String { replySuffix(tentative: " tentative", digest: " digest") }
 
   func replySuffix(tentative: String, digest: String) -> String {

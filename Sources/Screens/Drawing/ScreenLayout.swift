@@ -24,7 +24,9 @@ enum ClickTarget: Hashable, Sendable {
   /// A message in flight, by its ID.
   case message(Int)
   case action(Action)
-  /// An item in a tab, with the tab's action that selects it.
+  /// A selectable item inside a tab.
+  ///
+  /// The associated action selects the item.
   case item(Action)
   /// A sequence number in the box that shows one replica's state.
   case sequence(SequenceNumber, at: ReplicaID)
@@ -32,8 +34,9 @@ enum ClickTarget: Hashable, Sendable {
   case timelineStep(Int)
   /// The open window, which handles its own clicks.
   case window
-  /// A phase of a sequence number at a replica; a click explains why it has or has not been
-  /// reached.
+  /// The cell that shows one phase of a sequence number at a replica.
+  ///
+  /// Clicking it explains why the replica has or has not reached that phase.
   case phaseExplanation(ReplicaID, WhyCell)
 }
 

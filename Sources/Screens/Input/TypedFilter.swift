@@ -89,8 +89,8 @@ extension Model {
   /// Returns false if the key is not search input and must be handled as a shortcut.
   mutating func typeIntoFilter(_ key: Key) -> Bool {
     guard let filter = activeFilter?.applying(key) else { return false }
-    // A letter that the user has bound to Up or Down keeps moving the selection while the filter is
-    // empty.
+    // If the user has rebound a letter key to Up or Down, that key moves the selection instead of
+    // starting a search.
     if activeFilter?.isEmpty == true, [.up, .down].contains(keys.defaultKey(key)) { return false }
     if window != nil { return window?.setSearch(filter, after: key) == true }
     // Uppercase letters still switch tabs.

@@ -3,10 +3,10 @@ internal import Language
 
 /// Checks a lesson by playing it without a terminal.
 extension Model {
-  /// Steps through the whole lesson by simulating presses of Space.
+  /// Steps through the whole lesson by simulating presses of Space, and returns the problems found.
   ///
-  /// Returns a problem for each pause in the lesson whose text does not fit on the screen, and for
-  /// the first pause that cannot be reached.
+  /// A problem is reported wherever the lesson pauses with more text than fits on the screen, and
+  /// for the first pause that cannot be reached.
   package mutating func dryRunLesson() -> [(line: Int, text: String)] {
     var problems: [(line: Int, text: String)] = []
     let stopCount = lesson?.stopCount ?? 0

@@ -5,27 +5,28 @@ internal import Simulation
 
 /// The state of a lesson while it plays from one pause to the next.
 ///
-/// A user's breakpoint must not interrupt the scenario's `run` commands, because the following
-/// commands would then happen too early. So the scenario is played all the way to the pause, and
-/// the history is then rewound to the step where the breakpoint became true.
+/// If a user's breakpoint interrupted a `run` command, the scenario's later commands would run too
+/// early. The scenario is therefore played all the way to the pause, and then rewound to the step
+/// that hit the breakpoint.
 struct LessonSegment: Sendable {
-  /// The point in the history at which the segment began.
+  /// The point in the history at which this part of the lesson began.
   fileprivate let start: Moment
-  /// The stable ID of the branch that was current when the segment began.
+  /// The stable ID of the branch that was current when this part of the lesson began.
   fileprivate let startBranchID: Int?
   /// The breakpoints set by the user rather than by the scenario.
   fileprivate let userBreakpoints: [Condition]
-  /// All breakpoints that were set when the segment began.
+  /// All breakpoints that were set when this part of the lesson began.
   fileprivate let initialBreakpoints: [Condition]
   /// Whether the user added steps after the lesson's previous pause; those steps stay on a separate
   /// branch.
   fileprivate let hasUserSteps: Bool
-  /// Whether the segment is shown event by event, instead of jumping straight to its end.
+  /// Whether this part of the lesson is shown event by event, instead of jumping straight to its
+  /// end.
   fileprivate var isAnimated = false
   /// The index of the next scenario line to run.
   fileprivate var nextLineIndex: Int
   fileprivate var narrationParts: [String] = []
-  /// The first error or failed expectation in the segment.
+  /// The first error or failed expectation since the lesson's previous pause.
   fileprivate var firstProblem: String?
 }
 
@@ -65,8 +66,8 @@ extension Model {
         guard line.pausesLesson else { continue }
         if let caption = line.caption { segment.narrationParts.append(caption) }
         return finishSegment(segment)
-      // `control` lines are checked only in a separate run with all rules enabled, so a lesson
-      // skips them.
+      // A `control` line states what to expect when the scenario is rerun with all protocol rules
+      // enabled, so lesson playback skips it.
       case .control: continue
       case .expect(let condition):
         if !world.meets(expectation: condition) {
@@ -85,17 +86,17 @@ extension Model {
     finishSegment(segment)
   }
 
-  /// Records a problem to show when the segment ends, unless an earlier one was recorded.
+  /// Records a problem to show at the lesson's next pause, unless an earlier problem was recorded.
   mutating func recordProblem(_ text: String, on segment: inout LessonSegment) {
     guard segment.firstProblem == nil, let lesson else { return }
     segment.firstProblem =
       "line \(lesson.scenario.lines[segment.nextLineIndex - 1].number): \(text)"
   }
 
-  /// The last step on the current branch that belongs to the lesson rather than to the user.
+  /// The last step on the current branch that the lesson's script produced.
   ///
-  /// If the lesson has run no step since its previous pause, any steps that the user added after
-  /// that pause are excluded.
+  /// If the script has run no step since its previous pause, steps that the user added after that
+  /// pause do not count.
   private var lastLessonStep: Int {
     guard let lastStop = lesson?.reachedStops.last else {
       return history.step == 0 ? 0 : history.end
@@ -120,16 +121,16 @@ extension Model {
     return (reason.isEmpty ? "" : " (\(reason))") + "; \(hint(.goBack)) to the previous stop"
   }
 
-  /// Returns the user's breakpoints, except those that the scenario lines run so far have also set.
+  /// Returns the user's breakpoints, excluding any that the scenario has also set by this point.
   private func userOnlyBreakpoints(on segment: LessonSegment) -> [Condition] {
     let scenarioBreakpoints = lesson?.breakpoints(upTo: segment.nextLineIndex) ?? []
     return segment.userBreakpoints.filter { !scenarioBreakpoints.contains($0) }
   }
 
-  /// Records that the lesson has reached the pause at the end of the segment.
+  /// Records that the lesson has reached its next pause.
   ///
-  /// The history is then rewound if the segment must be animated or searched for a user's
-  /// breakpoint.
+  /// The history is then rewound if the steps since the previous pause must be animated or checked
+  /// against the user's breakpoints.
   private mutating func finishSegment(_ segment: LessonSegment) {
     if let firstProblem = segment.firstProblem { showError(firstProblem) }
     let end = lastLessonStep
@@ -165,8 +166,10 @@ extension Model {
     pending.work = PendingWork(.userBreakpoint, breakpointSearch, in: history)
   }
 
-  /// Cancels the segment and restores its starting step and breakpoints; steps already simulated
-  /// stay in the history.
+  /// Cancels playback to the lesson's next pause, and restores the step and breakpoints from before
+  /// playback.
+  ///
+  /// Steps that were already simulated stay in the history.
   mutating func cancelSegment(_ segment: LessonSegment) {
     lesson?.targetStopIndex = nil
     _ = try? history.perform(.breakOff(nil))

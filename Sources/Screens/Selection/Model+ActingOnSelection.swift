@@ -1,7 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// Applies a fault or message action to the selected item, or explains why it does not apply.
+/// Applies an action, such as crashing a replica or dropping a message, to the selected item.
+///
+/// If the action does not apply to that item, an error explains why.
 extension Model {
   mutating func actOnSelection(_ action: Action) {
     guard let offer = offeredActions.first(where: { $0.action == action }) else {

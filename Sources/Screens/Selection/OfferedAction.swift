@@ -13,7 +13,9 @@ struct OfferedAction: Hashable, Sendable {
   var hint: String?
   /// The simulation commands that the action performs; empty if it only changes the display.
   var commands: [Command] = []
-  /// An explanation of the action's effect, shown after its commands in the confirmation notice.
+  /// The explanation of the action's effect.
+  ///
+  /// The notice that confirms the action shows this text after `commands`.
   var explanation: String?
 
   static let inspection: OfferedAction = OfferedAction(
@@ -185,7 +187,8 @@ extension Model {
 }
 
 extension MessageFilter {
-  /// Matches the messages of the same kind, view and sequence number.
+  /// Creates a filter that matches messages with the same kind, view and sequence number as
+  /// `message`.
   init(like message: Message) {
     self.init(
       message.kind, views: message.view.map { $0...$0 }, numbers: message.sequence.map { $0...$0 })

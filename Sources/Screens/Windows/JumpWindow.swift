@@ -2,7 +2,7 @@ internal import Cells
 internal import Language
 internal import Simulation
 
-/// One item of the "Jump to" window: a kind of step in the history that the user can jump to.
+/// One entry of the "Jump to" window, which names a kind of step that the user can jump to.
 enum JumpWindowItem: Hashable {
   /// A point at which the lesson pauses, by zero-based index.
   case stop(Int)

@@ -62,10 +62,10 @@ extension PlanGenerator {
     return commands.map { (0, Plan.Action.timeoutsTick, $0) }
   }
 
-  /// Returns the commands that make a client send a competing request.
+  /// Returns the commands that make a client send the request at `index` in `competingRequests`.
   ///
-  /// With `toAll`, the client's timer is fired too, which sends the request to all replicas
-  /// (section 4.1).
+  /// If `toAll` is true, the commands also fire the client's retry timer, so that the client sends
+  /// the request to all replicas (§4.1).
   private func sendCommands(_ index: Int, toAll: Bool) -> [Command] {
     let request: StartingState.CompetingRequest = startingState.competingRequests[index]
     // The result of `append` shows the order of execution.

@@ -118,8 +118,8 @@ extension World {
           "\(client) has no outstanding request", help: "send a request to start its timer")
       }
     }
-    // A custom protocol may not expect a timer that it has not set, so only its running timers can
-    // be fired.
+    // With a user-defined protocol, only a running timer may be fired, because the protocol may not
+    // handle a timer that it never set.
     guard
       `protocol` != nil || pendingTimers.contains(where: { $0.owner == owner && $0.name == name })
     else {

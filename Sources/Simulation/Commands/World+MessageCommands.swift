@@ -2,7 +2,7 @@ internal import PBFT
 
 /// Commands that act on in-flight messages.
 extension World {
-  /// Applies a validated command to the messages that it names.
+  /// Applies a validated command to the messages that the command selects.
   mutating func performOnMessage(_ command: Command, _ traceEvents: inout [TraceEvent]) {
     switch command {
     case .ifAny(let inner):

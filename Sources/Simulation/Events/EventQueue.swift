@@ -13,7 +13,7 @@ struct EventQueue: Sendable {
   private struct Timer: Sendable {
     /// The serial number assigned when the timer was set; zero if it is not set.
     var ticket = 0
-    /// The replica's or client's timer; nil for the timer of the periodic request load.
+    /// The replica's or client's timer; nil for the timer that generates periodic client requests.
     var pendingTimer: PendingTimer?
     var due = 0
     /// The timer's key in the heap; `key.ticket` is zero if the timer is not in the heap.
@@ -67,8 +67,8 @@ struct EventQueue: Sendable {
   /// Returns the slot of the message with this ID, or nil if it is not in flight.
   func slot(of id: Int) -> Int? { messages.slot(of: id).map { timers.count + $0 } }
 
-  /// Returns the in-flight messages' contribution to the search key, the hash that identifies a
-  /// state during a search.
+  /// Returns a hash of the in-flight messages, which a state-space search uses to recognise
+  /// repeated states.
   mutating func searchKeyBitsOfMessages() -> UInt64 { messages.searchKeyBits() }
 
   // MARK: Timers

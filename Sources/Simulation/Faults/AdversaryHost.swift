@@ -2,7 +2,8 @@ internal import PBFT
 
 /// A replica that is, or is about to be, controlled by an adversary.
 ///
-/// A PBFT `Replica` conforms directly, and a replica of another protocol through `FaultyNodeContext`.
+/// A PBFT `Replica` conforms directly. Replicas of other protocols are wrapped in a
+/// `FaultyNodeContext`.
 protocol AdversaryHost {
   var view: View { get }
 
@@ -57,8 +58,8 @@ extension Replica: AdversaryHost {
   func validationError(for plan: Equivocation) -> CommandError? { plan.validationError(for: self) }
 }
 
-/// VR and Multi-Paxos adversaries send no extra responses, and their faults are valid in any
-/// replica state.
+/// VR and Multi-Paxos adversaries send no extra responses, and a fault can be injected whatever
+/// state the replica is in.
 extension FaultyNodeContext: AdversaryHost {
   func outgoing(
     _ message: Message, to recipient: Principal, through adversary: inout any Adversary,

@@ -23,10 +23,10 @@ struct BackwardSearch: Sendable {
   /// The minimum number of steps that one call searches; replaying them takes half a millisecond.
   private static let minimumStepsPerCall = 256
 
-  /// Searches about `steps` more steps, deducts them from `steps`, and returns whether the search
-  /// has finished.
+  /// Continues the search, and returns whether it has finished.
   ///
-  /// The history must stay on the same branch between calls.
+  /// `steps` is an approximate budget, which is reduced by the number of steps replayed. The
+  /// history must stay on the same branch between calls.
   mutating func proceed(in history: History, for steps: inout Int) -> Bool {
     while !conditions.isEmpty {
       guard steps > 0 else { return false }

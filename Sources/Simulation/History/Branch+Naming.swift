@@ -8,8 +8,9 @@ extension Branch {
   /// The keywords that would be ambiguous as branch names, as in `goto end` and `break off`.
   private static let reservedNames = ["start", "end", "of", "off"]
 
-  /// Whether the text is a valid branch name: letters of any script, digits, `-` and `_`, but not
-  /// digits alone.
+  /// Returns whether the text is a valid branch name.
+  ///
+  /// A name consists of Unicode letters, digits, `-` and `_`, and must not consist only of digits.
   public static func isValidName(_ text: String) -> Bool {
     let scalars = text.unicodeScalars
     return (1...maxNameLength).contains(scalars.count)
@@ -31,7 +32,7 @@ extension Branch {
     }
   }
 
-  /// Whether the scalar is a combining mark, which many scripts use for vowels.
+  /// Whether the scalar is a combining mark, which many writing systems use for vowels.
   private static func isCombiningMark(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.properties.generalCategory {
     case .nonspacingMark, .spacingMark: true

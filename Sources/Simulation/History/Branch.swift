@@ -16,13 +16,14 @@ public struct Branch: Sendable {
   public internal(set) var notes: [Note] = []
   /// The kinds of event that occurred at each step after the fork.
   public private(set) var marks: [StepMarks] = []
-  /// The kinds of event that occurred in each chunk of `chunkSize` steps, so that a long timeline
-  /// can be drawn without reading every step.
+  /// The kinds of event that occurred in each block of `chunkSize` consecutive steps.
+  ///
+  /// This cache lets a long timeline be drawn without reading every step.
   private(set) var chunkMarks: [StepMarks] = []
   static let chunkSize = 64
-  /// The fixed cost of a branch, expressed in steps and counted towards the history's size limit.
+  /// The number of extra steps that each branch counts as in the history's size limit.
   ///
-  /// Even the shortest branch takes 600 bytes.
+  /// This accounts for a branch's fixed memory cost: even the shortest takes 600 bytes.
   public static let overheadInSteps = 4
   /// The steps at which each view was first entered by any replica, in step order.
   private(set) var enteredViews: [(step: Int, view: View)] = []
@@ -143,12 +144,12 @@ extension History {
     branchIndex.add(branches[branch], begunBy: action, at: branch)
   }
 
-  /// Returns the step at which a branch that forks after `step` stores its first snapshot.
+  /// Returns the step at which a new branch stores its first snapshot, given that it forks after
+  /// `step`.
   ///
-  /// A first snapshot is costly, because it shares little memory with other snapshots. It is
-  /// therefore taken at least half a snapshot interval after the fork, so that short branches store
-  /// none. This minimum does not apply if the previous snapshot is many steps back, as in a long
-  /// chain of forks.
+  /// A first snapshot is costly, because it shares little memory with other snapshots. To spare
+  /// short branches that cost, it is taken at least half a snapshot interval after the fork. There
+  /// is no such delay if the previous snapshot is many steps back, as in a long chain of forks.
   private func firstSnapshotStep(after step: Int) -> Int {
     let hasRecentSnapshot = step - snapshot(atOrBefore: step).step < 2 * Self.snapshotInterval
     let earliestStep = hasRecentSnapshot ? step + Self.snapshotInterval / 2 : step + 1

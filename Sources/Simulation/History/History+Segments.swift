@@ -127,8 +127,8 @@ extension Branch {
     let (firstIndex, lastIndex) = (steps.lowerBound - forkStep - 1, steps.upperBound - forkStep - 1)
     var (combinedMarks, index): (StepMarks, Int) = ([], firstIndex)
     while index <= lastIndex {
-      // Use the cached event flags for each whole chunk of steps, and read the steps at the ends of
-      // the range one by one.
+      // Use the cached event flags for each complete block of `chunkSize` steps. Read the remaining
+      // steps at both ends of the range one by one.
       if index % Self.chunkSize == 0, index + Self.chunkSize <= lastIndex + 1 {
         combinedMarks.formUnion(chunkMarks[index / Self.chunkSize])
         index += Self.chunkSize

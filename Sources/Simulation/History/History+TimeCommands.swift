@@ -16,9 +16,10 @@ extension History {
     try resumableOperation.finish(in: &self)
   }
 
-  /// Performs a command in a single call.
+  /// Performs a quick command to completion.
   ///
-  /// The command must need at most one jump in the history; other commands run incrementally.
+  /// The command must seek to another step at most once. Slower commands run incrementally through
+  /// `ResumableOperation`.
   mutating func performAtOnce(_ command: TimeCommand) throws(CommandError) {
     switch command {
     case .back(let count): try back(count)
@@ -64,7 +65,8 @@ extension History {
     if step == 0 { throw CommandError("already at the first step") }
   }
 
-  /// Returns the last step, up to the current one, whose time is not after `instant`.
+  /// Returns the latest step that occurred at or before `instant`, ignoring steps after the current
+  /// one.
   package func latestStep(notAfter instant: Instant) -> Int {
     // Time is monotonic, so a binary search finds the last snapshot not after `instant`.
     let snapshotIndex: Int =
@@ -157,7 +159,8 @@ extension History {
     let originalStep = step
     // `latestStep(notAfter:)` searches only up to the current step, so move to the end first.
     seek(end)
-    // The screen shows rounded times, so accept the rounded end time as the end.
+    // The screen shows rounded times, so also accept a time that rounds to the same value as the
+    // branch's end time.
     guard instant <= world.now || instant.roundedSecondsText == world.now.roundedSecondsText else {
       let endTime = world.now
       seek(originalStep)

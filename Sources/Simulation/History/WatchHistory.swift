@@ -12,8 +12,9 @@ public struct WatchHistory: Sendable {
   }
 
   public let watchExpressions: [WatchExpression]
-  /// The changes of each watch expression in order, over all visited steps of the branch, including
-  /// those after the current one.
+  /// For each watch expression, its changes of value in step order.
+  ///
+  /// The lists cover every visited step of the branch, even steps after the current one.
   private var changes: [[Change]]
   private var cursor = HistoryCursor()
 
@@ -32,8 +33,8 @@ public struct WatchHistory: Sendable {
 
   /// Records the values of the watch expressions up to the history's current step.
   ///
-  /// If given, `intervals` limits the work to that many intervals between snapshots. Each interval
-  /// takes as long as one call to `History.seek`.
+  /// `intervals` is the maximum number of snapshot intervals (the steps between two snapshots) to
+  /// replay. Replaying one takes as long as a call to `History.seek`.
   public mutating func follow(_ history: History, atMost intervals: Int? = nil) {
     guard !watchExpressions.isEmpty else { return }
     let commonStep = cursor.lastCommonStep(with: history)
@@ -48,8 +49,9 @@ public struct WatchHistory: Sendable {
     self.cursor = cursor
   }
 
-  /// Returns the last visited step on the history's current path, which may be after the current
-  /// step.
+  /// Returns the last step of the current branch for which values have been recorded.
+  ///
+  /// That step may be later than the current step.
   public func lastVisitedStep(in history: History) -> Int { cursor.lastCommonStep(with: history) }
 
   private mutating func recordValues(in world: World) {

@@ -26,12 +26,12 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
 
   /// The records from sequence number 1 onwards.
   ///
-  /// A table that discards old records uses `ring` instead.
+  /// A table that discards old records uses `ringBuffer` instead.
   private var records = ChunkedList<Record>()
   /// The records whose sequence numbers were far above all others when they were added, sorted by
   /// sequence number.
   ///
-  /// They are kept here instead of in `records` or `ring`.
+  /// They are kept here instead of in `records` or `ringBuffer`.
   private var outliers: [Outlier] = []
   /// The sequence number up to which records have been discarded.
   private(set) var discardedUpTo = 0
@@ -123,8 +123,9 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
     }
   }
 
-  /// Allows the table to discard the records up to n, which every correct replica's low watermark
-  /// has passed.
+  /// Allows the table to discard the records up to sequence number `n`.
+  ///
+  /// Every correct replica's low watermark must have reached `n`.
   mutating func forget(upTo n: Int) {
     guard isDiscardingOldRecords, n - discardedUpTo >= 64 else { return }
     outliers.removeAll { $0.n <= n }

@@ -25,8 +25,8 @@ struct RecentDeliveries: Sendable {
 }
 
 extension RecentDeliveries: Equatable {
-  /// Two buffers are equal if they hold the same messages in the same order, wherever their rings
-  /// start.
+  /// Two buffers are equal if they hold the same messages in the same order, regardless of
+  /// `oldestIndex`.
   static func == (lhs: RecentDeliveries, rhs: RecentDeliveries) -> Bool {
     lhs.oldestIndex == rhs.oldestIndex ? lhs.ring == rhs.ring : lhs.envelopes == rhs.envelopes
   }

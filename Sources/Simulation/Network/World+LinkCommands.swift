@@ -113,7 +113,9 @@ extension World {
 
   // MARK: Per-replica timeouts
 
-  /// Overrides one replica's view-change timeout, from the next time that it sets the timer.
+  /// Overrides one replica's view-change timeout.
+  ///
+  /// The new value applies when the replica next starts its timer.
   private mutating func setTimeout(
     of replica: ReplicaID, to duration: Duration, _ traceEvents: inout [TraceEvent]
   ) {

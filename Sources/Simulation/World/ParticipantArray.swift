@@ -1,7 +1,7 @@
 public import PBFT
 
-/// A replica or client whose state can be hashed independently of how it was reached, so that a
-/// search can recognise repeated states.
+/// A replica or client with a hash that depends only on its current state, so that a search can
+/// recognise repeated states.
 public protocol Participant: Hashable, Fingerprintable, Sendable {
   /// A 64-bit hash of all the state that determines the participant's future behaviour.
   var situation: UInt64 { get }
@@ -52,8 +52,8 @@ public struct ParticipantArray<Member: Participant>: Sendable {
   /// Returns the hash of a replica's or client's state, recomputing it only if that state has
   /// changed.
   mutating func searchKeyBits(at index: Int) -> UInt64 {
-    // A cache hit does not write, so the entry stays shared. On a miss the entry has just changed
-    // and is unshared, so writing copies nothing.
+    // Avoid copy-on-write. A cache hit only reads the entry. After a miss, storing the hash copies
+    // nothing, because the entry has just changed and is no longer shared.
     if let cachedBits = entries[index][0].searchKeyBits { return cachedBits }
     return entries[index][0].computeSearchKeyBits()
   }

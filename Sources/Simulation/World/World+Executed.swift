@@ -7,11 +7,12 @@ extension World {
     settings.hasFastReads && (try? find(name))?.operation.isReadOnly == true
   }
 
-  /// Returns the digest that a replica executed at sequence number `n` instead of `digest`.
+  /// Returns the digest that a replica executed at sequence number `n`, if it differs from
+  /// `digest`.
   ///
-  /// The result is nil if the replica executed `digest`, or if no execution is on record. A replica
-  /// may accept a different proposal for `n` in a later view if a rule is disabled or more than f
-  /// replicas are faulty.
+  /// The result is nil if the replica executed `digest`, or if no execution is on record. The two
+  /// can differ if a rule is disabled or more than f replicas are faulty, because the replica may
+  /// then accept another proposal for `n` in a later view.
   public func executedDigest(
     insteadOf digest: Digest?, at n: SequenceNumber, by replica: ReplicaID
   ) -> Digest? {

@@ -43,8 +43,8 @@ extension World {
 
 extension Violation: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    // Hash view 0 for a violation that has no view of its own, so that the hashes in session files
-    // of format 1 stay valid.
+    // If the violation only records the view in which it was detected, hash view 0 instead. This
+    // keeps the hashes in session files of format 1 valid.
     fingerprint.combine(invariant.name, sequence, takesViewOfDetection ? View(0) : view, witnesses)
     fingerprint.combine(request, acceptedResult, window?.low, window?.high)
     if let contradictingMessageKind, !fingerprint.usesLegacyLayout {

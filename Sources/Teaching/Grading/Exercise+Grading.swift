@@ -20,16 +20,18 @@ extension Exercise {
     return run.grade(named: name)
   }
 
-  /// Returns the grade for a submission that cannot be run: it scores as an empty file would, and
-  /// records `problem` as the reason.
+  /// Returns the grade for a submission that cannot be run.
+  ///
+  /// The score equals that of an empty submission, and `problem` is given as the reason.
   func rejectionGrade(_ name: String, _ problem: Grade.Problem) -> Grade {
     var grade: Grade = grade([], named: name)
     grade.problem = problem
     return grade
   }
 
-  /// Whether a file looks like an answer to this exercise, regardless of its score; the cases go
-  /// from least to most likely.
+  /// How closely a file resembles an answer to this exercise, whether or not the answer is correct.
+  ///
+  /// The cases are ordered from least to most resemblance.
   package enum Resemblance: Comparable, Sendable {
     case unreadable
     /// A text that does not begin with a command, or a session of another exercise.
@@ -49,11 +51,11 @@ extension Exercise {
   /// The exercise's goals that a student could reach just by letting time pass, with their line
   /// numbers.
   ///
-  /// A `keep` goal, which must hold throughout, earns points by itself only if the task has no
-  /// ordinary goal. It is listed only in that case.
+  /// A `keep` goal is a condition that must hold throughout the run. Such goals are listed only if
+  /// the task has no other kind of goal, because otherwise they earn no points on their own.
   package var goalsReachedByWaiting: [(line: Int, goal: LessonLine.Goal)] {
-    // Goals are checked after every event, and only the clock changes in between. So the only extra
-    // checks needed are at the instants in the goals' `time` conditions.
+    // Goals are already checked after every event. Between events only the clock changes, so add a
+    // check at each time that appears in a goal's `time` condition.
     let start: Instant = history.world.now
     let instants: [Instant] = assignment.goals.flatMap(\.condition.instants)
       .filter { $0 > start && $0 <= start + assignment.timeLimit }.sorted()

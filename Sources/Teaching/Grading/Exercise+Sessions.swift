@@ -16,7 +16,7 @@ extension Exercise {
       || ExerciseIdentity(session.scenario) == ExerciseIdentity(scenario)
   }
 
-  /// Grades a session as it stood at the step where it was saved.
+  /// Grades a session's commands up to the step that was current when the session was saved.
   ///
   /// If the student solved the task and then rewound before saving, the solved run is graded
   /// instead.
@@ -78,11 +78,10 @@ extension Exercise {
     return run
   }
 
-  /// Replaces message numbers such as `#31` with descriptions such as `COMMIT R1>R2`, if the
-  /// session was recorded with another random seed.
+  /// Replaces message IDs such as `#31` with descriptions such as `COMMIT R1>R2`.
   ///
-  /// Actions taken with keyboard shortcuts are saved with message numbers, and those numbers depend
-  /// on the seed.
+  /// This is done only if the session's random seed differs from the seed used for grading.
+  /// Keyboard actions are saved with message IDs, and the IDs depend on the seed.
   private func withMessageDescriptions(_ lines: [Submission.Line], recordedWith seed: UInt64)
     -> [Submission.Line]
   {

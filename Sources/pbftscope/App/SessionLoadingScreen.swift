@@ -22,7 +22,7 @@ func readAtOnce(_ reader: inout SessionReader) throws(SessionProblem) -> Bool {
   return true
 }
 
-/// Shows the progress of a long session while it is read, and lets the user cancel.
+/// Shows progress while a long session file is loading, and lets the user cancel the load.
 enum SessionLoadingScreen {
   enum Outcome {
     case finished

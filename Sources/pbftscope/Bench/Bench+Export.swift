@@ -9,10 +9,11 @@ extension Bench {
     let byteCount: Int
   }
 
-  /// Measures web page exports of the built-in lessons that have at most 1,000 steps.
+  /// Measures how long it takes to export each built-in lesson of at most 1,000 steps as a web
+  /// page.
   ///
-  /// It also exports a run with a primary crash, for several run lengths, cluster sizes and
-  /// protocols.
+  /// The benchmark also exports a run with a primary crash, for several run lengths, cluster sizes
+  /// and protocols.
   func measureExport(_ name: String) throws {
     if isSelected("\(name)-lessons") {
       let measurements: [ExportMeasurement] = try BuiltInScenario.lessons.map {

@@ -25,7 +25,9 @@ struct BuiltInScenario {
   var qualifiedName: String { String(relativePath.dropLast(scenarioExtension.count)) }
   /// The file name without its folder and extension.
   var name: String { qualifiedName.split(separator: "/").last.map(String.init) ?? qualifiedName }
-  /// The scenario's path in the repository, which also works as a name to open it by.
+  /// The scenario's path in the repository.
+  ///
+  /// Users can also open the scenario by this path.
   var path: String { "demos/\(relativePath)" }
   /// The kind of scenario, determined by its folder.
   var kind: DemoFile.Kind {
@@ -76,7 +78,7 @@ func sortsBefore(_ lhs: String, _ rhs: String) -> Bool {
 }
 
 extension String {
-  /// Returns the string without the prefix `start` and the suffix `end`, where it has them.
+  /// Returns the string with the prefix `start` and the suffix `end` removed, if present.
   fileprivate func trimming(_ start: String, _ end: String) -> Substring {
     let rest = hasPrefix(start) ? dropFirst(start.count) : self[...]
     return rest.hasSuffix(end) ? rest.dropLast(end.count) : rest

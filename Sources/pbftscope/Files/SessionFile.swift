@@ -39,9 +39,9 @@ enum SessionFile {
         session != nil && session?.ignoredLine == nil && !loaded.hasComments
         && loaded.report.matchesSavedRun
       report = loaded.report
-      // The session file lists by number the pauses that the lesson has reached. If the numbers
-      // have a gap, resume from the last pause before the gap. A session that began without a
-      // scenario has no lesson.
+      // The session file records the number of each lesson pause that was reached. If a number is
+      // missing, resume from the pause before it. A session that began without a scenario has no
+      // lesson.
       let consecutiveStops = loaded.reachedStops.enumerated().prefix {
         $0.element.number == $0.offset + 1
       }
@@ -147,8 +147,8 @@ extension SessionFile {
       guard status.st_mode & S_IFMT == S_IFREG else {
         throw FileError("\(path) is not a regular file; save under another name")
       }
-      // If the file is an autosave journal in use, continue, so that `OutputFile` can reject it
-      // with a more specific error.
+      // Do not throw here for an autosave file that is in use. `OutputFile` rejects it below with a
+      // more specific error.
       guard mayReplace || JournalFile.isLocked(path) else {
         throw FileError(
           "\(path) already exists with other content; save under another name")

@@ -2,7 +2,7 @@ internal import Language
 internal import Platform
 internal import Screens
 
-/// The file with the user's settings for the screen.
+/// The file that holds the user's display preferences.
 struct SettingsFile {
   /// The file's path for display, with `~` for the home folder; nil if the environment names no
   /// folder for it.

@@ -79,8 +79,8 @@ struct Student: Sendable {
     {
       let submission: Submission = Self.read(file.entry, for: exercise)
       var resemblance: Exercise.Resemblance = exercise.resemblance(of: submission)
-      // Rank a README or similar file lowest. If the only other file is an unreadable
-      // `answer.docx`, an error about that file helps the student more.
+      // Give a README or similar file the lowest rank. If the student also submitted an unreadable
+      // `answer.docx`, an error about `answer.docx` is more helpful than one about the README.
       if file.entry.isAuxiliaryFile, resemblance != .answer { resemblance = .unreadable }
       if bestCandidate.map({ resemblance > $0.resemblance }) ?? true {
         bestCandidate = (file, submission, resemblance)

@@ -36,9 +36,9 @@ struct Journal {
   private var needsSync = false
   private var lastSyncTime = ContinuousClock.now
 
-  /// Creates a journal for a model that starts from `opened`.
+  /// Creates a journal for a model that was loaded from the scenario or session `opened`.
   ///
-  /// The file is created only when there is a first change to record.
+  /// The file is not created until there is a change to record.
   init(of model: Model, from opened: SessionFile.LoadedRun, in folder: StateFolder) {
     self.folder = folder
     scenario = opened.scenario
@@ -84,11 +84,11 @@ struct Journal {
     lines.map { $0 + "\n" }.joined()
   }
 
-  /// Appends the model's new changes to the journal, and returns a value only if writing starts to
-  /// fail or recovers.
+  /// Appends the model's new changes to the journal.
   ///
-  /// After a failure the lines are kept, since a full disk may soon have space again. The write is
-  /// retried once a second, and when `isLast` is true.
+  /// Returns nil unless writing has just started to fail or has just recovered. After a failure the
+  /// lines are kept, since a full disk may soon have space again. The write is retried once a
+  /// second, and when `isLast` is true.
   mutating func record(_ model: Model, isLast: Bool = false) -> StatusChange? {
     if file?.isDeleted == true {
       // The file was deleted, so write the whole session to a new one.

@@ -104,7 +104,7 @@ struct QuizCommand: ParsableCommand {
     let lessons = BuiltInScenario.lessons
     var histories: [String: History] = [:]
     var items: [QuizItem] = []
-    // Draw from the lessons in turn, so that even a short quiz covers many topics.
+    // Take questions from each lesson in turn, so that even a short quiz covers many topics.
     var (turn, lastSuccessfulTurn): (Int, Int) = (0, 0)
     while items.count < count,
       turn < count * 4 || turn - lastSuccessfulTurn < Quiz.maxConsecutiveMisses

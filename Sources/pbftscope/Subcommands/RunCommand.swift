@@ -81,8 +81,8 @@ struct Run: ParsableCommand {
     let configuration = player.history.world.configuration
     traceFile?.write(
       Trace.header(configuration.adapted(to: tracedProtocol), program: PBFTScope.version) + "\n")
-    // A trace holds one linear run. If the scenario rewinds, only the history branch on which it
-    // ends is traced, after the run.
+    // A trace cannot represent branches. If the scenario rewinds, write the trace after the run,
+    // and cover only the final branch.
     let tracesWhileRunning = !scenario.needsHistory
     var labeller = DigestLabeller(configuration)
     var lastCommentedLine = 0
@@ -165,8 +165,8 @@ struct Run: ParsableCommand {
     return chosenProtocol
   }
 
-  /// Returns the history of `tracedProtocol` when it receives the same commands at the same times
-  /// as in `mainHistory`.
+  /// Reruns the commands of `mainHistory` under `tracedProtocol`, at the same simulated times, and
+  /// returns the resulting history.
   private func history(of tracedProtocol: ReplicationProtocol, beside mainHistory: History) throws
     -> History
   {
@@ -189,8 +189,10 @@ struct Run: ParsableCommand {
     return mirroredSimulation.history
   }
 
-  /// Returns the comment that `--plain` prints for a statement: its narration, or the command
-  /// itself if it moves through the history.
+  /// Returns the comment that the `--plain` option prints for a statement.
+  ///
+  /// The comment is the text of a `say` statement, or the command itself for a history command such
+  /// as `back`.
   private static func comment(_ statement: Scenario.Statement) -> String? {
     switch statement {
     case .say(let text): text

@@ -14,7 +14,8 @@ import Testing
         result.output.firstMatch(of: #/"figure":"start-up","value":([0-9.]+),"unit":"ms"/#))
       let milliseconds = try #require(Double(resultMatch.output.1))
       #expect(milliseconds > 1 && milliseconds < 10_000)
-      // The measured program has exited without leaving any output of its own.
+      // The benchmark's result must be the only line of output; the program that it launched must
+      // add none.
       #expect(result.output.split(separator: "\n").count == 1)
     }
   #endif
@@ -26,7 +27,7 @@ import Testing
     #expect(searchMeasurements.count == 2 && searchMeasurements.allSatisfy { $0.value > 0 })
   }
 
-  @Test func `each frame benchmark draws the requested frames, at the requested size`() throws {
+  @Test func `each drawing benchmark renders the requested number of frames at the requested size`() throws {
     let result = try Program.run("bench --only frame-200x60 --steps 2000 --frames 10")
     #expect(result.status == 0)
     let frameMeasurements = try benchmarkResults(result.output)
@@ -39,12 +40,12 @@ import Testing
     }
   }
 
-  @Test func `a frame benchmark needs at least one frame`() throws {
+  @Test func `a drawing benchmark rejects a frame count of zero`() throws {
     let result = try Program.run("bench --only frame --frames 0")
     #expect(result.status != 0 && result.output.contains("--frames must be at least 1"))
   }
 
-  @Test func `the engine benchmarks execute every request, with the messages that PBFT needs`()
+  @Test func `the engine benchmarks execute every request and deliver the expected number of messages`()
     throws
   {
     let runs = try benchmarkResults(Program.run("bench --only engine-ideal --requests 200").output)

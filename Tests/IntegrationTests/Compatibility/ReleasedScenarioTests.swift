@@ -20,7 +20,7 @@ import Testing
     }
   }
 
-  @Test func `when the "reconnect" rule breaks an old scenario, the error suggests disabling the rule`()
+  @Test func `an old scenario that the "reconnect" rule breaks fails with advice to disable the rule`()
     throws
   {
     let text = try RepositoryFiles.text(of: "\(folder)/resend.pbft")
@@ -32,7 +32,7 @@ import Testing
     #expect(try !run(text + "expect R0 crashed\n").output.contains("earlier release"))
   }
 
-  @Test func `a scenario that relies on the old timers fails with advice to add compat=0.1`()
+  @Test func `a scenario that needs the timers of release 0.1 fails with a compatibility hint`()
     throws
   {
     let text = "fire R1 resend\nexpect not R1 sent STATUS\n"
@@ -47,12 +47,12 @@ import Testing
     "joiner-doubles-in-the-new-view", "transfer-asks-another-replica",
     "transfer-past-silent-sources", "macs-new-key-voids-new-view",
   ])
-  func `the compat setting for release 0.3 restores that release's behaviour`(name: String) throws {
+  func `compatibility mode for release 0.3 restores that release's behaviour`(name: String) throws {
     let text = try RepositoryFiles.text(of: "Tests/IntegrationTests/ScenarioFiles/\(name).pbft")
     #expect(try run(text.replacing("\nworld ", with: "\nworld compat=93a83adb ")).status == 1)
   }
 
-  @Test func `a scenario that relies on how release 0.3 fetched requests gets a compat=0.3 hint`()
+  @Test func `a scenario that needs release 0.3's request fetching gets a compatibility hint`()
     throws
   {
     let text = try RepositoryFiles.text(
@@ -62,7 +62,7 @@ import Testing
   }
 
   @Test(arguments: [("0.1", "4009fe6"), ("0.2", "07f9d94"), ("0.3", "93a83adb")])
-  func `the compat setting accepts a version or Git commit, and the trace records the commit`(
+  func `the compatibility setting accepts either a version number or a Git commit`(
     version: String, commit: String
   )
     throws
@@ -81,7 +81,7 @@ import Testing
     ("compat=0.4", "0.1, 0.2, 0.3 or off"), ("compat=0.10", "0.1, 0.2, 0.3 or off"),
     ("protocol=vr compat=0.1", "0.2, 0.3 or off"),
   ])
-  func `the compat setting rejects an unsupported release and lists the valid ones`(
+  func `the compatibility setting rejects an unsupported release and lists the valid ones`(
     settings: String, expected: String
   ) throws {
     let result = try run("world \(settings)\n")
@@ -107,14 +107,14 @@ import Testing
     ("expect R1 not yet join", false), ("expect not not yet join", true),
     ("expect R1 refused committed", false),
   ])
-  func `expect lines distinguish rejected messages, redundant ones and unmet conditions`(
+  func `scenario assertions distinguish rejected messages, duplicates and unmet conditions`(
     line: String, shouldPass: Bool
   ) throws {
     let result = try run(duplicateScenario + "run 1s\n\(line)\n")
     #expect(result.status == (shouldPass ? 0 : 1), "\(result.output)")
   }
 
-  @Test func `waiting for a "refused" verdict on a duplicate message fails and suggests "nothing new"`() throws {
+  @Test func `waiting for a duplicate message to be rejected fails and suggests the right condition`() throws {
     let result = try run(duplicateScenario + "run until R1 refused one-pre-prepare\n")
     #expect(result.status == 1 && result.output.contains("write `R1 nothing new one-pre-prepare`"))
   }

@@ -51,7 +51,7 @@ import Testing
       migratedSession.history.branches.map(\.notes) == oldSession.history.branches.map(\.notes))
   }
 
-  @Test func `an old session keeps the branches and notes that follow a heal command`() throws {
+  @Test func `an old session keeps the branches and notes created after the network was healed`() throws {
     let history = try read("4009fe6/sessions/heal-then-branch").history
     #expect(
       history.branches.map { "\($0.name) \($0.forkStep) \($0.end)" } == [
@@ -94,7 +94,7 @@ import Testing
   @Test(arguments: [
     "4009fe6/sessions/cut-heal", "4009fe6/sessions/cut", "07f9d94/sessions/vr-branches",
   ])
-  func `resuming an old session only appends to its file, and only after a command`(name: String)
+  func `a resumed old session's file is unchanged until a new command is appended to it`(name: String)
     throws
   {
     let scratch = try ScratchDirectory()
@@ -113,7 +113,7 @@ import Testing
     #expect(session.history.world.isCrashed(ReplicaID(1)))
   }
 
-  @Test func `an old session keeps its branches and notes when its replay changes`() throws {
+  @Test func `an old session keeps its branches and notes even if it replays differently`() throws {
     // Changing the cluster size imitates a protocol fix that alters the replay.
     let text = try RepositoryFiles.text(of: "Tests/Released/07f9d94/sessions/vr-branches.pbft")
     let session = try SessionReader.read(text.replacing("n=5", with: "n=7"))

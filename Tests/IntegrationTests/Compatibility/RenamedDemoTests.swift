@@ -59,7 +59,7 @@ import Testing
     #expect(try run("run 19-amnesia").contains("My edit"))
   }
 
-  @Test func `a lesson may name a prerequisite by its former name`() throws {
+  @Test func `a lesson can refer to a renamed prerequisite lesson by the old name`() throws {
     let lesson = try RepositoryFiles.text(of: "demos/31-leader-change-compared.pbft")
       .replacing("30-leader-crash-compared", with: "30-alike")
     #expect(lesson.contains("needs 30-alike"))
@@ -67,7 +67,7 @@ import Testing
   }
 
   @Test(arguments: ["17-a-number-for-nobody", "17-force-a-null-request"])
-  func `a student's seed gives the same run under both names of an exercise`(name: String) throws {
+  func `a student gets the same random run under an exercise's old and new names`(name: String) throws {
     _ = try scratch.file("lose PREPARE *>* v0 n1\n", "anna.txt")
     let report = try run("grade exercises/\(name) anna.txt --seed-from file --format json")
     #expect(report.matches(of: #/"step":(\d+)/#).map(\.output.1) == ["133", "241"])

@@ -32,7 +32,7 @@ import Testing
     }
   }
 
-  @Test func `a trace opened as a scenario is identified, and diff is suggested`() throws {
+  @Test func `opening a trace file as a scenario gives an error that suggests the diff command`() throws {
     let path = "\(scratch.path)/x"
     #expect(try Program.run("run \(scenarioPath) --trace \(path)").status == 0)
     try expectRejected(path, ["this is a trace", "`pbftscope diff \(path) OTHER`"], except: "diff")
@@ -42,7 +42,7 @@ import Testing
     "", "--size 60x18 --ascii", "--page ladder --size 200x60", "--keys +",
     "--size 44x16 --keys '1 c 2 c'",
   ])
-  func `a screenshot opened as a scenario is identified, with advice on viewing it`(options: String)
+  func `opening a screenshot as a scenario gives an error that says how to view the file`(options: String)
     throws
   {
     for (format, words) in [
@@ -57,7 +57,7 @@ import Testing
     }
   }
 
-  @Test func `resuming a plain scenario fails and suggests opening it instead`() throws {
+  @Test func `the resume command rejects a scenario that is not a saved session`() throws {
     let result = try Program.run("resume \(scenarioPath)")
     #expect(result.status == 2)
     #expect(result.output.contains("holds no session to resume"), "\(result.output)")

@@ -65,7 +65,7 @@ import Testing
 
   /// Reproduces a case that the fuzzer found: a replica accepts the proof of a membership change
   /// without having the proof of the previous change.
-  @Test func `a replica handles a reconfiguration although it has no proof of the previous one`()
+  @Test func `a replica handles a reconfiguration without proof of the previous reconfiguration`()
     throws
   {
     let demo = try RepositoryFiles.text(of: "demos/rules/change-at-checkpoint.pbft")

@@ -43,8 +43,8 @@ import Testing
     #expect(rows.count > 100)
     for row in rows where row.section != Self.interactiveSectionTitle {
       let firstLine = try #require(row.exampleLines.first, "\(row.syntax) has no example")
-      // Skip an example that is quoted from the complete lesson or exercise above the table.
-      // Another test checks that whole scenario.
+      // Skip an example that is an excerpt of the lesson or exercise printed before it in the
+      // manual. Another test runs that whole scenario.
       if ["Lessons", "Exercises"].contains(row.section),
         row.precedingScenario.contains("\(firstLine)\n")
       {
@@ -63,7 +63,7 @@ import Testing
     }
   }
 
-  @Test func `the manual's interactive commands work in its example lesson or exercise`() throws {
+  @Test func `each interactive command in the manual works in the manual's sample lesson or exercise`() throws {
     let page = try ManualPage("Scenario-language")
     var modelsAtStops: [Model] = []
     for scenario in try page.codeBlocks("pbft").suffix(2).map({ try Scenario(parsing: $0) }) {
@@ -107,7 +107,7 @@ import Testing
     #expect(words.filter { !documentedWords.contains($0) } == [])
   }
 
-  @Test func `each tutorial screenshot is made with the keys pressed up to that point`() throws {
+  @Test func `each tutorial screenshot uses the key presses that the tutorial has listed so far`() throws {
     let screenshotList = try RepositoryFiles.text(of: "demos/pictures/list")
     var (keys, screenshotCount) = ([String](), 0)
     for line in try ManualPage("Tutorial").text.split(separator: "\n") {

@@ -30,7 +30,7 @@ import Testing
     }
   }
 
-  @Test func `every screenshot file is listed and is used in the README or the manual`() throws {
+  @Test func `every screenshot is in the screenshot list and appears in the README or the manual`() throws {
     let files = try RepositoryFiles.entryNames(in: "demos/pictures").filter { $0.hasSuffix(".svg") }
     let names = try Self.screenshotList().map { "\($0.name).svg" }
     #expect(files == names.sorted())
@@ -99,7 +99,7 @@ import Testing
     return buffer
   }
 
-  @Test func `each word in the SVG has its own position and width, and is escaped`() {
+  @Test func `each word in the SVG is XML-escaped and has its own position and width`() {
     let text = svg(buffer(["a  R1>R2", " x&y \"b\""]))
     #expect(text.contains("<text x=\"0\" y=\"27\">a</text>"))
     #expect(text.contains("<text x=\"54\" y=\"27\" textLength=\"90\">R1&gt;R2</text>"))
@@ -162,7 +162,7 @@ import Testing
     #expect(svg(screen, theme: theme).contains("fill=\"#\(hexColour)\""))
   }
 
-  @Test func `an empty buffer gives a complete SVG, and no control character reaches the output`() {
+  @Test func `an empty screen gives a complete SVG, and control characters never appear in an SVG`() {
     #expect(svg(CellBuffer(size: .zero)).hasSuffix("</svg>\n"))
     let text = SVG.render(
       buffer(["x"]), theme: Theme(name: "none"), title: "\u{1b}[31m\u{0}", description: "\u{9b}")

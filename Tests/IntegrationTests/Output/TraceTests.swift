@@ -6,7 +6,7 @@ import Scenarios
 import Simulation
 import Testing
 
-/// The trace alone must be enough to verify each quorum that it reports.
+/// Tests that a JSON trace contains everything needed to verify each quorum that it reports.
 @Suite struct `JSON traces` {
   typealias Line = [String: Any]
 
@@ -67,7 +67,8 @@ import Testing
       if let view = line["view"] as? Int { primaryByView[view] = line["author"] as? String }
     }
     for line in lines {
-      // A vote that a faulty replica withholds still counts in its own log.
+      // A faulty replica logs its own vote even if it never sends it, so treat a withheld vote as
+      // sent.
       let isWithheld = line["why"] as? String == "withheld"
       let kind = isWithheld ? "send" : line["kind"] as? String
       let ownerField = kind == "receive" ? "to" : kind == "judged" ? "at" : "from"

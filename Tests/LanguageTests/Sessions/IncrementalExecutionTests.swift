@@ -38,7 +38,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `a history can be saved and loaded after operations are interrupted anywhere`(shard: Int)
+  func `a history can be saved and loaded after a command is interrupted at a random step`(shard: Int)
     throws
   {
     var interruptionCount = 0
@@ -135,7 +135,7 @@ import Testing
 /// interrupt it.
 struct RandomSlicer {
   private var generator: SyntaxGenerator
-  /// The chance of an interruption after each slice of steps is 1 in this number; nil means no
+  /// The N in the 1-in-N chance of an interruption after each group of steps; nil means no
   /// interruptions.
   private let interruptionOdds: Int?
   private(set) var sliceCount = 0

@@ -154,7 +154,7 @@ import Testing
     #expect(loadedSession.history.branch == 2 && loadedSession.history.world == history.world)
   }
 
-  @Test func `a branch that begins with a wait instead of an event can be saved and loaded`() throws
+  @Test func `a branch whose first step only advances the clock can be saved and loaded`() throws
   {
     let scenario = Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
     let text =
@@ -172,7 +172,7 @@ import Testing
     #expect(reloadedSession.history.note(at: 2) == "it waited")
   }
 
-  @Test func `a long session has a hash check every 1,024 steps and at its end`() throws {
+  @Test func `a long session file records a hash every 1,024 steps and at its end`() throws {
     var history = History(Configuration(seed: 1, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(100)))
     try history.perform(.forward(2_100))

@@ -59,7 +59,7 @@ import Testing
   }
 
   @Test
-  func `animation only moves message markers from sender to recipient`()
+  func `animation moves each message marker towards its recipient and changes nothing else`()
     throws
   {
     var driver = try runningDriver()
@@ -143,7 +143,7 @@ import Testing
     #expect(driver.text == unanimatedDriver.text)
   }
 
-  @Test func `timer bars shrink steadily during playback while the cluster is idle`() throws {
+  @Test func `the countdown bars of timers shrink steadily during playback of an idle cluster`() throws {
     var driver = try ScreenDriver("", "crash R0", "run 1200ms")
     driver.model.preferences.showsAnimations = true
     driver.type(" ")

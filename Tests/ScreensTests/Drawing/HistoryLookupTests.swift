@@ -64,7 +64,7 @@ struct
   }
 
   @Test
-  func `cached history scans match fresh ones after going back in time and branching`()
+  func `cached query results stay correct after the user rewinds and starts a new branch`()
     throws
   {
     var driver = try driver()

@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct `Scrolling stops at the end of a window` {
   @Test(arguments: PictureTests.sizes)
-  func `after scrolling past the end of a window, one Up press scrolls back`(
+  func `one press of Up scrolls back, however often Down was pressed at the end of a window`(
     _ columns: Int, _ rows: Int
   ) throws {
     var keysOfScrolledWindows: [String] = []
@@ -27,7 +27,8 @@ import Testing
       driver.press(.up)
       #expect(driver.render(columns, rows).text != screenAtBottom, "\(openingKey)")
     }
-    // The help is longer than every screen tested; a replica's state fits only on the tallest.
+    // The help window needs scrolling at every tested screen size. The replica state window needs
+    // it at all but the tallest.
     #expect(keysOfScrolledWindows == (rows < 45 ? ["?", "k"] : ["?"]))
   }
 }

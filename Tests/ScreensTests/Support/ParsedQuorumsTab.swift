@@ -23,7 +23,7 @@ struct ParsedQuorumsTab {
     }
     var kind = "PRE-PREPARE"
     for row in rows[(headingRowIndex + 1)...] {
-      // A label may be preceded by the change marker "›".
+      // A row's label may be preceded by "›", which marks a row that has just changed.
       let label = String(row.prefix(columnStarts.first ?? 0)).split { $0 == " " || $0 == "›" }
         .map(String.init)
       guard let firstWord = label.first else { continue }

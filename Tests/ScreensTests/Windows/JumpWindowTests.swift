@@ -63,7 +63,7 @@ import Testing
     #expect(driver.model.overlay == nil)
   }
 
-  @Test func `the jump window's counts equal the number of jumps that are possible`() throws {
+  @Test func `each event count in the jump window equals the number of steps that can be jumped to`() throws {
     let driver = try GoldenState.changed.driver()
     let end = driver.model.history.end
     for step in [0, 1, end / 2, end] {
@@ -131,7 +131,7 @@ import Testing
   }
 
   @Test
-  func `playback pauses at the same violations in both directions`() throws {
+  func `forward and backward playback pause at the same invariant violations`() throws {
     var driver = try ScreenDriver()
     for line in ["rule committed off", "rule prepared off", "equivocate R0"] {
       driver.command(line)

@@ -119,7 +119,7 @@ import Testing
     #expect(!firstCopyIDs.isEmpty)
   }
 
-  @Test func `a message held for thousands of steps is still traced to its delivery`() throws {
+  @Test func `a message's delivery is found even if it occurs thousands of steps after the send`() throws {
     var history = History(Configuration(seed: 5, scheme: .ideal))
     var allEvents: [TraceEvent] = []
     func perform(_ command: Command) throws { allEvents += try history.perform(command) }

@@ -91,7 +91,7 @@ import Testing
   }
 
   @Test
-  func `when f + 1 replicas ask for later views, the others join the smallest of those views`()
+  func `a replica joins the lowest of the later views that f + 1 other replicas request`()
     throws
   {
     var testCluster = TestCluster()

@@ -61,7 +61,7 @@ import Testing
       #expect(testCluster.replica(backup).state.store["x"] == "a")
       #expect(testCluster.replica(backup).view == v0)
     }
-    // The primary keeps serving requests, using an extra sequence number for each.
+    // The faulty primary keeps serving requests, but proposes each request at two sequence numbers.
     try testCluster.request(bob, "b")
     try testCluster.run(until: .accepted(bob))
     #expect(testCluster.replica(r1).state.store["x"] == "ab")
@@ -90,7 +90,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a PRE-PREPARE for a view in which its sender is not primary is never accepted`()
+  @Test func `a PRE-PREPARE is never accepted unless its sender is the primary of its view`()
     throws
   {
     var testCluster = TestCluster()

@@ -9,7 +9,7 @@ import Testing
   private static let runCount = 80
 
   @Test(arguments: 0..<partCount)
-  func `correct replicas agree, and correct clients are served in the end`(part: Int) throws {
+  func `correct replicas agree, and every correct client eventually gets a result`(part: Int) throws {
     for seed in Seeds.part(part, of: Self.partCount, outOf: Self.runCount) {
       var randomSource = RandomSource(seed)
       let settings = Settings(
@@ -48,8 +48,8 @@ import Testing
       let groupIndex = randomSource.integerBelow(3)
       if groupIndex < 2 { groups[groupIndex].append(.client(client.id)) }
     }
-    // Each group lists the peers of one copy of the duplicated replica. If either group is empty,
-    // use no groups, so that both copies reach every peer.
+    // The faulty replica runs as two copies, and each group lists the nodes that one copy can
+    // reach. If either group is empty, drop the groups, so that both copies reach every node.
     if groups.contains([]) { groups = [] }
     _ = try world.perform(.twin(faultyReplica, groups))
     let clientFault = randomSource.element(of: [

@@ -2,8 +2,8 @@ import PBFT
 import Simulation
 import Testing
 
-/// Disables one rule and checks that the invariants detect the damage, and that the same schedule
-/// is harmless with the rule enabled.
+/// Checks that disabling one safety rule leads to an invariant violation, and that the same
+/// sequence of events is safe with the rule enabled.
 @Suite struct `Replicas that skip one safety rule` {
   /// Returns a cluster in which alice's request is pre-prepared everywhere, and only R1 has bob's
   /// request.
@@ -124,7 +124,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `if the primary's PREPARE counts, two requests can prepare at one sequence number`()
+  @Test func `counting the primary's PREPARE lets two requests prepare at one sequence number`()
     throws
   {
     let clusterWithoutRule = try runWithPrepareFromPrimary(without: [.notFromPrimary])

@@ -44,7 +44,7 @@ struct ScenarioHarness {
 }
 
 @Suite struct `Network faults filtered by message type, view and sequence number` {
-  @Test func `a loss limited to certain messages drops only those, and makes no replica faulty`()
+  @Test func `filtered message loss drops only matching messages and marks no replica as faulty`()
     throws
   {
     var harness = try ScenarioHarness()
@@ -213,7 +213,7 @@ struct ScenarioHarness {
   }
 
   @Test
-  func `each active network fault lists its command and the links it still affects`()
+  func `each active network fault shows the command that created it and the links it affects`()
     throws
   {
     var harness = try ScenarioHarness()
@@ -245,7 +245,7 @@ struct ScenarioHarness {
   }
 
   @Test
-  func `in a partition, a client reaches only its own groups, or every group if it is in none`()
+  func `a partition limits a listed client to its groups, but not an unlisted client`()
     throws
   {
     var harness = try ScenarioHarness(

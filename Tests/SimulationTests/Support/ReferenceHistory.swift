@@ -31,7 +31,8 @@ struct ReferenceHistory {
   private(set) var branch = 0
   private(set) var step = 0
   var breakpoints: [Condition] = []
-  /// Whether the last run, in either direction, ended where a breakpoint became true.
+  /// Whether the last run, forwards or backwards, stopped because a breakpoint's condition became
+  /// true.
   var isStoppedAtBreakpoint = false
 
   init(_ configuration: Configuration) {
@@ -210,7 +211,8 @@ struct ReferenceHistory {
 
   /// Returns whether an event is of the kind that `target` describes.
   ///
-  /// A phase or view matches only the first time that any replica reaches it.
+  /// An event that enters a phase or view matches only if no replica has entered that phase or view
+  /// before.
   private func eventMatches(
     _ kind: TraceEvent.Kind, _ target: NavigationTarget, _ seenEventKeys: inout Set<[String]>
   ) -> Bool {

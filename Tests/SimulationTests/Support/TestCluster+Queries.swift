@@ -68,10 +68,10 @@ extension TestCluster {
     return nil
   }
 
-  /// Returns each distinct set O with which replicas entered `view`.
+  /// Returns each distinct set of re-proposals (the set O) with which replicas entered `view`.
   ///
   /// A row such as `1:alice/1 v0 R1 R2` gives the sequence number, the request, the view of its
-  /// certificate and the replicas that sent the certificate. A gap is written `2:null`.
+  /// certificate and the replicas that sent the certificate. A null request is written `2:null`.
   func reproposals(inView view: Int) -> [[String]] {
     var distinctSets: [[String]] = []
     for traceEvent in traceEvents {

@@ -67,7 +67,7 @@ import Testing
     }
   }
 
-  @Test func `the number of keys in an object is limited`() {
+  @Test func `the JSON parser limits the number of keys in an object`() {
     let text = "{" + (0...1_000).map { "\"\($0)\":0" }.joined(separator: ",") + "}"
     #expect { try JSON(parsing: Array(text.utf8)) } throws: {
       "\($0)".hasPrefix("the number of keys in an object exceeds the limit of 1000")

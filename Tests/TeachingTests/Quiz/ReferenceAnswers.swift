@@ -88,7 +88,7 @@ struct ReferenceAnswers {
     return counts.commits < 2 * f + 1 ? "prepared" : "committed"
   }
 
-  /// Returns whether `rule` would reject the question's message, regardless of the other rules.
+  /// Returns whether `rule` alone would reject the message that the quiz question asks about.
   func isRejected(by rule: String) -> Bool {
     guard let n = questionParameters.sequence, let sender = questionParameters.otherReplicas.first
     else { return false }

@@ -1,5 +1,7 @@
-/// VIEW-CHANGE-ACKs, with which replicas confirm who sent a VIEW-CHANGE when it has MACs instead of
-/// a signature (TOCS 2002, §4.5).
+/// Handles VIEW-CHANGE-ACKs (TOCS 2002, §4.5).
+///
+/// A VIEW-CHANGE that has MACs instead of a signature cannot prove its sender to a third party, so
+/// other replicas confirm the sender with these acknowledgements.
 extension Replica {
   /// Acknowledges an accepted VIEW-CHANGE to the primary of the requested view.
   mutating func acknowledge(_ viewChange: ViewChange, _ effects: inout [Effect]) {
@@ -21,8 +23,8 @@ extension Replica {
   /// Returns whether `otherView` is the view that the replica is changing to, or the view after
   /// `view`.
   ///
-  /// The replica keeps messages for these two views even after their sender moves to a later view.
-  /// The limit of two views bounds memory.
+  /// The replica keeps a message for one of these two views even if the sender later requests a
+  /// higher view. Keeping only two views bounds memory use.
   private func isUpcomingView(_ otherView: View) -> Bool {
     canEnter(otherView) && otherView <= view.next
       && !settings.usesLegacy(.forgettingAcknowledgements)
@@ -61,8 +63,8 @@ extension Replica {
   private func acknowledge(
     _ viewChange: ViewChange, to receiver: ReplicaID, _ effects: inout [Effect]
   ) {
-    // The new primary's own VIEW-CHANGE needs no acknowledgement, because its NEW-VIEW
-    // authenticates it.
+    // The new primary's own VIEW-CHANGE needs no acknowledgement, because the primary vouches for
+    // it by sending the NEW-VIEW.
     guard isOn(.viewChangeAck), viewChange.replica != receiver,
       viewChange.replica != settings.primary(of: viewChange.view)
     else { return }
@@ -106,8 +108,8 @@ extension Replica {
   /// Stores an acknowledgement unless it is a duplicate or obsolete, and returns whether it was
   /// stored.
   ///
-  /// For each pair of acknowledging replica and VIEW-CHANGE sender, this replica keeps the latest
-  /// acknowledgement and any for views that it may soon enter.
+  /// Acknowledgements are grouped by their sender and by the sender of the VIEW-CHANGE. From each
+  /// group, this replica keeps the latest one and any for views that it may soon enter.
   private mutating func store(_ ack: ViewChangeAck) -> Bool {
     let isSamePair: (ViewChangeAck) -> Bool = {
       $0.replica == ack.replica && $0.subject == ack.subject
@@ -136,8 +138,9 @@ extension Replica {
     isOff(.viewChangeAck) ? 0 : max(0, voteThresholds.quorum - 2)
   }
 
-  /// Returns the replicas from which this replica has an acknowledgement of `viewChange`, excluding
-  /// that message's sender and the new primary.
+  /// Returns the replicas whose acknowledgements of `viewChange` this replica has stored.
+  ///
+  /// The sender of `viewChange` and the new primary are excluded.
   public func acknowledgers(of viewChange: ViewChange) -> [ReplicaID] {
     acknowledgers(of: viewChange.replica, viewChange.view, viewChange.digest)
   }
@@ -187,8 +190,9 @@ extension Replica {
       || acknowledgers(of: viewChange).count + 1 >= voteThresholds.weakQuorum
   }
 
-  /// Buffers a NEW-VIEW if this replica cannot yet authenticate all the VIEW-CHANGEs in it;
-  /// otherwise returns nil.
+  /// Buffers a NEW-VIEW if this replica cannot yet authenticate all the VIEW-CHANGEs in it.
+  ///
+  /// Returns nil, without buffering, if all of them are authenticated.
   mutating func bufferUnlessConfirmed(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult?
   {
     let unconfirmedMessages: [ViewChange] = unconfirmedViewChanges(in: newView)

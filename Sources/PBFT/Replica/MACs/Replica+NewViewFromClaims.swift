@@ -143,8 +143,9 @@ extension Replica {
 
   /// Records the checkpoint that a new view starts from, without making it stable.
   ///
-  /// The f + 1 VIEW-CHANGEs that list the checkpoint show only that one correct replica holds it.
-  /// If that replica discarded its log, the others might never gather enough evidence to catch up.
+  /// The checkpoint is listed in f + 1 VIEW-CHANGEs, which proves only that one correct replica
+  /// holds it. If that replica made the checkpoint stable and discarded its log, the other replicas
+  /// might never be able to catch up.
   private mutating func recordStartingCheckpoint(of selection: Selection) {
     macState.startingCheckpoint = selection.stableProof.digest.map {
       Claims.Entry(selection.minS, $0)
@@ -172,8 +173,10 @@ extension Replica {
     return .outsideWatermarks(n, low: startSequence, high: highWatermark)
   }
 
-  /// Trims the pre-prepared set *Q* after the watermarks move, and accepts the NEW-VIEW's
-  /// PRE-PREPAREs that have entered the window.
+  /// Updates the replica's state after the watermarks move.
+  ///
+  /// The replica drops old entries from its pre-prepared set *Q*, and accepts those PRE-PREPAREs of
+  /// the NEW-VIEW that are within the new watermarks.
   mutating func updateClaimsForNewWatermarks(_ effects: inout [Effect]) {
     macState.prePrepared.removeAll { [lowWatermark] in $0.sequence <= lowWatermark }
     guard isActive, let newView, newView.view == view else { return }

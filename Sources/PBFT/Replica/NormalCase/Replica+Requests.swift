@@ -1,6 +1,6 @@
 /// Receiving requests, relaying them and assigning sequence numbers (§4.1, §4.2).
 extension Replica {
-  /// ⟨REQUEST, o, t, c⟩: client c asks for operation o (§4.1).
+  /// Handles ⟨REQUEST, o, t, c⟩, in which client c requests operation o (§4.1).
   mutating func receive(_ request: Request, link: Principal, _ effects: inout [Effect])
     -> RuleResult
   {
@@ -108,8 +108,10 @@ extension Replica {
   @inline(__always)
   var nextSequence: SequenceNumber { max(lastAssigned, lowWatermark).next }
 
-  /// Returns whether the primary may assign n, which must not exceed H or the last executed
-  /// sequence number plus `assignAhead`.
+  /// Returns whether the primary may assign sequence number `n`.
+  ///
+  /// `n` must not exceed the high watermark H, and may be at most `assignAhead` above the last
+  /// executed sequence number.
   @inline(__always)
   func mayAssign(_ n: SequenceNumber) -> Bool {
     // Sequence numbers stop increasing at `Int.max`, so check that n has not been assigned already.

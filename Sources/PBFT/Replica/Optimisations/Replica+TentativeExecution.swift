@@ -1,4 +1,5 @@
-/// Tentative execution: replying after the prepare phase, and undoing that in a view change (§5.1).
+/// Tentative execution (§5.1): a replica executes and replies once a request is prepared, and rolls
+/// back on a view change.
 extension Replica {
   /// Executes the next batch on a copy of the state, if it has prepared and all earlier batches
   /// have committed (§5.1).
@@ -101,7 +102,9 @@ extension Replica {
     reportDetail(.accepted(.rollBack, values), &effects)
   }
 
-  /// Repeats the tentative reply, in full, to a client that asks again.
+  /// Resends the tentative reply to a client that has retransmitted its request.
+  ///
+  /// The reply carries the full result rather than its digest.
   func repeatTentativeReply(to request: Request, _ effects: inout [Effect]) {
     let outcome: TentativeExecution.Outcome? = tentativeExecution?.outcomes.first {
       $0.request.digest == request.digest && !$0.isSkipped

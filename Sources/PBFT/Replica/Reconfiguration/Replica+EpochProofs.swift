@@ -1,5 +1,5 @@
-/// How a replica learns of reconfigurations that it has missed, and proves them to others (not in
-/// the paper).
+/// Lets a replica learn of reconfigurations that it missed, and send proofs of reconfigurations to
+/// others (not in the paper).
 extension Replica {
   /// The EPOCH message that announces this replica's membership epoch, with the proof of each
   /// reconfiguration so far.
@@ -13,8 +13,8 @@ extension Replica {
     if canServeEpoch { effects.append(.broadcast(epochMessage)) }
   }
 
-  /// The next membership, if the replica holds proof of the reconfiguration but has not yet
-  /// executed up to it.
+  /// The next membership, if the replica has proof of the reconfiguration but has not yet executed
+  /// all requests before it.
   package var provenNextMembers: Membership? {
     epochState.deferredProofs.first { $0.members.epoch == view.epoch + 1 }?.members
   }
@@ -43,8 +43,9 @@ extension Replica {
     _ = reconcileEpoch(messageEpoch, of: message.author, &effects)
   }
 
-  /// Records that the replica may have missed messages, so that it asks for retransmissions again
-  /// after each reconfiguration.
+  /// Records that the replica may have missed messages.
+  ///
+  /// The flag makes the replica repeat its request for retransmissions after each reconfiguration.
   mutating func recordCatchUpRequest() {
     if settings.isReconfigurable, !settings.usesLegacy(.noRecoveryAcrossEpochs) {
       hasRequestedCatchUp = true
@@ -54,8 +55,8 @@ extension Replica {
   /// Sends an EPOCH message to a peer in another membership epoch, and returns the number of
   /// messages sent.
   ///
-  /// The message gives a lagging peer the reconfiguration proofs, and prompts a peer that is ahead
-  /// to send its own.
+  /// A peer in an earlier epoch gets the reconfiguration proofs from the message. A peer in a later
+  /// epoch responds with its own proofs.
   mutating func reconcileEpoch(_ peerEpoch: Int, of peer: Principal, _ effects: inout [Effect])
     -> Int
   {
@@ -105,8 +106,8 @@ extension Replica {
     guard signerCount >= voteThresholds.stableCheckpoint else {
       return .refused(.epochProof, values)
     }
-    // A member may still reach the epoch's last checkpoint by normal execution, so it defers the
-    // proof until its resend timer fires.
+    // A member may still finish the epoch by executing requests normally. It therefore waits for
+    // its resend timer to fire before it uses the proof to skip ahead.
     guard lastExecuted >= proof.members.since || !isMember || periodsWithoutProgress > 0 else {
       isBehind = true
       return .kept(.epochProof, values)

@@ -26,11 +26,11 @@ public struct Selection: Hashable, Sendable {
   public let stableProof: StableProof
   /// The chosen digest for each sequence number above min-s, up to max-s.
   public let rows: [Row]
-  /// The count of sequence numbers up to max-s that have no row because of the `maxRows` limit.
+  /// How many sequence numbers up to max-s are left out of `rows` because of the `maxRows` limit.
   public let omittedRowCount: Int
-  /// The accepted NEW-VIEW's set *O* if it differs from the set computed from V, otherwise nil.
+  /// The set *O* that the accepted NEW-VIEW contained; nil if it equals the set computed from V.
   ///
-  /// Such a NEW-VIEW is accepted only if the user has disabled the check of O (the rule
+  /// The two sets can differ only if the user has disabled the check of O (the rule
   /// `new-view-computed`).
   public internal(set) var unverifiedPrePrepares: [PrePrepare]?
 
@@ -120,7 +120,8 @@ extension Selection {
     return certificates
   }
 
-  /// Creates a selection from the outcome of a ``ClaimDecision``, for the view change with MACs.
+  /// Creates a selection from rows that ``ClaimDecision`` has already chosen, as in view changes
+  /// that use MACs instead of signatures.
   init(minS: SequenceNumber, maxS: SequenceNumber, stableProof: StableProof, rows: [Row]) {
     (self.minS, self.maxS, self.stableProof, self.rows) = (minS, maxS, stableProof, rows)
     omittedRowCount = 0
@@ -149,7 +150,7 @@ extension Selection {
   }
 }
 
-/// Deciding whether the VIEW-CHANGEs received so far determine the new view's re-proposals.
+/// Decides whether enough VIEW-CHANGEs have arrived to choose the new view's re-proposals.
 extension Selection {
   public enum Choice: Hashable, Sendable {
     case decided(Selection)

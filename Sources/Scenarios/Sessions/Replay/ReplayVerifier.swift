@@ -4,20 +4,23 @@ internal import Simulation
 /// Compares a replay with the hashes that the saved session recorded in its `check` and `state`
 /// lines.
 struct ReplayVerifier: Sendable {
-  /// The first difference from the saved run on each timeline branch, omitting branches that fork
-  /// after a known difference.
+  /// The first point on each branch at which the replay differs from the saved run.
+  ///
+  /// A branch is left out if it forks after a difference that is already listed.
   private(set) var differences: [ReplayReport.Difference] = []
   /// The last session line whose hash matched the replay.
   private(set) var lastMatchingLine: Session.Line?
-  /// Whether a `state` line had a hash that only release 0.1 computed.
+  /// Whether a `state` line of the session matched only the hash algorithm of release 0.1.
   private(set) var sawFirstReleaseHash: Bool = false
   /// The last step that matched the saved run, keyed by branch id.
   private var matchedSteps: [Int: Int] = [:]
-  /// The index in `differences` of each branch's difference, keyed by branch id.
+  /// Maps a branch's ID to the index of that branch's entry in `differences`.
   private var differenceIndices: [Int: Int] = [:]
 
-  /// Compares the replay with the hash in `line`, and returns the current branch's first
-  /// difference; nil if the hash matches.
+  /// Compares the replay with the hash saved in `line`.
+  ///
+  /// Returns nil if they match, and otherwise the first point at which the current branch differs
+  /// from the saved run.
   mutating func compare(
     _ line: Session.Line, with history: History, _ stepMap: StepMap
   ) -> ReplayReport.Difference? {

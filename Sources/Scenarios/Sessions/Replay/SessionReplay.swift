@@ -8,8 +8,9 @@ struct SessionReplay: Sendable {
   struct Plan: Sendable {
     /// The earlier release whose behaviour to reproduce; nil for the current behaviour.
     var release: Release?
-    /// The line number after which a difference from the saved run is reported but does not stop
-    /// the replay.
+    /// A line number in the session file.
+    ///
+    /// After that line, a difference from the saved run is reported but does not stop the replay.
     var toleratesDifferencesAfterLine: Int = .max
 
     func apply(to settings: inout Settings) {
@@ -42,8 +43,7 @@ struct SessionReplay: Sendable {
   /// The current line's command while it is running; nil between lines.
   private var operation: ResumableOperation?
 
-  /// The approximate cost of hashing the simulation's state, as the number of simulation steps that
-  /// take equally long.
+  /// The approximate time needed to hash the simulation's state, measured in simulation steps.
   private static let stateHashCostInSteps: Int = 100
 
   init(_ scenario: Scenario, plan: Plan, limit: Int, playedBy node: (any Node.Type)? = nil) {
@@ -60,7 +60,7 @@ struct SessionReplay: Sendable {
   /// The most recently started line; valid only once the replay has begun.
   var currentLine: Session.Line { lines[startedLineCount - 1] }
 
-  /// The lesson's pauses that the session has reached, omitting those on deleted timeline branches.
+  /// The points at which the lesson paused during the session, except those on deleted branches.
   var reachedStops: [ReachedStop] {
     stops.compactMap { stop in
       history.branches.firstIndex { $0.id == stop.cursor.branchID }.map {

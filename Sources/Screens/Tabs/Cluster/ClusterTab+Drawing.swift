@@ -12,7 +12,7 @@ struct ClusterLayout {
   /// rows.
   let cardRegions: [Region]
   let clientsRegion: Region
-  /// The region for the network, the diagram, or both.
+  /// The region for the network drawing, the sequence diagram, or both.
   let figuresRegion: Region
 
   init(_ region: Region, replicaCount: Int, hasFigures: Bool) {
@@ -26,7 +26,7 @@ struct ClusterLayout {
     let (top, bottom): (Region, Region) = region.split(
       top: hasFigures && region.rows - preferredRows > 10 ? preferredRows + 1 : .max)
     figuresRegion = bottom
-    // Omit the clients' row if that lets every replica have a whole row.
+    // Omit the row of client statuses if the replicas need that space to get one row each.
     (clientsRegion, replicasRegion) = top.split(
       bottom: !hasCards && top.rows == replicaCount + 1 ? 0 : 1)
     cardRegions =
@@ -39,8 +39,9 @@ struct ClusterLayout {
   }
 }
 
-/// Draws the Cluster tab: a card or row for each replica, the clients, and on a large screen the
-/// network or the diagram.
+/// Draws the Cluster tab, which shows the clients and a box or table row for each replica.
+///
+/// A large screen also shows the network drawing or the sequence diagram.
 struct ClusterDrawing: Drawing {
   let scene: Scene
   var logScroll: LogScroll?

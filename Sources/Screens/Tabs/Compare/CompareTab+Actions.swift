@@ -20,16 +20,18 @@ enum CompareAction: TabAction {
 }
 
 extension CompareTab {
-  /// Returns the scene for the protocol that the user has expanded to fill the tab.
+  /// Returns the data needed to draw the protocol that the user has expanded to fill the tab.
   ///
-  /// Returns nil if no protocol is expanded, or if the expanded one is the main simulation.
+  /// Returns nil if no protocol is expanded, or if the expanded protocol is that of the main
+  /// simulation.
   func expandedScene(in scene: Scene) -> Scene? {
     guard isExpanded, mirroredSimulations.indices.contains(selectedIndex - 1) else { return nil }
     let history: History = mirroredSimulations[selectedIndex - 1].history
     return Scene(scene, showing: (history, logs[selectedIndex - 1], history.previousWorld))
   }
 
-  /// The protocols whose comparison runs have violated an invariant, excluding the main simulation.
+  /// The protocols, other than the main simulation's, that have violated an invariant in the
+  /// side-by-side comparison.
   ///
   /// The list is empty while one protocol is expanded to fill the tab.
   var violatedProtocols: [ReplicationProtocol] {
@@ -37,8 +39,9 @@ extension CompareTab {
       ? mirroredSimulations.filter { !$0.world.violations.isEmpty }.map(\.protocol) : []
   }
 
-  /// Returns an error message if the action is not allowed while a compared protocol fills the tab,
-  /// because that display is read-only.
+  /// Returns an error message if `action` is not allowed at present.
+  ///
+  /// The tab is read-only while it is expanded to show one of the other protocols.
   func rejection(of action: Action) -> String? {
     guard isExpanded, selectedIndex > 0 else { return nil }
     let isInspection: Bool =

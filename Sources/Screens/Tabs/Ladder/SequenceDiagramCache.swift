@@ -3,16 +3,18 @@ internal import Simulation
 
 /// The sequence diagram of a whole branch, computed on demand in chunks of consecutive steps.
 ///
-/// Computing a chunk is as slow as jumping to another step. It is therefore done only for a chunk
-/// that is shown, or in which a shown message arrives or is lost. Chunks stay cached while the user
-/// moves along the branch.
+/// Computing a chunk is as slow as jumping to another step. A chunk is therefore computed only if
+/// it is on screen, or if it contains the arrival or loss of a message on screen. Chunks stay
+/// cached while the user moves along the branch.
 struct SequenceDiagramCache: Sendable {
   /// The number of steps per chunk, chosen so that each chunk begins at a history snapshot.
   static let stepsPerChunk = History.snapshotInterval
   /// The maximum number of cached chunks; evicted ones are recomputed when needed.
   static let capacity = 256
 
-  /// The cached chunks, keyed by chunk index.
+  /// The cached parts of the diagram, keyed by index.
+  ///
+  /// Each covers up to `stepsPerChunk` steps.
   private(set) var chunks: [Int: SequenceDiagramChunk] = [:]
   /// Tracks the history branch that the cached chunks belong to.
   private var cursor = HistoryCursor()
@@ -77,7 +79,7 @@ struct SequenceDiagramCache: Sendable {
 }
 
 extension [SequenceDiagramChunk] {
-  /// Returns what has happened, as of `step`, to a row's message on its way to one recipient.
+  /// Returns the delivery outcome, as of `step`, of the message in `diagramRow` for one recipient.
   func outcome(
     of copy: SequenceDiagramRow.Copy, _ diagramRow: SequenceDiagramRow, upTo step: Int,
     inFlight: [Int: Envelope]

@@ -31,8 +31,8 @@ struct QuorumsContent {
 
   /// Returns at most `maxLineCount` lines of the vote table.
   ///
-  /// If space is short, the PRE-PREPAREs and section headers have priority. Next comes the section
-  /// that has the selected row or still lacks votes, then the replies, then the other votes.
+  /// If not all lines fit, the PRE-PREPAREs and section headers are kept first. The remaining space
+  /// goes to the selected or incomplete section, then to the replies, and then to the other votes.
   func lines(_ maxLineCount: Int, selected: VoteRow?) -> [QuorumLine] {
     var availableRows = maxLineCount - prePrepareRows.count - sections.count
     var replies = selected.map(replyRows.contains) == true ? replyRows : []
@@ -121,13 +121,14 @@ extension QuorumsDrawing {
 }
 
 extension QuorumTable {
-  /// The status of a row's vote in a replica's column.
+  /// Returns the status of the vote in `row` as seen by `replica`.
   func voteStatus(_ row: VoteRow, at replica: ReplicaID) -> VoteStatus? {
     voteStatus(row, in: replica.index)
   }
 
-  /// Returns the status of a row's vote by column index; columns for twins (second instances of a
-  /// replica) come last.
+  /// Returns the status of the vote in the given row and column.
+  ///
+  /// If a replica runs as two copies, the second copy's column follows those of all replicas.
   func voteStatus(_ row: VoteRow, in column: Int) -> VoteStatus? {
     let statuses =
       switch row {

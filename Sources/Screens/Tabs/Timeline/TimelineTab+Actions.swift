@@ -75,7 +75,7 @@ extension TimelineTab {
     }
   }
 
-  /// Keeps the selection on its branch after other branches have been deleted.
+  /// Keeps the same branch selected after the deletion of other branches has shifted the indices.
   mutating func updateBranchIndices(_ oldNames: [String], toMatch history: History) {
     selectedBranch = history.index(named: oldNames[selectedBranch]) ?? history.branch
   }

@@ -3,9 +3,11 @@ internal import PBFT
 /// An adversary that answers a FETCH for a checkpoint's state with a fabricated state.
 struct BogusState: Adversary {
   enum Variant: String, Hashable, Sendable, CaseIterable {
-    /// The replica's CHECKPOINTs are correct, so the bogus DATA does not match their digest.
+    /// The replica sends correct CHECKPOINTs, so the fabricated state in its DATA message does not
+    /// match their digest.
     case data
-    /// The replica's CHECKPOINTs carry the bogus state's digest, so the DATA matches them.
+    /// The replica's CHECKPOINTs carry the fabricated state's digest, so that state appears valid
+    /// when it arrives in a DATA message.
     case checkpoint
   }
 
@@ -34,8 +36,9 @@ struct BogusState: Adversary {
     }
   }
 
-  /// Answers a FETCH for the bogus state, which the honest replica code does not have and would not
-  /// send.
+  /// Answers a FETCH for the fabricated state.
+  ///
+  /// The replica's normal protocol code does not have that state, and would not send it.
   func answers(to message: Message, at replica: Replica) -> [AddressedMessage] {
     guard case .fetch(let fetch) = message, case .state(_, Self.digest) = fetch.item else {
       return []

@@ -2,9 +2,9 @@ internal import PBFT
 
 /// An adversary whose VIEW-CHANGEs report a fabricated stable checkpoint.
 ///
-/// It claims the first checkpoint after the replica's last executed sequence number. It can sign
-/// the CHECKPOINTs of the proof only with its own key. With MACs there is no proof, and the
-/// checkpoint is only listed in *C*.
+/// The adversary claims the first checkpoint after the replica's last executed sequence number. It
+/// has no other replica's key, so it signs all CHECKPOINTs in the proof with its own. With MACs
+/// there is no proof, and the checkpoint is only listed in *C*.
 struct InventedCheckpoint: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let original = replica.ownViewChange(in: message) else { return nil }

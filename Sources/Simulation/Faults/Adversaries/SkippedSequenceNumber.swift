@@ -8,8 +8,8 @@ struct SkippedSequenceNumber: Adversary {
   let sequences: ClosedRange<SequenceNumber>?
   /// The skipped sequence number and its view.
   private var gap: Position?
-  /// The last sequence number that the primary's unmodified protocol code had assigned by the
-  /// previous step.
+  /// The primary's last assigned sequence number as of the previous step, before this adversary
+  /// shifted it.
   private var lastAssigned: Position?
 
   private struct Position: Equatable {

@@ -1,7 +1,9 @@
 internal import CrashTolerant
 internal import PBFT
 
-/// A new leader that replaces the first request inherited from earlier views with a forged one.
+/// A Byzantine leader that tampers with the log when it takes over.
+///
+/// It puts a forged request in place of the first request carried over from earlier views.
 struct ReplacedLog: Adversary {
   func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message? {
     guard let original = nodeContext.ownMessage(in: message) else { return nil }

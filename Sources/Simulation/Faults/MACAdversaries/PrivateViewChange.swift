@@ -1,10 +1,10 @@
 internal import PBFT
 
-/// The fault `private-view-change`: a replica sends its VIEW-CHANGE only to the new primary, with a
-/// MAC for no other replica.
+/// The fault `private-view-change`: a replica sends its VIEW-CHANGE only to the new primary, and
+/// includes only the primary's MAC.
 ///
-/// No backup can then verify that VIEW-CHANGE in a NEW-VIEW. This is why there are VIEW-CHANGE-ACKs
-/// (TOCS 2002, §4.5).
+/// No backup can verify that VIEW-CHANGE when it appears in a NEW-VIEW. VIEW-CHANGE-ACKs exist to
+/// defend against this attack (TOCS 2002, §4.5).
 struct PrivateViewChange: Adversary {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant

@@ -3,7 +3,8 @@ internal import PBFT
 internal import Scenarios
 internal import Simulation
 
-/// The state from which `pbftscope search` starts, and the lines of a scenario that lead to it.
+/// The initial state for `pbftscope search`, together with the scenario statements that reproduce
+/// that state.
 struct SearchStart {
   private(set) var world: World
   private(set) var statements: [Scenario.Statement] = []
@@ -48,8 +49,8 @@ struct SearchStart {
 
   /// Plays a scenario and returns its history.
   ///
-  /// A failed `expect` line is only a warning, because the scenarios that the `soak` command saves
-  /// end with a failing `expect`.
+  /// A failed `expect` line causes only a warning, because the random tester (`pbftscope soak`)
+  /// saves each failure as a scenario that ends with a failing `expect`.
   private static func play(_ scenario: Scenario, of file: String) throws -> History {
     var player: ScenarioPlayer = ScenarioPlayer(scenario)
     do throws(LanguageError) { try player.play() } catch {

@@ -14,7 +14,7 @@ import Testing
     return driver
   }
 
-  @Test func `a replica's pane names the earlier view in which a phase was reached`() throws {
+  @Test func `a replica's pane shows the view number for a phase reached in an earlier view`() throws {
     let driver = try driver()
     #expect(driver.words(of: "R1").contains(#/pre-prepared\W+in view 1/#), "\(driver.text)")
     #expect(driver.words(of: "R2").contains(#/pre-prepared\W+in view 2/#), "\(driver.text)")
@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test(arguments: [("+", "A pre-prep. v1"), ("N", "A pre-prep. v1"), ("1 z", "A pre-prepared v1")])
-  func `one-line phase labels name the earlier view in which the phase was reached`(
+  func `a one-line status shows the view number for a phase reached in an earlier view`(
     _ keys: String, _ label: String
   ) throws {
     var driver = try driver()
@@ -30,13 +30,13 @@ import Testing
     driver.expect(label)
   }
 
-  @Test func `--plain mode names the earlier view in which a phase was reached`() throws {
+  @Test func `plain-text output shows the view number for a phase reached in an earlier view`() throws {
     var conversation = `Plain mode`.Conversation(try driver())
     #expect(conversation.enter("replicas").output.contains("at R1: seq 1 A pre-prepared in view 1"))
   }
 
   @Test(arguments: [("vr", "logged", "in view 0"), ("paxos", "accepted", "in ballot 0")])
-  func `a phase from an earlier view or ballot is marked in VR and Multi-Paxos`(
+  func `VR and Multi-Paxos show the view or ballot for a phase reached in an earlier one`(
     _ protocolName: String, _ phase: String, _ expectedViewText: String
   ) throws {
     let driver = try ScreenDriver(

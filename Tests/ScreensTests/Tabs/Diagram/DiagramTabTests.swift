@@ -7,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `The Diagram tab` {
-  @Test func `the normal-case diagram builds up step by step to the paper's figure`() throws {
+  @Test func `stepping through the normal case gradually draws the paper's message diagram`() throws {
     var driver = try ScreenDriver("")
     driver.type("D")
     for _ in 0..<29 {
@@ -26,7 +26,7 @@ import Testing
     ("", "view-change new-view"), ("protocol=vr", "start-view-change do-view-change start-view"),
     ("protocol=paxos", "prepare promise"),
   ])
-  func `a view change gets its own diagram, and the Up key goes back to that diagram`(
+  func `a view change is drawn in a separate diagram that the Up key returns to`(
     _ cluster: String, _ headings: String
   ) throws {
     var driver = try ScreenDriver(cluster, "crash R0", "run 3200ms")
@@ -47,7 +47,7 @@ import Testing
       driver.words(of: "page").hasPrefix("request pre-prepare prepare commit reply checkpoint"))
   }
 
-  @Test func `on the time axis, a message on a slow link is drawn as a wider arrow`() throws {
+  @Test func `when the diagram is scaled by time, a delayed message has a wider arrow`() throws {
     var driver = try ScreenDriver("", "delay R0>R3 500ms", "run 1s")
     driver.type("D/")
     let diagram = driver.model.shownDiagram

@@ -20,7 +20,7 @@ import Testing
 
   @Test(arguments: scenarios.indices)
   func
-    `a vote has the same status symbol in the log and on the Ladder and Quorums tabs`(
+    `a vote has the same status symbol in the log, the sequence diagram and the quorum table`(
       _ index: Int
     ) throws
   {
@@ -100,7 +100,7 @@ import Testing
   }
 
   @Test
-  func `a message stored for a later view gets its final status symbol once it is processed`()
+  func `the status symbol of a buffered message is updated once the replica processes it`()
     throws
   {
     var driver = try ScreenDriver()

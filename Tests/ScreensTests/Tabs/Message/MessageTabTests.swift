@@ -90,7 +90,7 @@ import Testing
     try expectGoldens(driver, "message-forged")
   }
 
-  @Test func `the Message tab shows a manual alteration of a message at once`() throws {
+  @Test func `the Message tab updates as soon as the user alters the message`() throws {
     var driver = try ScreenDriver()
     driver.press(.right)
     try driver.openFirst(.prePrepare)
@@ -99,7 +99,8 @@ import Testing
     #expect(
       driver.shows("Alter #\(id), in flight to R")
         && driver.shows("R0 is correct, so its messages cannot be altered"))
-    // A correct sender's message can only be corrupted, so that option is preselected.
+    // The only alteration allowed for a correct replica's message is `corrupt`, so the prompt
+    // suggests it.
     #expect(driver.shows(": alter #\(id) corrupt"))
     driver.press(.escape)
     driver.command("misbehave R0 by-hand")
@@ -126,7 +127,7 @@ import Testing
   }
 
   @Test
-  func `the hold, drop and deliver keys act on the shown message only while it is in flight`()
+  func `the displayed message can be held, dropped or delivered only while it is in flight`()
     throws
   {
     var driver = try ScreenDriver()
@@ -167,7 +168,7 @@ import Testing
   }
 
   @Test
-  func `after rewinding past a message, Enter jumps to the step that sends it`() throws {
+  func `Enter jumps to the step that sends the displayed message if that step is in the future`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("M"))
     let id = try #require(driver.model.messageTab.messageID)
