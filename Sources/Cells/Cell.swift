@@ -1,8 +1,9 @@
-/// One position on the screen: a character with its combining marks, or half of a wide character,
-/// and a style.
+/// One position on the screen, which holds a style and either a whole character or half of a wide
+/// one.
 ///
-/// Up to five 21-bit scalars are stored inline, so cells need no heap storage or reference
-/// counting. The two halves of a wide character together hold ten, enough for the longest emoji.
+/// Up to five 21-bit Unicode scalars are stored inline, so cells need no heap storage or reference
+/// counting. The two halves of a wide character together hold ten scalars, enough for the longest
+/// emoji.
 package struct Cell: Hashable, Sendable {
   /// Whether a cell holds a whole character or one half of a wide character.
   enum Part: UInt64 {

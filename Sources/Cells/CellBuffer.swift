@@ -55,8 +55,8 @@ package struct CellBuffer: Hashable, Sendable {
     cells[y * size.columns + x + 1] = rightHalfCell
   }
 
-  /// Blanks any wide character that straddles either end of a range of columns that is about to be
-  /// overwritten.
+  /// Prepares `columns` for overwriting by blanking any two-column character that lies only half
+  /// inside the range.
   private mutating func blankStraddlingCharacters(_ columns: Range<Int>, _ y: Int) {
     let rowStartIndex = y * size.columns
     for x in [columns.lowerBound, columns.upperBound]

@@ -28,8 +28,8 @@ package struct Segment: Hashable, Sendable {
     }
   }
 
-  /// Returns the part of the segment outside the regions around its two ends, or nil if they cover
-  /// all of it.
+  /// Returns the part of the segment that lies outside both `startRegion` and `endRegion`, or nil
+  /// if there is no such part.
   package func between(_ startRegion: Region, and endRegion: Region) -> Segment? {
     let cells: [Position] = cells.filter { !startRegion.contains($0) && !endRegion.contains($0) }
     guard let first = cells.first, let last = cells.last else { return nil }
@@ -43,7 +43,9 @@ package struct Segment: Hashable, Sendable {
 
   private var cells: [Position] { (0...dotCount).map { cell(at: Double($0) / Double(dotCount)) } }
 
-  /// The segment's length in braille dots, of which a cell has two columns and four rows.
+  /// The segment's length in braille dots.
+  ///
+  /// A cell is two dots wide and four dots high.
   fileprivate var dotCount: Int { max(2 * abs(end.x - start.x), 4 * abs(end.y - start.y), 1) }
 
   fileprivate func dot(at fraction: Double) -> (x: Int, y: Int) {
@@ -95,8 +97,8 @@ extension CellBuffer {
     let stepCount: Int = max(isSteep ? abs(height) : abs(width), 1)
     let steepGlyph: Unicode.Scalar =
       2 * abs(width) < abs(height) ? "|" : width * height > 0 ? "\\" : "/"
-    // For a nearly horizontal line, these characters show where the line crosses a cell, from top
-    // to bottom.
+    // A nearly horizontal line is drawn with these characters. They are ordered by the height at
+    // which the line crosses a cell, from top to bottom.
     let glyphsByHeight: [Unicode.Scalar] = ["'", "-", "-", "."]
     for index in 0...stepCount where part.contains(Double(index) / Double(stepCount)) {
       let (x, y): (Int, Int) = segment.dot(at: Double(index) / Double(stepCount))

@@ -1,7 +1,7 @@
 internal import Language
 internal import PBFT
 
-/// Reads the groups of a partition, however they are punctuated.
+/// Parses the groups of nodes in a network partition command, whichever punctuation separates them.
 extension PatternMatcher {
   private static let groupSeparators: Set<String> = [
     "|", "/", ";", ")", "]", "}", "vs", "versus", "from", "against",

@@ -2,8 +2,10 @@ internal import PBFT
 package import Simulation
 
 extension Command {
-  /// Returns the command with a message ID such as `#31` replaced by a description such as `PREPARE
-  /// R2>R3 v0 n1`, if both select the same message.
+  /// Returns the command with its message ID, such as `#31`, replaced by a description, such as
+  /// `PREPARE R2>R3 v0 n1`.
+  ///
+  /// The ID is kept unless the description selects the same message.
   package func withMessageDescriptions(in world: World) -> Command {
     switch self {
     case .deliver(let message): .deliver(message.asDescription(in: world))

@@ -42,7 +42,8 @@ package struct CrashTolerantWalk: Sendable {
     world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
   }
 
-  /// A partition that isolates the leader with some clients, so that it keeps acting as leader.
+  /// A partition that separates the leader and some clients from the other nodes, so that the
+  /// leader keeps acting as leader.
   private var leaderPartition: Command {
     mutating get {
       let leader = world.machines.last { world.summary(of: $0).isLeader } ?? ReplicaID(0)
@@ -124,8 +125,8 @@ extension Trial {
       if isAbandoned { return }
       attempt(.run(.seconds(1)))
       // Keep sending requests while any client is waiting, because a lagging replica notices
-      // missing entries only when another request arrives. Then stop: the leader announces the
-      // final commit by itself.
+      // missing entries only when another request arrives. No further request is needed after that,
+      // because the leader announces the final commit by itself.
       if isLoadRunning, world.clients.allSatisfy({ $0.outstandingRequest == nil }) {
         attempt(.load(every: nil))
         isLoadRunning = false

@@ -18,17 +18,18 @@ package struct Trial: Sendable {
   private let keepsTraceEvents: Bool
   /// The liveness failure found after the faults stopped; nil if none was found.
   var livenessFailure: LivenessFailure?
-  /// The legitimate reasons why correct replicas still differed in state after all links were
-  /// healed and all requests answered.
+  /// The acceptable reasons why correct replicas ended the run in different states, even with all
+  /// links healed and all requests answered.
   var divergences: Set<DivergenceCause> = []
   /// Bit i is set if a lossy link or a command dropped a message from or to replica i.
   var messageLossMask: UInt16 = 0
-  /// The views in which a correct backup rejected a correct primary's proposal because its clock
-  /// value was too old on arrival.
+  /// The views in which a correct primary's proposal arrived so late that a correct backup rejected
+  /// its timestamp as too old.
   private(set) var viewsWithLateProposals: Set<View> = []
   /// Whether the run was stopped before the liveness check reached a verdict.
   var isAbandoned = false
-  /// Whether the additional checks of `soak --mixed` apply.
+  /// Whether the run combines several optional protocol features (`soak --mixed`), and so gets
+  /// additional checks.
   let isMixed: Bool
 
   package init(

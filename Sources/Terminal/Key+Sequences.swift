@@ -41,7 +41,8 @@ extension Key {
     } else if finalByte == UInt8(ascii: "Z") {
       self = .backTab
     } else {
-      // A key sequence that ends in a letter has no first parameter, or the parameter 1.
+      // If a key's escape sequence ends in a letter, its first parameter must be absent (-1 here)
+      // or 1.
       guard keyCode == -1 || keyCode == 1 else { return nil }
       self.init(letter: finalByte)
     }

@@ -2,7 +2,7 @@ import Cells
 import Testing
 
 @Suite struct `Text in a buffer` {
-  @Test func `put draws text at the given position and returns the columns used`() {
+  @Test func `drawing text at a position returns the number of columns used`() {
     var buffer = CellBuffer(size: Size(columns: 12, rows: 3))
 
     let usedColumns = buffer.put("R0 primary", at: Position(x: 1, y: 1))

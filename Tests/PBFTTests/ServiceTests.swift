@@ -26,7 +26,7 @@ import Testing
     #expect(first["x"] == "ab" && second["x"] == "ba" && first != second)
   }
 
-  @Test func `an add that overflows gives 0, and a value that is too long keeps only its end`() {
+  @Test func `an overflowing addition gives 0, and an overlong stored value is cut from the front`() {
     var store = KeyValueStore()
     _ = store.execute(.put(key: "n", value: String(Int.max)))
     #expect(store.execute(.add(key: "n", amount: 1)) == "0")
@@ -67,7 +67,7 @@ import Testing
       encoder.bytes == tagBytes + integerBytes + Array(repeating: 255, count: 8) + stringBytes)
   }
 
-  @Test func `different splits of the same text encode to different bytes`() {
+  @Test func `lists of strings encode differently even if they concatenate to the same text`() {
     func bytes(_ parts: [String]) -> [UInt8] {
       var encoder = Encoder(tag: "")
       for part in parts { encoder.append(part) }

@@ -11,7 +11,7 @@ import TmuxSupport
 /// Tests the autosave journal under random key presses, clicks and commands.
 @Suite struct `The autosave journal under random input` {
   @Test(arguments: UInt64(1)...12)
-  func `replaying the journal reproduces the history, even after a resume`(seed: UInt64) throws {
+  func `replaying the autosave journal reproduces the history, even for a resumed session`(seed: UInt64) throws {
     var session = try JournalledModel(seed: seed)
     for round in 1...160 {
       session.performRandomAction()

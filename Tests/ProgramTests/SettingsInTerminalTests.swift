@@ -37,7 +37,7 @@ extension RealProgram {
       #expect(try terminal.expandFormat("#{mouse_any_flag}") == "1")
     }
 
-    @Test func `a bad settings line is reported until a key press, and other lines still apply`()
+    @Test func `an invalid line in the settings file is reported, and the other lines still apply`()
       async throws
     {
       let terminal = try terminal("them light\nkey F6 step\n")
@@ -60,8 +60,8 @@ extension RealProgram {
       try await terminal.waitForText("the screen needs a terminal")
     }
 
-    /// Each case is a shell command that replaces the settings file, and the text expected on
-    /// screen.
+    /// Each test case pairs a shell command, which makes the settings file unusable, with the text
+    /// expected on screen.
     ///
     /// Only one word of each error is matched, because the message may wrap.
     @Test(arguments: [

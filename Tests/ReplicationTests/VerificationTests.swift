@@ -3,7 +3,7 @@ import Testing
 @testable import Replication
 
 @Suite struct `Signature verification` {
-  /// The signer's name and epoch are correct in both cases, so only Ed25519 verification can detect
+  /// Both test cases use the correct signer name and epoch, so only Ed25519 verification can detect
   /// the wrong key.
   @Test(arguments: [(UInt64(1), true), (2, false)])
   func `a signature is valid only if it matches the published key`(keySeed: UInt64, isValid: Bool) {

@@ -5,7 +5,7 @@ import PBFT
 extension Campaign {
   /// Performs one random run per seed, sequentially.
   ///
-  /// Tests compare the result with that of the parallel `search`.
+  /// Tests compare the result with that of the `search` method, which runs the seeds in parallel.
   mutating func run(
     seeds: some Sequence<UInt64>, until shouldStop: (Campaign) -> Bool = { _ in false }
   ) {

@@ -7,8 +7,9 @@ import Testing
 
 @testable import pbftscope
 
-/// Tests the first seeds of `soak --mixed`, the command whose random runs enable several optional
-/// protocol features at once.
+/// Runs the first seeds of the `soak --mixed` command.
+///
+/// Each seed gives a random run with several optional protocol features enabled at once.
 @Suite struct `Random runs that combine optional protocol features` {
   @Test(arguments: 0..<2)
   func `random runs that combine optional protocol features stay safe and live`(
@@ -19,8 +20,8 @@ import Testing
     // conflicting proposal. With the second, a replica falls behind with a conflicting vote.
     let conflictSeed: UInt64 = part == 0 ? 22_038 : 5_021_215
     // These regression seeds cover two rare cases. In the first, a proposal arrives so late that
-    // its time is outside the allowed clock difference. In the second, only one correct replica has
-    // executed a batch.
+    // its timestamp differs too much from the receiver's clock. In the second, only one correct
+    // replica has executed a batch.
     let rareCaseSeed: UInt64 = part == 0 ? 44_464 : 41_439
     for seed in Seeds.part(part, of: 2, outOf: 300) + [conflictSeed, rareCaseSeed] {
       var walk = RandomWalk(seed: seed, mixed: true, optimised: seed != conflictSeed)
@@ -45,7 +46,7 @@ import Testing
   }
 
   @Test
-  func `a random run finds an earlier release's view-change stall when emulating that release`()
+  func `a random run detects a stalled view change when an old bug is switched back on`()
     throws
   {
     var legacyWalk = RandomWalk(seed: 13, mixed: true, like: .third)

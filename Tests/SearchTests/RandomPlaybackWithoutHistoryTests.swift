@@ -19,8 +19,8 @@ import Testing
     var error: LanguageError?
 
     init(_ scenario: Scenario, keepingPast: Bool) {
-      // With `isControlRun`, the scenario is played with all rules on, and commands that no longer
-      // apply are skipped.
+      // The option `isControlRun` enables every protocol rule, and skips any command that is
+      // invalid as a result.
       var player = ScenarioPlayer(scenario, isControlRun: true, keepingPast: keepingPast)
       do throws(LanguageError) { try player.play { traceEvents += $1 } } catch {
         self.error = error

@@ -1,7 +1,8 @@
 internal import PBFT
 
-/// The three timers of VR and Multi-Paxos, which start a view change, resend messages, and make an
-/// idle leader send a COMMIT.
+/// The three timers of VR and Multi-Paxos.
+///
+/// One starts a view change, one resends messages, and one makes an idle leader send a COMMIT.
 extension CrashTolerantReplica {
   /// How long a leader waits after executing a request before it sends a separate COMMIT.
   ///
@@ -37,7 +38,8 @@ extension CrashTolerantReplica {
     return executed > lastAnnouncedCommit ? Self.commitDelay : settings.heartbeat
   }
 
-  /// Handles an expired timer, unless it has been restarted or stopped since.
+  /// Handles a timer's expiry, unless `token` shows that the timer was restarted or stopped after
+  /// the expiry was scheduled.
   mutating func timerFired(_ name: TimerName, _ token: Int, _ effects: inout [Effect]) {
     switch name {
     case .viewChange where replicaTimers.viewChange.fire(token):
@@ -54,7 +56,7 @@ extension CrashTolerantReplica {
     }
   }
 
-  /// The leader repeats its COMMIT to the replicas that lag.
+  /// Resends the leader's COMMIT to the replicas that lag behind.
   mutating func resendCommitToLagging(_ effects: inout [Effect]) {
     commitResendCount += 1
     for replica in settings.cluster.replicas where isLagging(replica) {

@@ -1,7 +1,9 @@
 public import PBFT
 
-/// Phase 1: a replica that times out starts a higher ballot, and becomes leader once a majority has
-/// promised it (Paxos Made Simple §2.2, §2.4).
+/// Phase 1 of Paxos, the leader election (Paxos Made Simple §2.2, §2.4).
+///
+/// A replica that times out starts a higher ballot, and becomes leader once a majority has sent
+/// PROMISEs for that ballot.
 extension PaxosReplica {
   mutating func startElection(_ effects: inout [Effect]) {
     // A replica never reuses a ballot, even after a restart, because it records each of its own
@@ -68,8 +70,8 @@ extension PaxosReplica {
     let highestAccepted = promises.flatMap(\.acceptedEntries).map(\.sequence).max() ?? executed
     nextSequence = max(highestAccepted, logEnd, executed).next
     execute(&effects)
-    // Executed entries are not re-proposed, so announce the highest chosen sequence number again
-    // for replicas that lack them.
+    // Executed entries are not re-proposed. Announce the highest chosen sequence number again, for
+    // the replicas that lack those entries.
     lastAnnouncedCommit = .zero
     var n = executed
     while n.next < nextSequence {

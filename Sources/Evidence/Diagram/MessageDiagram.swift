@@ -8,7 +8,7 @@ package import PBFT
 package struct MessageDiagram: Hashable, Sendable {
   /// The part of a run that one diagram shows.
   package enum Subject: Hashable, Sendable {
-    /// A request that has not been proposed yet, or a READ.
+    /// A request that has not been proposed yet, or a read-only request.
     case request(ClientID, Timestamp)
     /// The agreement on a sequence number in one view, with its requests, replies and checkpoint.
     case sequence(SequenceNumber, View)
@@ -59,7 +59,7 @@ package struct MessageDiagram: Hashable, Sendable {
   }
 
   package struct Arrow: Hashable, Sendable {
-    /// The trace ID of the message to this recipient.
+    /// The message's ID in the trace; each recipient of a broadcast has a separate ID.
     package let id: Int
     package let message: Message
     package let from: Principal
@@ -95,10 +95,12 @@ package struct MessageDiagram: Hashable, Sendable {
   package let digests: [Digest]
   /// The range of the time axis, which always has a positive length.
   package let timeRange: ClosedRange<Instant>
-  /// The latency with which a held or lost message is drawn on the time axis.
+  /// The assumed latency of a held or lost message, which sets the length of its arrow on the time
+  /// axis.
   let usualLatency: Duration
-  /// Whether tentative replies are drawn in the COMMIT column, because both are sent right after
-  /// the prepare phase (§5.1).
+  /// Whether tentative replies are drawn in the COMMIT column.
+  ///
+  /// Like COMMITs, they are sent right after the prepare phase (§5.1).
   package let repliesDuringCommit: Bool
 
   /// Whether the diagram shows a read-only request that the client has not resent as a regular

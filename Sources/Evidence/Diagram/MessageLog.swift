@@ -6,7 +6,7 @@ package import Simulation
 ///
 /// The log is a cache: its results depend only on the history's current step, not on how that step
 /// was reached. For exports, a ``DiagramSource`` fills a log that keeps all messages instead (see
-/// `isComplete`).
+/// `keepsAllMessages`).
 package struct MessageLog: Sendable {
   /// A message to one recipient, with the history of its delivery.
   struct Record: Sendable {
@@ -33,8 +33,9 @@ package struct MessageLog: Sendable {
     /// The diagram that the message belongs to; nil for background messages such as STATUS, which
     /// are kept only for exports.
     let subject: MessageDiagram.Subject?
-    /// Whether a resend timer or a STATUS caused the message; in a log for export, heartbeats count
-    /// as resends too.
+    /// Whether the message was sent because a resend timer fired or a STATUS arrived.
+    ///
+    /// In a log built for an export, heartbeats also count as resends.
     let isResend: Bool
     var states: [State]
 
@@ -64,7 +65,7 @@ package struct MessageLog: Sendable {
 
   package init() {}
 
-  /// An empty log that keeps everything that ``append(_:at:in:)`` gives it.
+  /// An empty log that keeps every message added with ``append(_:at:in:)``.
   static var complete: MessageLog {
     var log: MessageLog = MessageLog()
     log.isComplete = true
@@ -92,8 +93,8 @@ package struct MessageLog: Sendable {
   /// Updates the log to the current step of `history`.
   package mutating func follow(_ history: History) {
     step = history.step
-    // The log covers between `windowStepCount` steps and twice as many. A request takes about 2n²
-    // steps in PBFT, and 3n in the other protocols.
+    // The log covers from `windowStepCount` to 2 × `windowStepCount` steps. With n replicas, a
+    // request takes about 2n² steps in PBFT, and 3n in the other protocols.
     let replicaCount: Int = history.world.settings.machineCount
     let windowStepCount: Int =
       history.world.supports(.certificates)

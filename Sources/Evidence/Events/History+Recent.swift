@@ -3,8 +3,8 @@ package import Simulation
 
 /// Queries over the recent events that a history keeps in memory.
 extension History {
-  /// Returns the index in ``recentEvents`` of the last step before `end` that ran a command or
-  /// happened at `node`.
+  /// Returns the index in ``recentEvents`` of the latest step before `end` that was either a
+  /// command or an event at `node`.
   package func lastRecentEventIndex(at node: Principal, before end: Int) -> Int? {
     recentEvents[..<end].lastIndex { event in
       guard let cause = event.first?.kind else { return false }

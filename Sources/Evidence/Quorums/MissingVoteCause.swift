@@ -1,7 +1,7 @@
 package import PBFT
 package import Simulation
 
-/// Why a vote has not arrived, as far as the state of its sender shows.
+/// The reason why a vote has not arrived, inferred from the state of its sender.
 package enum MissingVoteCause: Hashable, Sendable {
   case crashed, misbehaves
   /// The recipient is a Byzantine replica that runs as two copies, and the sender is connected only

@@ -20,7 +20,8 @@ package struct SequenceDiagramRow: Sendable {
 
   package let position: SequenceDiagramIndex
   package let time: Instant
-  /// The sender of the message or the node of the event; nil if the row concerns the whole cluster.
+  /// The sender of the message, or the node at which the event happened; nil if the row concerns
+  /// the whole cluster.
   package let from: Principal?
   package let content: Content
   package var copies: [Copy] = []

@@ -1,8 +1,8 @@
 package import PBFT
 package import Simulation
 
-/// One sequence number in a NEW-VIEW's set O, with its certificates in V and its expected and
-/// actual proposals.
+/// One sequence number of a NEW-VIEW, with the certificates that the VIEW-CHANGEs report for it,
+/// the expected proposal and the actual proposal.
 package struct NewViewRow: Hashable, Sendable {
   package let sequence: SequenceNumber
   /// The prepared certificates in V for this sequence number, highest view first, with the replicas
@@ -16,8 +16,9 @@ package struct NewViewRow: Hashable, Sendable {
   package let proposedDigest: Digest?
   /// Whether a NEW-VIEW exists and its proposal differs from the one that follows from V.
   package let isWrong: Bool
-  /// What the VIEW-CHANGEs in V claim was prepared at this sequence number; set only with MACs,
-  /// where claims replace certificates.
+  /// The requests that the VIEW-CHANGEs report, without proof, as prepared at this sequence number.
+  ///
+  /// It is set only with MACs, where such claims replace certificates.
   package let claims: ClaimDecision.Row?
 
   package struct Proof: Hashable, Sendable {
@@ -35,10 +36,10 @@ package struct NewViewDerivation: Sendable {
   package let viewChanges: [ViewChange]
   /// The set O as computed from V; empty while ``isDecided`` is false.
   package let selection: Selection
-  /// The result of the procedure that chooses O when MACs are used and VIEW-CHANGEs carry no
-  /// certificates; nil with signatures.
+  /// With MACs, the result of choosing the proposals from the VIEW-CHANGEs' unproven claims; nil
+  /// with signatures.
   package let decision: ClaimDecision?
-  /// Whether V determines O; with MACs, more VIEW-CHANGEs may be needed.
+  /// Whether the VIEW-CHANGEs suffice to determine the proposals; with MACs, more may be needed.
   package let isDecided: Bool
   package let newView: TrackedMessage<NewView>?
   package let rows: [NewViewRow]
@@ -143,8 +144,9 @@ extension ViewChangeRecord {
       rulesOff: rulesOff(at: newView.step, in: world), under: world.settings(of: view))
   }
 
-  /// Whether the new primary lacks the requests for `digest`, since a PRE-PREPARE in O carries only
-  /// the digest.
+  /// Returns whether the new primary lacks the requests for `digest`.
+  ///
+  /// That can happen because a PRE-PREPARE in a NEW-VIEW carries only the digest.
   package func needsRequests(of digest: Digest, at n: SequenceNumber, in world: World) -> Bool {
     guard let replica = newPrimary(in: world) else { return false }
     guard digest != Batch.null.digest, replica.view == view || !replica.isActive,

@@ -33,7 +33,7 @@ package enum AwaitedCondition: Hashable, Sendable {
   enum Status: Equatable {
     case pending(Int)
     case done
-    /// The replica has left the view that the wait belongs to.
+    /// The replica has left the view in which it was waiting.
     case abandoned
   }
 

@@ -3,8 +3,8 @@ package import Simulation
 
 /// The progress of a request at a twin, the second copy of a Byzantine replica that runs twice.
 ///
-/// The explanation of why a request is waiting considers only the first copy, so this type reports
-/// a twin that is further along.
+/// Explanations of a waiting request otherwise cover only the first copy. This type adds the twin
+/// when it is ahead.
 package struct TwinProgress: Hashable, Sendable {
   package let replica: ReplicaID
   package let progress: Progress

@@ -65,7 +65,8 @@ extension WaitAnalyser {
     if case .viewChangeAck(let ack) = message { ack.digest == viewChange.digest } else { false }
   }
 
-  /// Explains why a backup cannot yet accept its buffered NEW-VIEW for `view`; nil if it has none.
+  /// Explains why a backup cannot yet accept its buffered NEW-VIEW for `view`; nil if no such
+  /// NEW-VIEW is waiting.
   func whyUnconfirmed(_ view: View, at replica: Replica) -> Reason? {
     guard let unverifiedViewChange = replica.unconfirmedViewChanges(for: view).first else {
       return nil

@@ -1,8 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// Explains why a replica or client has not caught up with a membership change, which starts a new
-/// epoch.
+/// Explains why a replica or client has not caught up with a membership change.
+///
+/// Each membership change starts a new epoch.
 extension WaitAnalyser {
   /// Explains why a replica has not entered the current membership epoch; nil if it has.
   func whyInEarlierEpoch(_ replica: Replica) -> Reason? {
@@ -39,8 +40,8 @@ extension WaitAnalyser {
     return Reason(.epochEnds(replica.id, epoch: world.members.epoch, at: lastSequence), causes)
   }
 
-  /// Explains why a replica or client has not received the EPOCH message that proves the membership
-  /// after `knownMembers`.
+  /// Explains why a replica or client has not received an EPOCH message, which would prove that
+  /// `knownMembers` has been replaced by a new membership.
   func whyNoEpochProof(at laggingNode: Principal, in knownMembers: Membership) -> Reason {
     let fact: Reason.Fact = .epochUnknown(laggingNode, epoch: knownMembers.epoch + 1)
     let proofHolders: [ReplicaID] = world.summaries.filter {
@@ -74,11 +75,11 @@ extension WaitAnalyser {
       ])
   }
 
-  /// Explains what must happen for a lagging replica or client to reach a replica that can prove
+  /// Explains how a lagging replica or client will next make contact with a replica that can prove
   /// the new membership.
   ///
-  /// A client must retry its request. For two replicas, whichever knows about the other must send
-  /// it a STATUS message.
+  /// A client must retry its request. Between two replicas, the one that knows of the other must
+  /// send a STATUS message.
   private func nextContact(
     between laggingNode: Principal, in knownMembers: Membership, and proofHolders: [Principal]
   )

@@ -1,8 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// Detects link faults that leave no connected quorum, in which case no timeout can restore
-/// progress.
+/// Detects when link faults prevent any quorum of replicas from communicating.
+///
+/// No timeout can restore progress in that situation.
 extension WaitAnalyser {
   /// Whether a quorum is running, but link faults would prevent any new request from committing
   /// under any primary.
@@ -10,8 +11,9 @@ extension WaitAnalyser {
     let quorumSizes = world.settings.voteThresholds
     let runningIDs = runningMembers.map(\.id)
     guard world.links.hasFaults, runningIDs.count >= quorumSizes.quorum else { return false }
-    /// Returns a bit mask of the running replicas whose messages of `kind` reach `receiver`,
-    /// including itself.
+    /// Returns a bit mask of the running replicas whose messages of `kind` reach `receiver`.
+    ///
+    /// The mask includes `receiver` itself.
     func senderMask(reaching receiver: ReplicaID, _ kind: Message.Kind) -> UInt16 {
       runningIDs.reduce(0) {
         $1 == receiver || isOpen(.replica($1), .replica(receiver), kind) ? $0 | bit($1) : $0
@@ -48,11 +50,10 @@ extension WaitAnalyser {
     world.members.replicas.contains { isOpen(client, .replica($0), .request) }
   }
 
-  /// Returns `reason` with the network partition added as its first cause, and with the causes
-  /// about timers removed.
-  ///
-  /// No timeout can overcome a partition. The result is nil if a partition is not what blocks
+  /// Returns `reason` with the network partition as its first cause, or nil if no partition blocks
   /// progress.
+  ///
+  /// Causes that concern timers are removed, because no timeout can overcome a partition.
   func attributedToPartition(_ reason: Reason) -> Reason? {
     if case .down = reason.fact { return nil }
     guard !hasMessageInFlight(reason), isPartitioned else { return nil }

@@ -1,11 +1,10 @@
 internal import PBFT
 package import Simulation
 
-/// Explains an event by the protocol rule that caused it, with the rule's citation and the values
-/// that it was applied to.
+/// Explains which protocol rule caused an event, citing the paper and listing the values that the
+/// rule checked.
 extension EventFormatter {
-  /// Returns lines that state the rule or invariant behind an event, and the values that it was
-  /// applied to.
+  /// Returns lines that state which rule or invariant caused an event, and which values it checked.
   package func ruleLines(
     behind traceEvent: TraceEvent, among stepEvents: [TraceEvent] = []
   ) -> [String] {

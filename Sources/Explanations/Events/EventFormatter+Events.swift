@@ -113,8 +113,8 @@ extension EventFormatter {
   /// Returns the verdict in parentheses, such as ` (rejected)`, or an empty string if the verdict
   /// is `accepted`.
   func verdictNote(_ result: RuleResult) -> String {
-    // The rollback rule gets no note. When no rollback is needed, its verdict label would wrongly
-    // suggest that the replica is waiting.
+    // Omit the verdict for the check on whether to roll back a tentative execution. When no
+    // rollback is needed, the verdict's label would wrongly suggest that the replica is waiting.
     result.verdict == .accepted || result.rule == .rollBack ? "" : " (\(result.verdict.label))"
   }
 
@@ -146,7 +146,8 @@ extension EventFormatter {
 }
 
 extension EventFormatter {
-  /// Returns a forged message in command syntax, but with `seq 1` in place of `n1`.
+  /// Describes a forged message as the `forge` command writes it, except that a sequence number
+  /// reads `seq 1` instead of `n1`.
   fileprivate func label(_ content: Forgery.Content) -> String {
     // A forged reply contains the user's own text, which must not be rewritten.
     if case .reply = content { return content.text }

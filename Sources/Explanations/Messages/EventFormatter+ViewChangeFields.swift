@@ -58,10 +58,10 @@ extension EventFormatter {
     return fields
   }
 
-  /// Explains why a NEW-VIEW re-proposes a digest (§4.4).
+  /// Explains whether the VIEW-CHANGEs in a NEW-VIEW justify one of its proposals (§4.4).
   ///
-  /// Either the digest has the prepared certificate of the highest view in *V*, or *V* has no
-  /// certificate for the sequence number.
+  /// The proposal should match the highest-view prepared certificate for its sequence number, or be
+  /// the null request if there is no certificate.
   private func justification(of prePrepare: PrePrepare, in message: NewView) -> String {
     if message.viewChanges.contains(where: { $0.claims != nil }) {
       return justificationFromClaims(of: prePrepare, in: message)

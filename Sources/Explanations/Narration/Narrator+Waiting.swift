@@ -118,8 +118,8 @@ extension Narrator {
   /// Returns the condition that an unanswered request is currently waiting for.
   package func wait(of waiting: WaitingRequest) -> Wait {
     var reason: Reason = waiting.reason
-    // A reason about a tentative or rolled-back execution does not say which message is missing, so
-    // use its cause instead.
+    // A tentative or rolled-back execution does not reveal which message is missing, so use the
+    // underlying cause instead.
     while [.tentative, .rolledBack].contains(reason.fact.topic), reason.causes.count == 1 {
       reason = reason.causes[0]
     }
@@ -133,8 +133,10 @@ extension Narrator {
 
   private typealias DescribedCondition = (subject: AwaitedCondition, phrases: [String])
 
-  /// Returns the condition that would resolve `reason`, with alternative descriptions; nil if there
-  /// is no specific condition.
+  /// Returns the condition that would end the wait that `reason` explains, with alternative texts
+  /// for that condition.
+  ///
+  /// Returns nil if there is no specific condition.
   private func awaitedCondition(_ reason: Reason, for name: RequestName) -> DescribedCondition? {
     let primaryTerm: String = formatter.terms.primary
     switch reason.fact {
@@ -202,7 +204,7 @@ extension Narrator {
   /// Describes the state transfer that a replica is waiting for; nil if `fact` is not about a state
   /// transfer.
   ///
-  /// Such a replica never executes the skipped sequence numbers itself.
+  /// The replica never executes the sequence numbers that the transferred state covers.
   private func awaitedStateTransfer(_ fact: Reason.Fact) -> DescribedCondition? {
     switch fact {
     case .outdated(let id, _, let n, _, _), .transfer(let id, let n, _, _):

@@ -4,8 +4,10 @@ internal import Simulation
 
 /// Descriptions of the network's faults, in several lengths to fit the available width.
 extension NetworkSummary {
-  /// Alternative summaries of the active faults for the screen's top row, the longest first; empty
-  /// if there are no faults.
+  /// Alternative summaries of the active faults for the screen's top row; empty if there are no
+  /// faults.
+  ///
+  /// They run from longest to shortest, so that the caller can pick one that fits.
   package var labels: [String] { Self.joinVariants([linkLabels, timeoutLabels], "  ") }
 
   private var linkLabels: [String] {
@@ -159,10 +161,10 @@ extension NetworkSummary {
     return faults.compactMap { fault in
       guard unlistedFaults.contains(fault) else { return nil }
       let (from, to) = (fault.from, fault.to)
-      /// Returns one phrase for all `links`, written as `name`, and removes their faults from
-      /// `unlistedFaults`.
+      /// Describes the current fault on all of `links` in one phrase, which calls the links `name`,
+      /// and marks those faults as described.
       ///
-      /// The result is nil if any of the links lacks the fault or has already been described.
+      /// Returns nil if any of the links lacks the fault or has already been described.
       func listOnce(_ name: String, _ links: [(LinkEndpoint, LinkEndpoint)]) -> String? {
         let linkFaults = links.lazy.map { ActiveLinkFault(from: $0, to: $1, effect: fault.effect) }
         guard linkFaults.allSatisfy({ unlistedFaults.contains($0) }) else { return nil }
@@ -183,8 +185,8 @@ extension NetworkSummary {
 
   /// Joins items into several versions of one line, from longest to shortest.
   ///
-  /// Each item lists its own alternative texts from longest to shortest. An item with fewer
-  /// alternatives keeps its longest text for more of the versions.
+  /// Each item is a list of alternative texts, also from longest to shortest. A shorter list is
+  /// padded at the front with its longest text.
   private static func joinVariants(_ items: [[String]], _ separator: String) -> [String] {
     let items = items.filter { !$0.isEmpty }
     let variantCount = items.map(\.count).max() ?? 0

@@ -120,8 +120,8 @@ extension EventFormatter {
 extension EventFormatter {
   /// Explains why a condition can no longer become true; nil if it still can.
   ///
-  /// The view, the last executed sequence number and h never decrease (§4.2, §4.3, §4.4), except
-  /// after a restart with an empty disk.
+  /// A replica's view, last executed sequence number and low watermark never decrease (§4.2, §4.3,
+  /// §4.4), except after a restart with an empty disk.
   package func whyUnreachable(_ condition: Condition, in world: World) -> String? {
     if !world.supports(.inspection) || world.holds(condition) { return nil }
     switch condition {
@@ -165,8 +165,9 @@ extension EventFormatter {
     }
   }
 
-  /// Explains a false condition to a learner in one line, with its first cause; empty if no reason
-  /// is known.
+  /// Returns one line that tells a learner why a condition is false, naming only the first cause.
+  ///
+  /// The line is empty if no reason is known.
   package func briefly(whyNot condition: Condition, in world: World) -> String {
     whyNot(condition, in: world).withoutRemedies.prefix(2).map(\.trimmed).joined(separator: " ")
   }

@@ -102,9 +102,9 @@ struct RuleValueFormatter {
     return VoteRequirement(step, in: matchingCluster ?? formatter.cluster, now: values[.need])
   }
 
-  /// A clause that says whether the required count exceeds the f replicas that may be faulty.
+  /// A clause that says whether all of the required votes could come from faulty replicas.
   ///
-  /// A disabled rule can lower the count to f or fewer.
+  /// That is possible if a disabled rule lowers the required count to f or fewer.
   var faultBoundClause: String {
     let f = formatter.cluster.faultsTolerated
     return (values[.need] ?? f + 1) > f
@@ -113,7 +113,7 @@ struct RuleValueFormatter {
 
   /// Returns a clause that states `conclusion` as the consequence of a vote count.
   ///
-  /// If there are too few votes, the clause says instead that `rule` being disabled is the cause.
+  /// If there are too few votes, the clause attributes the conclusion to `rule` being disabled.
   func conclusionClause(_ conclusion: String, of rule: Rule) -> String {
     guard let actualCount = values[.have], let requiredCount = values[.need],
       actualCount < requiredCount

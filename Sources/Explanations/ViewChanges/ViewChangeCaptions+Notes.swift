@@ -5,14 +5,16 @@ internal import Simulation
 
 /// One sentence below a `ViewChangeTable`.
 package struct ViewChangeNote: Hashable, Sendable {
-  /// A note's priority, from highest to lowest, which decides the notes to show when not all of
-  /// them fit.
+  /// A note's priority, with the cases ordered from highest to lowest.
+  ///
+  /// The priority decides which notes are shown when space is short.
   package enum Importance: Hashable, Comparable, Sendable {
     case selected, progress, problem, waiting, choice, rejection, background, detail
   }
 
   package let importance: Importance
-  /// Alternative wordings of the note, the longest first.
+  /// Alternative wordings of the note, from longest to shortest, so that the caller can pick one
+  /// that fits.
   package let texts: [String]
 
   init(_ importance: Importance, _ texts: [String]) {
@@ -20,8 +22,9 @@ package struct ViewChangeNote: Hashable, Sendable {
   }
 }
 
-/// The notes below the view-change table, which explain what replicas are waiting for, what went
-/// wrong and why each request is re-proposed.
+/// The notes below the view-change table.
+///
+/// They explain what replicas are waiting for, what went wrong and why each request is re-proposed.
 extension ViewChangeCaptions {
   /// Returns the notes in reading order.
   ///
@@ -94,8 +97,8 @@ extension ViewChangeCaptions {
       case .waitsForViewChanges(let voteCount, let requirement) where !isPrimaryCollecting:
         waitingBackups.append(
           (id, pluralised(requirement.effectiveCount - voteCount, "more VIEW-CHANGE")))
-      // Skip a backup whose NEW-VIEW is in flight, because the progress note already names that
-      // backup.
+      // Skip a backup if a NEW-VIEW is on its way to it, because the note on overall progress
+      // already names that backup.
       case .waitsForNewView(let arrival)
       where arrival.map({ $0.status.arrivalTime == nil }) ?? !isPrimaryCollecting:
         waitingBackups.append((id, awaitedEventText(arrival, from: pbftFormatter.primary)))
@@ -217,10 +220,10 @@ extension ViewChangeCaptions {
     return notes
   }
 
-  /// Returns whether the proposal for the row's sequence number is in dispute.
+  /// Returns whether the proposal for the row's sequence number is disputed.
   ///
-  /// It is if the VIEW-CHANGEs conflict, if they offer no usable request, or if the NEW-VIEW's
-  /// proposal is wrong.
+  /// A proposal is disputed if the VIEW-CHANGEs conflict or offer no usable request, or if the
+  /// NEW-VIEW proposes the wrong request.
   func isDisputed(_ row: NewViewRow) -> Bool {
     guard let claims = row.claims else {
       return row.isWrong || Set(row.proofs.map(\.digest)).count != 1

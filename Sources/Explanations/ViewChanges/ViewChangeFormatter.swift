@@ -7,8 +7,9 @@ package struct ViewChangeFormatter: Sendable {
   let formatter: EventFormatter
   let world: World
   package let viewChangeRecord: ViewChangeRecord
-  /// Whether any replica has requested the view; if not, the formatter describes the next possible
-  /// view change.
+  /// Whether any replica has asked to change to this view.
+  ///
+  /// If none has, the formatter describes the next possible view change.
   package let hasBegun: Bool
   let symbols: Symbols
   let pendingTimers: [PendingTimer]
@@ -38,8 +39,8 @@ package struct ViewChangeFormatter: Sendable {
   /// The replicas that take part in the view change.
   package var members: [ReplicaID] { settings.members.replicas }
   package var primary: ReplicaID { settings.primary(of: view) }
-  /// Returns the number of votes that a protocol step requires, both in the paper and with the
-  /// currently enabled rules.
+  /// Returns two vote counts for a protocol step: the count that the paper requires, and the count
+  /// required under the currently enabled rules.
   package func voteRequirement(_ step: VoteRequirement.Step) -> VoteRequirement {
     settings.voteRequirement(for: step)
   }
@@ -68,7 +69,7 @@ package struct ViewChangeFormatter: Sendable {
 
   /// Summarises the progress of the view change in a sentence or two.
   ///
-  /// If `withPrimary` is false, the new primary's VIEW-CHANGE count is omitted.
+  /// If `withPrimary` is false, the text omits how many VIEW-CHANGEs the new primary holds.
   func progressSummary(byName: Bool = true, withPrimary: Bool = true) -> String {
     guard hasBegun else {
       return "No view change yet. \(triggerExplanation)"

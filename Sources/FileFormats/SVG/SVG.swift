@@ -53,8 +53,9 @@ package enum SVG {
     return (lines + body + ["</svg>"]).joined(separator: "\n") + "\n"
   }
 
-  /// The preferred monospace fonts, whose glyphs are about 0.6 em wide; other fonts are spaced to
-  /// the same width.
+  /// The preferred monospace fonts, whose glyphs are about 0.6 em wide.
+  ///
+  /// Text in any other font is spaced out to the same width.
   private static let fonts =
     "'DejaVu Sans Mono',Menlo,'SF Mono','Cascadia Mono',Consolas,'Liberation Mono',monospace"
 }

@@ -56,8 +56,9 @@ extension Parser {
     return LessonLine.Choice(text, correctness, because: consume("because") ? try narration() : nil)
   }
 
-  /// Parses a goal's optional points, optional text and condition, as in `2 "Alice has her answer"
-  /// alice/1 accepted`.
+  /// Parses an exercise goal, such as `2 "Alice has her answer" alice/1 accepted`.
+  ///
+  /// The score and the quoted text are optional, but the condition is required.
   private mutating func goal(mustHoldThroughout: Bool) throws(LanguageError) -> LessonLine.Goal {
     var points = 1
     if let token = next, token.kind == .word, let number = naturalNumber(token.text) {

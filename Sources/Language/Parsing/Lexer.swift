@@ -34,8 +34,7 @@ struct Lexer {
     self.line = line
     self.isLiteral = isLiteral
     self.firstColumn = firstColumn + allScalars[..<command.startIndex].count
-    // A Markdown code fence counts as a comment because, like a comment, it is lost when the file
-    // is saved again.
+    // Treat a Markdown code fence as a comment, because both are lost when the file is saved again.
     hasComment = command.isEmpty && allScalars.contains { $0 == "`" || $0 == "~" }
   }
 

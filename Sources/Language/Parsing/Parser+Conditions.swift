@@ -1,8 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// The keywords of conditions about replicas, which are valid with or without a preceding replica
-/// name.
+/// The keywords of conditions about replicas.
+///
+/// Each keyword is valid with or without a replica name before it.
 private let predicateWords =
   [
     "pre-prepared", "prepared", "committed", "logged", "chosen", "executed", "view", "changing",
@@ -27,8 +28,9 @@ extension Parser {
   /// The maximum number of operators and parentheses in one condition.
   static let maxOperators = 100
 
-  /// Parses a condition such as `A or B`, optionally limited to some protocols, as in `in vr A or
-  /// B`.
+  /// Parses a condition such as `A or B`.
+  ///
+  /// A prefix such as `in vr` limits the condition to the named protocols.
   mutating func condition() throws(LanguageError) -> Condition {
     if nextIs("in") {
       try countOperator()
@@ -120,8 +122,8 @@ extension Parser {
     guard let token = next, token.kind != .punctuation,
       token.kind == .quoted || !conditionTerminators.contains(token.text.lowercased())
     else { return .accepted(request, result: nil) }
-    // On its own, `at` could be the request's result. If another word follows, as in `at R1`, the
-    // user meant to name a replica, which is not allowed here.
+    // The word `at` alone could be the expected result string. If another word follows, as in `at
+    // R1`, the user meant to name a replica, which is not allowed here.
     if nextIs("at"), let scopeToken = secondToken, scopeToken.kind == .word,
       !conditionTerminators.contains(scopeToken.text.lowercased())
     {
@@ -222,8 +224,9 @@ extension Parser {
     return try digestName()
   }
 
-  /// Returns `replica` as the scope if it is given; otherwise parses an optional `at all correct`,
-  /// `at any correct` or `at R1`.
+  /// Returns the replicas that a condition applies to.
+  ///
+  /// If `replica` is nil, parses an optional `at all correct`, `at any correct` or `at R1`.
   mutating func scope(_ replica: ReplicaID?) throws(LanguageError) -> Scope {
     if let replica { return .replica(replica) }
     guard consume("at") else { return .allCorrect }

@@ -35,8 +35,8 @@ extension FaultTarget {
       text += " n " + Self.rangeText(sequences.lowerBound.number, sequences.upperBound.number)
     }
     if let views {
-      // The range syntax covers only views of epoch 0, so for a later epoch print a single view,
-      // such as `1.2`.
+      // A range of views can be written only for epoch 0, the period before any reconfiguration.
+      // For a later epoch, print a single view, such as `1.2`.
       let (first, last): (View, View) = (views.lowerBound, views.upperBound)
       text += " v " + (first.epoch > 0 ? first.name : Self.rangeText(first.number, last.number))
     }

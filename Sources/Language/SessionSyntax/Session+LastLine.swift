@@ -2,7 +2,9 @@ internal import PBFT
 internal import Simulation
 
 extension Session {
-  /// A last line that was not replayed, because it may have been cut off: `step 1` may have been `step 12`.
+  /// The last line of a session file, when it was not replayed because it may be truncated.
+  ///
+  /// For example, `step 1` may be what remains of `step 12`.
   package struct IgnoredLine: Hashable, Sendable {
     package let number: Int
     private let excerpt: String
@@ -30,9 +32,9 @@ extension Session {
 }
 
 extension Session.Entry {
-  /// Returns whether `line`, the text of this entry, cannot be a truncated form of a longer line.
+  /// Returns whether `line`, the text of this session entry, is certain to be complete.
   ///
-  /// The result is false for `step 1`, for example, which could be the start of `step 12`.
+  /// For example, the result is false for `step 1`, which could be a truncated `step 12`.
   package func isComplete(as line: String, in vocabulary: Vocabulary) -> Bool {
     switch self {
     // These lines would not parse if they were truncated. For example, a hash has a fixed length,

@@ -43,10 +43,10 @@ package struct Session: Hashable, Sendable {
   package enum Entry: Hashable, Sendable {
     case command(Command)
     case time(TimeCommand)
-    /// `skipped drop #12`: a step that does nothing, recorded in place of a command that could not
-    /// be applied during a replay.
+    /// An empty step that stands in for a command that could not be replayed, written as in
+    /// `skipped drop #12`.
     case skipped(Command)
-    /// `reached 3`: the lesson reached its third pause at this point.
+    /// A record that the lesson reached one of its pauses; `reached 3` means the third pause.
     ///
     /// `reached 0` clears the pauses recorded so far.
     case reachedLessonStop(Int)
@@ -56,10 +56,11 @@ package struct Session: Hashable, Sendable {
     case check(EventCheck)
     /// `checksum ~a41f09c21b7733d0`: the hash of the text that precedes this line.
     case checksum(StateHash)
-    /// A later `session` line, added when a program with a different format version or engine
-    /// revision continued the file.
+    /// An additional `session` line, written when a different version of the program appended to
+    /// the file.
     ///
-    /// That program verified the lines above this one and wrote the lines below it.
+    /// That version has another format version or engine revision. It verified the lines above this
+    /// one and wrote the lines below it.
     case heading(Heading)
   }
 

@@ -27,7 +27,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   /// The protocol rules to disable.
   case without
 
-  /// The settings that choose MACs and the optimisations of section 5.
+  /// The settings that enable MACs and the other optimisations of the PBFT paper's §5.
   package static let optimisations: [Setting] = [
     .auth, .requests, .keyRefresh, .tentative, .reads, .replies, .digestReplies,
   ]
@@ -325,7 +325,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// The optimisations that are not at their defaults.
+  /// Returns the optimisation settings that differ from their defaults in `configuration`.
   package static func optimisations(in configuration: Configuration) -> [Setting] {
     optimisations.filter { $0.writtenValue(in: configuration) != nil }
   }

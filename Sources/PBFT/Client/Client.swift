@@ -23,8 +23,9 @@ public struct Client: Hashable, Sendable {
   private(set) var retryTimerToken = 0
   /// The membership after each reconfiguration whose proof the client has verified, oldest first.
   public internal(set) var memberships: [Membership] = []
-  /// The highest membership epoch for which the client has asked for a proof since it last
-  /// retransmitted a request.
+  /// The highest membership epoch whose proof the client has requested.
+  ///
+  /// The value is reset when the client retransmits a request.
   var requestedEpoch = 0
   /// Whether the outstanding request was sent as a read-only request (§5.1) and has not yet been
   /// retried as an ordinary request.
@@ -117,7 +118,8 @@ public struct Client: Hashable, Sendable {
     )
   }
 
-  /// If the replies do not arrive in time, the client sends the request to all replicas (§4.1).
+  /// Retransmits the outstanding request to all replicas, because its replies did not arrive in
+  /// time (§4.1).
   private mutating func retry(_ token: Int, _ effects: inout [Effect]) {
     guard let request = outstandingRequest,
       token == self.retryTimerToken || token == Replica.forcedToken
@@ -128,7 +130,8 @@ public struct Client: Hashable, Sendable {
     requestedEpoch = 0
     if isReading, !abandonRead(request, &effects) { return startRetryTimer(&effects) }
     guard !isOff(.rebroadcast) else {
-      // With the rule `rebroadcast` disabled, the client keeps retrying only the presumed primary.
+      // If retransmission to all replicas is disabled, the client resends only to the replica that
+      // it believes to be the primary.
       effects.append(.send(.request(request), to: .replica(settings.primary(of: view))))
       startRetryTimer(&effects)
       return

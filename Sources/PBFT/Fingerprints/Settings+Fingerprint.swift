@@ -3,8 +3,9 @@ extension TimerName: Fingerprintable {
 }
 
 extension RuleSet: Fingerprintable {
-  /// Hashes the rules by name, because adding a rule shifts later raw values and must not change
-  /// any fingerprint.
+  /// Hashes the rules by name rather than by raw value.
+  ///
+  /// Adding a rule shifts the raw values of later rules, but existing fingerprints must not change.
   public func combine(into fingerprint: inout Fingerprint) {
     var rulesToHash: RuleSet = self
     if fingerprint.usesLegacyLayout { rulesToHash.remove(.reconnect) }
@@ -37,8 +38,8 @@ extension Settings: Fingerprintable {
     if maxOutstanding > 1 { fingerprint.combine(maxOutstanding, keepsOrder) }
     if let clockBound { fingerprint.combine(clockBound) }
     if hasOptimisations {
-      // The read-only optimisation implies `.replyQuorum`, so hash that option as set in either
-      // case.
+      // The read-only optimisation implies `.replyQuorum`, so hash that option as enabled whether
+      // it was set explicitly or implied.
       let effectiveOptimisations: Optimisations = optimisations.union(
         hasFastReads ? .replyQuorum : [])
       fingerprint.combine(

@@ -90,7 +90,7 @@ extension Message {
     }
   }
 
-  /// A copy of the message with corrupted bytes, which verifies under no key.
+  /// A copy of the message with corrupted bytes, which always fails authentication.
   public var corrupted: Message { altered(nil, by: Signer.broken.withAuthenticator(authenticator)) }
 }
 
@@ -183,7 +183,8 @@ extension Message.Kind {
     case .prePrepare, .prepare, .commit: [.view, .sequence, .digest, .sender]
     case .reply: [.view, .sender, .result]
     case .checkpoint, .fetch, .data: [.sequence, .digest, .sender]
-    // The sequence number of a VIEW-CHANGE is that of the stable checkpoint proved by its set C.
+    // In a VIEW-CHANGE, the sequence field is the sequence number of the sender's stable
+    // checkpoint.
     case .viewChange: [.view, .sequence, .sender]
     case .newView, .status: [.view, .sender]
     case .epoch, .newKey: [.sender]

@@ -12,7 +12,7 @@ extension ReplicationProtocol {
     }
   }
 
-  /// The kind of vote that commits a proposal once a quorum has sent it.
+  /// The kind of message with which replicas vote to commit a proposal.
   package var voteKind: Message.Kind {
     switch self {
     case .pbft: .commit
@@ -82,7 +82,8 @@ extension ReplicationProtocol {
     }
   }
 
-  /// Whether every replica counts votes and view changes carry certificates (§4.2, §4.4).
+  /// Whether view changes carry certificates and every replica, not only the leader, counts votes
+  /// (§4.2, §4.4).
   package var hasCertificates: Bool {
     switch self {
     case .pbft: true

@@ -24,8 +24,8 @@ public struct Replica: Hashable, Sendable {
 
   /// The proof of the last stable checkpoint.
   public internal(set) var stableProof = StableProof.initial
-  /// The proof of the latest stable checkpoint, saved while the rule `garbage-collection` is
-  /// disabled.
+  /// The proof of the latest stable checkpoint, kept here instead of being applied while garbage
+  /// collection is disabled.
   var deferredStableProof: StableProof?
   /// The replica's own checkpoints, in order from the last stable checkpoint.
   public internal(set) var ownCheckpoints: [OwnCheckpoint] = []
@@ -34,7 +34,8 @@ public struct Replica: Hashable, Sendable {
   public internal(set) var bufferedMessages: [Message] = []
   /// The last view in which the replica executed a new request.
   ///
-  /// When release 0.1 is emulated, the view-change timeout doubles with every view after this one.
+  /// In the compatibility mode for PBFTScope 0.1, the view-change timeout doubles with every later
+  /// view.
   var lastExecutionView: View = View(0)
 
   /// The state transfer in progress, if any.
@@ -51,6 +52,7 @@ public struct Replica: Hashable, Sendable {
   /// The simulation advances this clock only if the cluster is configured to put clock readings in
   /// proposals.
   public var clock = 0
+  /// The token of the resend timer, or nil if the timer is not running.
   var resendToken: Int?
   /// The token of the primary's idle timer, or nil if the timer is not running.
   var idleToken: Int?
@@ -96,7 +98,8 @@ public struct Replica: Hashable, Sendable {
     /// Returns the replicas to send FETCH to: one source on the first attempt, and all sources
     /// afterwards (not in the paper).
     ///
-    /// Trying silent replicas one at a time could outlast the other replicas' view-change timeout.
+    /// If some sources are silent, asking one at a time could take longer than the view-change
+    /// timeout.
     package func sourcesToAsk(under settings: Settings) -> [ReplicaID] {
       attempt == 0 || settings.usesLegacy(.askingOneSourceAtATime)
         ? [source] : [source] + sources.filter { $0 != source }
@@ -136,8 +139,9 @@ public struct Replica: Hashable, Sendable {
     var lowWatermark = SequenceNumber.zero
   }
 
-  /// The special token of a timer expiry that the user triggers manually, which is never treated as
-  /// stale.
+  /// The token that marks a timer expiry as triggered by the user.
+  ///
+  /// Such an expiry is never treated as stale.
   public static let forcedToken = -1
 
   public init(

@@ -1,5 +1,5 @@
-/// Factory methods for the results of the rule checks in the three phases (§4.2) and for
-/// checkpoints (§4.3).
+/// Factory methods for the results of the checks on PRE-PREPAREs, PREPAREs, COMMITs (§4.2) and
+/// CHECKPOINTs (§4.3).
 extension RuleResult {
   static func otherView(_ v: View, ownView: View) -> Self {
     .refused(.sameView, Values(.view, v.number, .ownView, ownView.number))

@@ -2,8 +2,10 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The named sub-patterns, such as `REPLICA` and `TIME`, that the patterns of a ``Phrasing`` use as
-/// placeholders.
+/// Named sub-patterns, such as `REPLICA` and `TIME`.
+///
+/// They are the placeholders in the patterns that match informally worded commands (see
+/// ``Phrasing``).
 enum Phrase {
   static let all: [String: [CommandPattern]] = {
     var patternsByName: [String: [CommandPattern]] = generatedPhrases
@@ -51,8 +53,8 @@ enum Phrase {
       "timeline|branches|history|tree": "timeline",
       "compare|comparison|beside": "compare",
     ],
-    // The kinds of argument that may be written informally in a command that otherwise uses the
-    // standard syntax. Such an argument is rewritten if the strict parser rejects it.
+    // These kinds of argument may be written informally even in a standard command. If the strict
+    // parser rejects such an argument, it is rewritten in the standard syntax.
     "RESPELT": ["TIME|REPLICA|CLIENT|KIND|BEHAVIOUR|RULE|TIMER|PHASE": "$1"],
     "PHASE": ["pre-prepared": "pre-prepared"],
   ]

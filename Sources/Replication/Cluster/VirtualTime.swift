@@ -40,7 +40,9 @@ public struct Duration: Hashable, Comparable, Sendable {
     return "\(microseconds) us"
   }
 
-  /// Returns the duration doubled `times` times, but at most 20 times to avoid overflow.
+  /// Returns the duration multiplied by 2 to the power of `times`.
+  ///
+  /// The exponent is capped at 20 to avoid overflow.
   public func doubled(_ times: Int) -> Duration {
     Duration(microseconds: microseconds << max(0, min(times, 20)))
   }

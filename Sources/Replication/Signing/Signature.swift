@@ -2,19 +2,19 @@
 public enum Scheme: String, Hashable, Sendable, CaseIterable {
   /// Real cryptography: Ed25519 signatures, or HMACs where MACs are used.
   ///
-  /// Each covers the message's canonical encoding and is verified only once.
+  /// A signature or HMAC covers the message's canonical encoding and is verified only once.
   case ed25519
   /// Idealised signatures that record the signer without any cryptography, for fast search, replay
   /// and benchmarks.
   case ideal
 }
 
-/// The result of verifying a message's signature, which records the owner of the signing key.
+/// The result of verifying a message's signature, including the owner of the signing key.
 ///
-/// A signature is created with its message and cannot be moved to another. It is therefore verified
-/// once, at creation, and messages carry the result instead of the bytes, which makes them cheap to
-/// copy. Two messages are equal if they have the same content and key and are valid for the same
-/// receivers.
+/// A signature is created with its message and cannot be moved to another message, so it is
+/// verified once, at creation. Messages carry this result instead of the signature's bytes, and are
+/// therefore cheap to copy. Two messages are equal if they have the same content and key and are
+/// valid for the same receivers.
 public struct Signature: Hashable, Sendable {
   /// The verification result packed into one integer, in one of three forms.
   ///
@@ -49,8 +49,10 @@ public struct Signature: Hashable, Sendable {
     storedAuthenticator = .none
   }
 
-  /// Creates the invalid signature that results when `owner` uses its key for membership epoch
-  /// `epoch` on a message of an earlier epoch.
+  /// Creates a signature that is invalid because its key is too new.
+  ///
+  /// The key is that of `owner` for membership epoch `epoch`, but the message belongs to an earlier
+  /// epoch.
   init(signedBy owner: Principal, inWrongEpoch epoch: Int) {
     packedBits = Int32(owner.encodedID) | 0x8000 | Int32(truncatingIfNeeded: epoch) << 16
     storedAuthenticator = .none

@@ -5,8 +5,8 @@ struct ArrowShape {
   let start: Point
   let end: Point
   let ending: ArrowEnding
-  /// The index of the message's request among conflicting requests; 0 for the first or only
-  /// request.
+  /// When a diagram shows conflicting requests, the index of the one that this message refers to; 0
+  /// for the first or only request.
   ///
   /// The index selects the dash pattern.
   var conflictIndex: Int = 0
@@ -60,7 +60,8 @@ struct ArrowShape {
 
   /// Returns the SVG for the arrow's line and head.
   ///
-  /// The head is hollow if the message's request conflicts with the first request.
+  /// The head is hollow if the message refers to a request that conflicts with the diagram's first
+  /// request.
   private func arrow(_ dashes: String?, _ writer: SVGWriter) -> String {
     let tip: Point = start.moved(towards: end, by: 1 - 2 / length)
     let base: Point = start.moved(towards: end, by: 1 - 10 / length)

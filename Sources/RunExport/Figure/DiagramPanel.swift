@@ -8,8 +8,8 @@ internal import Screens
 
 /// One space-time diagram in SVG: a line for each node, and a column for each phase.
 ///
-/// A static figure shows each message's final delivery state. An exported web page includes every
-/// delivery state, with the steps at which to show it.
+/// A static figure shows each message's final delivery state. An exported web page includes all of
+/// a message's states, each tagged with the steps during which it is visible.
 struct DiagramPanel {
   let recordedDiagram: RecordedDiagram
   let cluster: RecordedCluster
@@ -146,8 +146,10 @@ struct DiagramPanel {
         ? 1 : min(max(arrow.drawnFraction(at: cluster.world.now), 0.2), 0.85))
   }
 
-  /// Returns an arrow's colour, which identifies the request if requests conflict, and otherwise
-  /// the phase.
+  /// Returns an arrow's colour.
+  ///
+  /// The colour normally shows the message's phase. In a diagram with conflicting requests, it
+  /// shows which request the message refers to.
   private func colour(of arrow: MessageDiagram.Arrow) -> FigureColour {
     if arrow.status.category == .rejected { return .fault }
     guard let conflictingDigest = diagram.competingDigest(of: arrow) else {

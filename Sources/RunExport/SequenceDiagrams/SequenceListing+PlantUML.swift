@@ -2,8 +2,9 @@ internal import FileFormats
 internal import PBFT
 
 extension SequenceListing {
-  /// PlantUML's default maximum width and height of a PNG, beyond which it crops the image without
-  /// a warning.
+  /// PlantUML's default limit on the width and height of a PNG.
+  ///
+  /// PlantUML crops larger images without a warning.
   private static let plantUMLPixelLimit: Int = 4_096
   /// The height of a line of text in PlantUML's default font, rounded up.
   private static let lineHeightInPixels: Int = 16

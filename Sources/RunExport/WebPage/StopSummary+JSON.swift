@@ -32,8 +32,8 @@ extension StopSummary {
     .object([
       ("goals", strings(assignment.goals.map { $0.text ?? $0.condition.text })),
       ("hints", strings(assignment.hints)),
-      // Omit the solution of a task, which may be graded; the app also hides it until the task is
-      // solved.
+      // Omit a task's solution, because the task may be graded. The app also hides the solution
+      // until the task is solved.
       ("solution", strings(assignment.isTask ? [] : assignment.solution.map(\.text))),
     ])
   }

@@ -3,7 +3,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Checks of a lesson's lines against the simulation during playback.
+/// Checks, while a lesson plays, that its statements agree with the state of the simulation.
 extension ScenarioPlayer {
   /// Checks one lesson line against the simulation.
   ///
@@ -49,8 +49,9 @@ extension ScenarioPlayer {
         line: line.number, text: line.statement.text, failure: failure, because: reasons))
   }
 
-  /// Checks that the scenario's own solution meets the assignment's goals, on a copy of the history
-  /// so that the lesson is unaffected.
+  /// Checks that the model solution in the scenario file meets the assignment's goals.
+  ///
+  /// The solution runs on a copy of the history, so the lesson is unaffected.
   private mutating func checkSolution(_ index: Int) {
     guard let assignment = scenario.assignment(at: index) else { return }
     if let problem = assignment.impossibleConditionReason(in: history.world) {

@@ -44,8 +44,8 @@ struct CommentaryDrawing: Drawing {
     // Reserve a row for the last event, however long the violation and the note are.
     let violationAndNoteLines: [[Span]] =
       allocateRows(violationSpans, leaving: 1) + allocateRows(noteSpans, leaving: 1)
-    // Do not say what the cluster is waiting for if that could reveal the answer to a question, or
-    // if the View change tab already says so.
+    // Omit what the cluster is waiting for if that could reveal the answer to a lesson's question,
+    // or if the View change tab already shows it.
     let isShownByTab: Bool =
       scene.tab == .viewChange && world.highestViews.requested != world.highestViews.entered
     let showsWaitReason: Bool = scene.activeQuestion?.isRevealed != false && !isShownByTab
@@ -73,8 +73,8 @@ struct CommentaryDrawing: Drawing {
 
   /// Returns the current notice or progress text.
   ///
-  /// Without either, the result announces the recorded command that the next step would replay, if
-  /// any.
+  /// If there is neither, and the next step would replay a recorded command, the text announces
+  /// that command.
   private func noticeSpans(_ columns: Int) -> [Span] {
     guard let notice = progressNotice ?? notice else {
       return scene.lookups.scannedStep.map {

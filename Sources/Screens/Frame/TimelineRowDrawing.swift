@@ -84,7 +84,8 @@ struct TimelineRowDrawing: ClickableDrawing {
       buffer[region.x + cell, region.y] = Cell(
         glyph, Style(cell < heavyLineEndCell ? .plain : .frame))
     }
-    // Draw from right to left, so that a two-digit view number cannot overwrite the next mark.
+    // Draw from right to left, so that a two-digit view number cannot overwrite the event symbol to
+    // its right.
     var nextMarkCell = lastCell + 1
     for cell in (firstMarkCell...lastCell).reversed() {
       guard
@@ -104,10 +105,10 @@ struct TimelineRowDrawing: ClickableDrawing {
     }
   }
 
-  /// Returns the steps whose events a cell of the bar shows.
+  /// Returns the range of steps that one cell of the timeline bar represents.
   ///
-  /// The cell `firstMarkCell` also takes the steps of the preceding cell, which is occupied by the
-  /// line's start symbol.
+  /// The cell `firstMarkCell` also represents the steps of the preceding cell, because that cell
+  /// shows the line's start symbol.
   private func stepRange(
     of cell: Int, _ firstMarkCell: Int, _ bar: TimelineBar, _ steps: ClosedRange<Int>,
     isBranch: Bool
@@ -121,7 +122,7 @@ struct TimelineRowDrawing: ClickableDrawing {
     return lastStep >= firstStep ? firstStep...lastStep : nil
   }
 
-  /// Returns the styled symbol for a timeline mark.
+  /// Returns the styled symbol that marks an event or the current step on the timeline.
   func span(_ mark: TimelineMark, availableWidth: Int = .max) -> Span {
     switch mark {
     case .currentStep: Span(text(glyphs.currentPosition), Style(.focus))

@@ -6,7 +6,8 @@ internal import Simulation
 extension Model {
   mutating func handle(_ mouse: Mouse) -> UpdateEffect {
     if mouse.action == .press { playback.skippedEventCount = 0 }
-    // The terminal may never report a release, so a new press also ends the previous drag.
+    // The terminal might not report that a mouse button was released, so a new press also ends the
+    // previous drag.
     if mouse.button == .left, mouse.action != .drag { playback.isScrubbing = false }
     guard !isPromptOpen else { return .none }
     switch (mouse.button, mouse.action) {

@@ -7,9 +7,9 @@ internal import Simulation
 /// Each step suggests keys to press, and is complete once their effect is seen, however the user
 /// brought it about.
 package struct Tour: Hashable, Sendable {
-  /// The index in `texts` of the instruction being shown.
+  /// The index in `instructionTexts` of the instruction being shown.
   package internal(set) var step = 0
-  /// The history step and the request count at the time the current instruction was first shown.
+  /// The simulation's step number and request count when the current instruction first appeared.
   var initialCounters = Counters()
   /// Whether the tour must not advance automatically, because the user went back to a tour step
   /// that is already complete.

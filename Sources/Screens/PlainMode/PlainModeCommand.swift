@@ -4,11 +4,11 @@ internal import PBFT
 internal import Scenarios
 internal import Simulation
 
-/// A command of the line-based `--plain` mode that replaces a key press of the full-screen
+/// A command of the line-based `--plain` mode, equivalent to a key press in the full-screen
 /// interface.
 ///
-/// Commands that print a tab's contents are `TabQuery` values; any other line is parsed as the
-/// scenario language.
+/// Commands that print a tab's contents are `TabQuery` values instead. Any other input is parsed as
+/// a scenario command.
 enum PlainModeCommand: String, CaseIterable {
   case next
   case previous
@@ -76,8 +76,8 @@ enum PlainModeCommand: String, CaseIterable {
     // With arguments, as in `next view`, these words are scenario-language commands.
     case .next, .previous, .forward, .backward, .phase, .event, .start, .end:
       guard words.count == 1 else { return nil }
-    // Only an unquoted path is handled here; `open "FILE"`, `open again` and demo names go to the
-    // prompt's parser.
+    // Only an unquoted file path is handled here. Quoted paths, demo names and `open again` are
+    // left to the general command parser.
     case .open where words.count > 1:
       guard !words[1].hasPrefix("\""), words.contains(where: { $0.contains(#/[\/.]/#) }) else {
         return nil
@@ -239,8 +239,8 @@ extension Model {
     let name: String = PlainModeCommand([firstWord])?.rawValue ?? firstWord
     let plainModeLines = plainModeHelpEntries.filter { $0.name == name }
       .map { "\($0.pattern): \($0.explanation)" }
-    // Some `--plain` commands share their name with a command of the `:` prompt. Show the prompt
-    // command's help only for the names listed here.
+    // Some `--plain` commands have the same name as a command of the full-screen prompt. For the
+    // names listed here, show the help for both commands.
     let isPlainModeOnly: Bool =
       !plainModeLines.isEmpty && !["next", "rule", "open", "help", "state", "log"].contains(name)
     let guideLines: [String] =

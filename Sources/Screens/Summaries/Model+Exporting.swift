@@ -4,7 +4,8 @@ package import Simulation
 
 /// Lets exporters move through a finished run and capture the screen.
 extension Model {
-  /// The main history, followed by the history of each protocol that the scenario compares.
+  /// The main simulation's history, followed by the history of each other protocol that runs the
+  /// same scenario for comparison.
   package var comparedHistories: [History] {
     [history] + (comparesProtocols ? tabs[CompareTab.self].mirroredSimulations.map(\.history) : [])
   }
@@ -44,8 +45,8 @@ extension Model {
 
   /// Moves to a point in the history and draws the screen.
   ///
-  /// If `stop` gives the index of a pause in the lesson, the tab that the lesson shows at that
-  /// pause is drawn.
+  /// If `stop` is not nil, it is the index of a pause in the lesson, and the screen shows the tab
+  /// chosen for that pause.
   package mutating func screenshot(at moment: Moment, stop: Int?, size: Size) -> CellBuffer {
     seek(Moment(branch: moment.branch, step: max(moment.step - 1, 0)))
     let previousWorld: World = world

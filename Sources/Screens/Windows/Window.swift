@@ -1,25 +1,29 @@
 internal import Cells
 
-/// A pop-up window over the current tab, which keeps its own state, handles key presses and draws
-/// itself.
+/// A pop-up window over the current tab.
+///
+/// A window keeps its own state, handles key presses and draws itself.
 protocol Window: Sendable {
-  /// Whether the window describes the selected replica, so that the keys for selecting a replica
-  /// still work.
+  /// Whether the window describes the selected replica.
+  ///
+  /// If so, the shortcuts that select a replica work while the window is open.
   var isAboutReplica: Bool { get }
-  /// Whether the window describes the current step, so that the keys for moving through the history
-  /// still work.
+  /// Whether the window describes the current step.
+  ///
+  /// If so, the shortcuts that move through the history work while the window is open.
   var isAboutStep: Bool { get }
   /// Whether the window receives key presses unchanged.
   ///
-  /// Otherwise a key that the user has rebound arrives as the default key for its action.
+  /// If false, a custom shortcut from the user's settings is first translated to the default key
+  /// for the same action.
   var receivesRawKeys: Bool { get }
   /// The text typed to search the window's list; nil if letters act as shortcuts.
   var search: TypedFilter? { get }
   /// Sets the search text after the user has typed `key`; returns false if the window uses that key
   /// for something else.
   mutating func setSearch(_ filter: TypedFilter, after key: Key) -> Bool
-  /// Returns the history scans, such as the list of violations, that must be kept up to date while
-  /// the window is open.
+  /// Returns the searches of the history, such as the search for violations, whose results the open
+  /// window needs.
   func lookups(in scene: Scene) -> [Lookup]
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene)

@@ -1,13 +1,14 @@
 internal import PBFT
 package import Simulation
 
-/// The limits on the faults, plans and time of an ``AttackSearch``.
+/// The limits of an ``AttackSearch``, which tries attack plans (sequences of faults and view
+/// changes).
 package struct SearchLimits: Hashable, Sendable {
   /// The maximum number of Byzantine replicas, including existing ones; nil selects the default.
   package var maxByzantine: Int?
-  /// The maximum number of faults and view changes in one plan.
+  /// The maximum number of faults and view changes in one attack plan.
   package var moveLimit: Int
-  /// The maximum number of plans to try, or nil if only the time limit ends the search.
+  /// The maximum number of attack plans to try, or nil if only the time limit ends the search.
   package var planLimit: Int?
   /// The time limit, which the caller enforces with its own clock; nil if only the number of plans
   /// is limited.
@@ -29,8 +30,8 @@ package struct SearchLimits: Hashable, Sendable {
 
   /// Returns the maximum number of Byzantine replicas.
   ///
-  /// The default is the number that the protocol tolerates or the current number, whichever is
-  /// larger.
+  /// The default is the number that the protocol tolerates, or the number that are already
+  /// Byzantine if that is larger.
   package func maxByzantineCount(in world: World) -> Int {
     let toleratedCount: Int =
       world.settings.protocol.toleratesOnlyCrashes ? 0 : world.cluster.faultsTolerated

@@ -3,15 +3,16 @@ internal import Simulation
 
 /// The commands of a history branch, with the simulated times at which they were given.
 ///
-/// Removing faults changes the events of a run, so a command's time is more stable than its step
-/// number. The record is built by incrementally replaying the branch.
+/// Times are recorded because step numbers shift when the run is repeated with some faults removed.
+/// The record is built by replaying the branch a few steps at a time.
 struct RecordedRun: Sendable {
   private(set) var entries: [Entry] = []
   private var world: World
   /// The actions that remain to be replayed, in reverse order.
   private var remainingActions: [RecordedAction]
-  /// The number of the branch's steps that were waits or skipped commands, which `world.step` does
-  /// not include.
+  /// The number of steps that were only waits or skipped commands.
+  ///
+  /// `world.step` does not count these steps.
   private var emptyStepCount: Int = 0
   /// The number of events at the current simulated time since the last entry.
   private var eventCountAtCurrentTime: Int = 0

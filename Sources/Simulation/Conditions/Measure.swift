@@ -49,7 +49,9 @@ public enum ViewChangeSet: String, Hashable, Sendable, CaseIterable {
   /// The PRE-PREPAREs that the new primary issues for the new view.
   case o = "O"
 
-  /// An element of a set, identified by sequence number in P and O, and by sender in C and V.
+  /// An element of one of the sets C, P, V and O.
+  ///
+  /// Elements of P and O are identified by sequence number, and elements of C and V by sender.
   public enum Entry: Hashable, Sendable {
     case number(SequenceNumber)
     case replica(ReplicaID)

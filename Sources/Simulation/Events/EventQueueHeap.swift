@@ -1,7 +1,7 @@
 /// The 16-byte heap key of a scheduled event.
 ///
-/// It holds the due time, a ticket number that gives the order of scheduling, and the slot in which
-/// the event is stored.
+/// It holds the event's due time, its position in the order of scheduling (its ticket), and its
+/// storage slot.
 struct EventQueueKey: Comparable, Sendable {
   /// The due time, in microseconds.
   let due: Int
@@ -36,10 +36,11 @@ struct EventQueueKey: Comparable, Sendable {
 
 /// A four-ary min-heap of the keys of scheduled events.
 ///
-/// It is half as deep as a binary heap, and four keys fit in one cache line. The heap of
-/// swift-collections also finds the maximum, which is not needed here, and takes twice the time.
-/// Spans are accessed without bounds checks: the adjacent conditions keep every index below the
-/// count, and the checks took a third of the time.
+/// It is half as deep as a binary heap, and four keys fit in one cache line. The `Heap` of
+/// swift-collections is twice as slow, and its access to the maximum is not needed here.
+///
+/// Bounds checks are skipped, because they took a third of the running time. The conditions around
+/// each access keep the index in range.
 struct EventQueueHeap: Sendable {
   private var keys: [EventQueueKey] = []
 
@@ -56,9 +57,9 @@ struct EventQueueHeap: Sendable {
     guard let key = keys.popLast(), !keys.isEmpty else { return }
     var span = keys.mutableSpan
     let count = span.count
-    // Move the vacant position down to a leaf along the smallest children, then sift the last key
-    // up from there. The smallest child is unpredictable, so its index is computed without
-    // branches.
+    // Move the vacant position down to a leaf, always following the smallest child, then sift the
+    // last key up from there. The CPU cannot predict which child is smallest, so its index is
+    // computed without branches.
     var vacantIndex = 0
     var child = 1
     while child &+ 3 < count {

@@ -95,7 +95,7 @@ extension World {
   @inline(never)
   private mutating func drainPendingEffects(of owner: Principal, _ traceEvents: inout [TraceEvent])
   {
-    // The buffer is put back afterwards, so that its memory is reused.
+    // Borrow the `pendingEffects` array and swap it back afterwards, so that its memory is reused.
     var effects: [Effect] = []
     swap(&effects, &pendingEffects)
     // `removeLast()` moves an effect out of the array, whereas iterating would copy it.
@@ -157,8 +157,8 @@ extension World {
 
   /// Marks a replica as restarted once it is active in a view.
   ///
-  /// A replica that has lost its state counts as crashed until then (Viewstamped Replication
-  /// Revisited, §4.3).
+  /// A replica that has lost its state counts as crashed until it is active again (Viewstamped
+  /// Replication Revisited, §4.3).
   private mutating func recordRecovery(_ observation: PBFT.Observation, of owner: Principal) {
     guard case .view(_, active: true, _) = observation, case .replica(let replica) = owner else {
       return
@@ -178,8 +178,8 @@ extension World {
 
   /// Returns the slot of a replica's or client's timer in the event queue.
   ///
-  /// It is inlined, like every read-only function that is called for each event, because a call
-  /// would copy the whole `World`.
+  /// This method is inlined because a call would copy the whole `World`. The same applies to every
+  /// read-only method that runs for each event.
   @inline(__always)
   func timerSlot(_ owner: Principal, _ name: TimerName) -> Int {
     if actsAsTwin, case .replica(let replica) = owner { return twinTimerSlot(replica, name) }

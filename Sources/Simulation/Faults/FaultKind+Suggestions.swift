@@ -1,8 +1,8 @@
 public import PBFT
 
 extension FaultKind {
-  /// Returns a `misbehave` command for a menu, with parameters that suit the replica's current
-  /// state.
+  /// Returns the command that a menu offers for injecting this fault, with parameters that suit the
+  /// replica's current state.
   public func suggestion(for replica: ReplicaID, in world: World) -> Command {
     let host: any AdversaryHost = world.adversaryHost(replica)
     let otherReplicas = world.machines.filter { $0 != replica }
@@ -30,7 +30,8 @@ extension FaultKind {
     return .misbehave(replica, FaultSpecification(self, parameter, target: target))
   }
 
-  /// Returns the fault kinds for a role that the protocol supports, in menu order.
+  /// Returns the fault kinds that belong to `role` and are supported by the protocol, in menu
+  /// order.
   public static func all(
     _ role: Role, in protocol: ReplicationProtocol = .pbft
   ) -> [FaultKind] {

@@ -1,7 +1,8 @@
 public import PBFT
 
-/// A Byzantine fault of a replica as the user specifies it: its kind, its parameter, and the
-/// recipients, sequence numbers and views that it applies to.
+/// A replica's Byzantine fault, as the user specifies it.
+///
+/// It consists of a kind, a parameter, and a filter on recipients, sequence numbers and views.
 public struct FaultSpecification: Hashable, Sendable {
   public let kind: FaultKind
   /// The fault's parameter; nil if its kind takes none or the default applies.
@@ -30,7 +31,7 @@ public struct FaultSpecification: Hashable, Sendable {
   }
 }
 
-/// The messages that a fault applies to; all others are sent as the honest code produced them.
+/// A filter for the messages that a fault applies to; all other messages are sent unchanged.
 public struct FaultTarget: Hashable, Sendable {
   /// The recipients that the fault is limited to, written as `to R1,R2`; nil for all.
   public let recipients: [Principal]?
@@ -52,8 +53,8 @@ public struct FaultTarget: Hashable, Sendable {
 
   /// Whether the fault applies to this message and recipient.
   ///
-  /// A message without a view counts as belonging to the sender's current view. A message without a
-  /// sequence number matches no range of sequence numbers.
+  /// A message without a view counts as belonging to the sender's current view. If the fault is
+  /// limited to certain sequence numbers, it never applies to a message that has none.
   func covers(_ message: Message, to recipient: Principal, in view: View) -> Bool {
     if let recipients, !recipients.contains(recipient) { return false }
     if let views, !views.contains(message.view ?? view) { return false }

@@ -73,7 +73,8 @@ extension World {
         DataMessage(
           .batch(n, try resolve(digest).digest), .batch(.null), replica: claimedSender, by: key))
     case .dataState(let n):
-      // Use the digest that the recipient requested, or it would ignore the message.
+      // Use the digest that the recipient requested, because the recipient ignores a state with any
+      // other digest.
       guard case .replica(let recipient) = forgery.to,
         let transfer = replicas[recipient.index].transfer, transfer.sequence == n
       else {
@@ -248,7 +249,8 @@ extension World {
   ) throws(CommandError) -> NewView {
     var viewChanges: [ViewChange] = []
     for sender in senders {
-      // Once the forger has built a NEW-VIEW, its received VIEW-CHANGEs are stored in that message.
+      // A forger that has already built a NEW-VIEW keeps the VIEW-CHANGEs that it received inside
+      // that NEW-VIEW.
       let receivedViewChanges = forger.viewChanges + (forger.newView?.viewChanges ?? [])
       if let viewChange = receivedViewChanges.first(where: {
         $0.replica == sender && $0.view == view

@@ -43,7 +43,8 @@ public struct Comparison: Hashable, Sendable {
     }
   }
 
-  /// Returns, for each of two branches, the position `steps` steps after their fork.
+  /// Returns one position on each of two branches, the given number of steps after the point where
+  /// they fork.
   ///
   /// A branch's end is used instead if the branch is too short or `steps` is nil.
   public static func moments(
@@ -92,8 +93,7 @@ public struct ReplicaFacts: Hashable, Sendable {
     public let sequence: SequenceNumber
     public let digest: Digest
     public let phase: Phase
-    /// Whether the replica has executed this proposal, rather than another batch or none, at this
-    /// sequence number.
+    /// Whether this proposal is the batch that the replica executed at this sequence number.
     public let isExecuted: Bool
   }
 

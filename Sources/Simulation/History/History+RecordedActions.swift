@@ -1,7 +1,7 @@
 public import PBFT
 
-/// An action recorded on a branch, in the form in which a session stores it: a number of steps, a
-/// wait, or a command.
+/// An action on a history branch, as a saved session stores it: a number of steps, a wait, or a
+/// command.
 public enum RecordedAction: Hashable, Sendable {
   /// This many consecutive events were processed.
   case steps(Int)

@@ -1,11 +1,11 @@
 internal import PBFT
 
-/// The branching record of all actions performed on a simulation, which can return to any recorded
-/// step.
+/// A branching record of all actions performed on a simulation.
 ///
-/// It stores commands rather than a state for each step: a state is restored by replaying from the
-/// nearest snapshot. Acting at an earlier step opens a branch and keeps the steps already recorded.
-/// Repeating an action already taken at that step follows the existing branch.
+/// The history can return to any recorded step. It stores commands rather than a state for each
+/// step, and restores a state by replaying from the nearest snapshot. Acting at an earlier step
+/// opens a branch and keeps the steps already recorded. Repeating an action already taken at that
+/// step follows the existing branch.
 public struct History: Sendable {
   /// The simulation's state at the current step.
   public internal(set) var world: World
@@ -24,7 +24,7 @@ public struct History: Sendable {
   public static let maxWatchExpressions = 4
   /// The maximum number of steps over all branches.
   ///
-  /// Each additional branch also counts as ``Branch/overheadInSteps`` steps.
+  /// Every branch after the first uses up an extra ``Branch/overheadInSteps`` steps of this limit.
   public let limit: Int
   /// The total number of steps recorded on all branches.
   public internal(set) var stepCount = 0
@@ -37,7 +37,8 @@ public struct History: Sendable {
   var createdBranchCount = 1
   /// The step to which the first element of `recentEvents` belongs.
   package var firstRecentStep = 1
-  /// Whether the current state was reached by replay, and therefore uses simulated signatures.
+  /// Whether the current state was reached by replay, which uses simulated signatures instead of
+  /// real ones.
   var isReplayed = false
 
   /// The action taken at one step.
@@ -58,7 +59,7 @@ public struct History: Sendable {
   public static let snapshotInterval = 1_024
   /// The number of steps before the current one whose trace events are cached.
   static let cachedStepCount = 256
-  /// The default step limit, which takes about 145 MB with four replicas.
+  /// The default step limit; a full history of four replicas takes about 145 MB.
   public static let defaultLimit = 1_000_000
 
   /// Creates a history that records at most `limit` steps.
@@ -78,7 +79,7 @@ public struct History: Sendable {
   /// Creates a history that keeps only the current state, so it cannot go back and has no step
   /// limit.
   ///
-  /// It uses only the memory of the simulation and of the records selected by `observing`.
+  /// It needs memory only for the simulation itself and for the records that `observing` selects.
   public init(withoutPast configuration: Configuration, observing: World.Records = .everything) {
     world = World(configuration, observing: observing)
     branches = [Branch(id: 0, name: "main", parent: nil, forkStep: 0, snapshots: [])]

@@ -17,11 +17,11 @@ extension InvariantChecker {
     return members.isQuorum(signers)
   }
 
-  /// Returns the latest checkpoint, up to `maxSequence`, that a VIEW-CHANGE lists and a correct
-  /// replica has really taken.
+  /// Returns the latest genuine checkpoint, up to `maxSequence`, that the NEW-VIEW's VIEW-CHANGEs
+  /// list.
   ///
-  /// With MACs, a VIEW-CHANGE lists checkpoints without proof. An invented one must not let a
-  /// NEW-VIEW omit the requests below it.
+  /// A checkpoint is genuine if a correct replica has taken it. With MACs, checkpoints are listed
+  /// without proof, and a fabricated checkpoint must not let a NEW-VIEW omit earlier requests.
   func claimedCheckpoint(in newView: NewView, upTo maxSequence: SequenceNumber) -> SequenceNumber {
     let records: SequenceTable<ServiceRecord> = serviceChecker.executionRecords
     var latestSequence: SequenceNumber = memberHistory.members(of: newView.view).since
@@ -40,7 +40,7 @@ extension InvariantChecker {
 
   /// Checks that f + 1 correct replicas took the checkpoint that a replica declares stable.
   ///
-  /// Otherwise there may be no replica to fetch its state from (§4.3).
+  /// With fewer, there may be no replica from which to fetch the checkpoint's state (§4.3).
   mutating func checkStableCheckpoint(_ proof: StableProof, at replica: ReplicaID) -> [Violation] {
     guard !isFaulty(replica), let digest = proof.digest else { return [] }
     let n = proof.sequence
@@ -70,8 +70,8 @@ extension InvariantChecker {
       && (n > lowWatermarks[replica.index] || !discardsLog)
   }
 
-  /// Checks that a sequence number that a replica has accepted or executed is within its watermarks
-  /// (§4.2, §4.3).
+  /// Checks that `n`, which the replica has accepted or executed, lies between the replica's
+  /// watermarks (§4.2, §4.3).
   mutating func checkWatermarks(
     _ n: SequenceNumber, _ view: View, _ replica: ReplicaID, discardsLog: Bool
   ) -> [Violation] {

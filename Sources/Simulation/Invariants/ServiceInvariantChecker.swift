@@ -21,8 +21,9 @@ struct ServiceInvariantChecker: Equatable, Sendable {
 
   /// Whether a request is genuine only if it carries its client's signature.
   ///
-  /// Crash-tolerant protocols trust the client ID in a request. With MACs, a request that other
-  /// replicas vouch for may have any authenticator.
+  /// It is false in crash-tolerant protocols, which trust a request's client ID. It is also false
+  /// if requests use MACs, because a replica accepts a request with an invalid MAC when other
+  /// replicas vouch for it.
   let needsSignatures: Bool
 
   init(settings: Settings, clients: Int, discardsOldRecords: Bool) {
@@ -62,8 +63,10 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     faultIntervals.markByzantine(replica, at: now)
   }
 
-  /// Marks a client as faulty, after which it may sign requests that it never submitted, and accept
-  /// any result.
+  /// Marks a client as faulty.
+  ///
+  /// The checker then allows that client to accept any result, and to have signed requests that it
+  /// never submitted.
   mutating func markFaulty(_ client: ClientID) { faultyClientMask |= 1 << UInt64(client.index) }
 
   func isFaulty(_ client: ClientID) -> Bool { faultyClientMask & (1 << UInt64(client.index)) != 0 }
@@ -141,10 +144,9 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     newViolations.append(violation)
   }
 
-  /// Sets a reported violation's view to the view in which it was detected, unless the violation
-  /// concerns a specific view.
+  /// Labels a reported violation with the view in which it was detected, and returns the violation.
   ///
-  /// Returns the resulting violation.
+  /// A violation that already concerns a specific view is returned unchanged.
   mutating func assignView(to violation: Violation, detectedIn view: View) -> Violation {
     guard violation.takesViewOfDetection, let index = violations.lastIndex(of: violation) else {
       return violation

@@ -16,13 +16,15 @@ public struct Configuration: Hashable, Sendable {
   /// The maximum message latency.
   public var mostLatency: Duration
   public var scheme: Scheme
-  /// The maximum random delay before a backup sends its PREPAREs, so that they do not all arrive
-  /// together.
+  /// The maximum random delay before a backup sends its PREPAREs.
+  ///
+  /// The delay keeps the PREPAREs of different backups from arriving together.
   public var voteWait = Duration(microseconds: 0)
   /// The maximum random extension of a timer, as a percentage of its duration.
   public var timerSpread = 5
-  /// The maximum random offset by which a replica's clock runs ahead of simulated time; used only
-  /// if `settings.clockBound` is set.
+  /// The maximum random offset by which a replica's clock runs ahead of simulated time.
+  ///
+  /// It applies only if `settings.clockBound` is set.
   public var skew = Duration(microseconds: 0)
 
   public init(

@@ -71,7 +71,8 @@ public struct World: Sendable {
 
     public static let everything: Records = [.traceEvents, .invariants, .memory, .storage]
 
-    /// The information that replicas must report to support these options.
+    /// The information that replicas must report so that the simulation can record what these
+    /// options select.
     var reporting: ReportingOptions {
       let writes: ReportingOptions = contains(.storage) ? .writes : []
       if contains(.traceEvents) { return [.details, .phases, .executions, writes] }
@@ -90,7 +91,8 @@ public struct World: Sendable {
   /// - Parameters:
   ///   - configuration: The configuration of the cluster.
   ///   - records: How much of the run is recorded.
-  ///   - nodeType: The type that implements the replicas, if not the one that the settings specify.
+  ///   - nodeType: The type that implements the replicas, or nil to use the protocol in the
+  ///     settings.
   public init(
     _ configuration: Configuration, observing records: Records = .everything,
     playedBy nodeType: (any Node.Type)? = nil
@@ -144,7 +146,7 @@ public struct World: Sendable {
 
   /// Starts the timers that run while no request is pending.
   ///
-  /// The primary of view 0 is idle from the start, before any message could make it set its timer.
+  /// The primary of view 0 needs its idle timer from the start, before it has received any message.
   /// In a protocol with heartbeats, the other replicas also start waiting for the first heartbeat.
   private mutating func startIdleTimers() {
     var traceEvents: [TraceEvent] = []
@@ -202,11 +204,11 @@ public struct World: Sendable {
     activeFaults[replica.index].first
   }
 
-  /// The members that do not currently count against f: they are running and have never misbehaved.
+  /// The members that are running and have never been Byzantine.
   ///
   /// A crashed replica is correct again once it restarts from its disk. The user interface and
-  /// conditions use this definition. Invariants cover everything that a replica did while it was
-  /// correct, even if it crashed later.
+  /// `Condition` use this definition. The invariants instead check everything that a replica did
+  /// while it was correct, even if it crashed later.
   public var correctReplicas: [ReplicaID] {
     members.replicas.filter { !invariantChecker.serviceChecker.faultIntervals.isFaulty($0) }
   }

@@ -113,8 +113,8 @@ extension QuestionGenerator {
   ///
   /// The answer is found by making a quorum of replicas time out in a copy of the simulation.
   func newViewPrePreparesQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    // With MACs, O is computed by other rules, because one replica's claim to have prepared is not
-    // enough.
+    // Skip this question with MACs. The NEW-VIEW is then computed differently, because one
+    // replica's unproven claim to have prepared is not enough.
     guard !settings.usesMACs else { return nil }
     var candidates = correctReplicas.filter(\.isActive).map(\.id)
     while candidates.count > cluster.quorum {

@@ -47,8 +47,8 @@ package struct Quiz: Sendable {
     return nil
   }
 
-  /// The number of consecutive attempts that must fail to produce a new question before generation
-  /// gives up.
+  /// The minimum number of consecutive failed attempts to find a new question before the quiz gives
+  /// up.
   package static let maxConsecutiveMisses: Int = 200
 
   /// Returns up to `count` distinct questions, each about a randomly chosen step of the history.

@@ -1,4 +1,4 @@
-/// The students whose work is in the files and folders that `grade` was given.
+/// The students whose submissions are in the files and folders passed to the `grade` command.
 struct Roster {
   private(set) var students: [Student] = []
   /// Warnings about skipped or oddly named files, one line each.
@@ -41,8 +41,10 @@ struct Roster {
     qualifyNames { $0.name = $0.rootEntry.path }
   }
 
-  /// Returns the submissions in a folder, descending into a single subfolder that holds a Canvas or
-  /// Moodle download.
+  /// Returns the submissions in a folder.
+  ///
+  /// If the folder has a single subfolder that holds a Canvas or Moodle download, returns the
+  /// submissions in that subfolder.
   private mutating func submissionEntries(of folder: ListedFile) -> [ListedFile]? {
     guard let allEntries = folder.contents else { return nil }
     var contents: [ListedFile] = []
@@ -93,13 +95,14 @@ struct Roster {
     return keptEntries
   }
 
-  /// Groups the entries by student.
+  /// Groups the submitted files and folders by student.
   ///
-  /// Entries that Canvas or Moodle named after the same person belong to one student; every other
-  /// entry is a separate student.
+  /// Entries whose Canvas or Moodle file names identify the same person are grouped together. Every
+  /// other entry counts as a separate student.
   private mutating func groupByStudent(_ entries: [ListedFile], _ folderArguments: Set<[UInt8]>) {
-    // A name counts as a Canvas name only if its upload number is unique. This keeps
-    // `week_10_2024_anna` and `week_10_2024_bob` from being grouped as one student.
+    // Canvas file names contain a student's name and an upload number. Treat a file name as one of
+    // them only if that pair is unique. Otherwise `week_10_2024_anna` and `week_10_2024_bob` would
+    // be grouped as one student.
     var uploadCounts: [[String]: Int] = [:]
     for case let upload? in entries.map(\.canvasUpload) {
       uploadCounts[[upload.student, String(upload.number)], default: 0] += 1

@@ -41,7 +41,6 @@ struct StateFolder {
   /// A journal file in the state folder.
   struct Entry {
     let path: String
-    /// The file's modification time.
     let time: timespec
     let byteCount: Int
 
@@ -69,8 +68,8 @@ struct StateFolder {
     }
   }
 
-  /// Whether a name has the form of a journal's, `2026-03-09-141502-4711.pbft`, optionally with a
-  /// counter.
+  /// Returns whether `name` is a journal's file name, such as `2026-03-09-141502-4711.pbft`,
+  /// optionally with a counter before the extension.
   ///
   /// Files with other names are never listed or pruned.
   private static func isJournal(_ name: String) -> Bool {

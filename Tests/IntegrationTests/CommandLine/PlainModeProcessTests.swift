@@ -63,7 +63,7 @@ import Testing
     }
   }
 
-  @Test func `a named pipe ending in .pbft beside the scenario does not block start-up`() throws {
+  @Test func `start-up does not hang if the scenario's folder contains a named pipe ending in .pbft`() throws {
     let scratch = try ScratchDirectory()
     let scenarioPath = try scratch.file("request alice append x a\n")
     try #require(mkfifo("\(scratch.path)/pipe.pbft", 0o600) == 0)
@@ -118,7 +118,7 @@ import Testing
     #expect(result.status == 0, "\(result.output)")
   }
 
-  @Test func `a command is autosaved before its output appears, so a kill cannot lose it`()
+  @Test func `a command is autosaved before its output appears, so it survives a killed process`()
     throws
   {
     for stepCount in 1...8 {

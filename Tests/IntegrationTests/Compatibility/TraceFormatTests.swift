@@ -126,13 +126,13 @@ import Testing
     "request alice put x 1\nrun 1s\ncrash R0\nrequest bob get x\nrun 9s\nrestart R0\nrun 3s\n"
 
   @Test(arguments: ["pbft", "vr", "paxos"])
-  func `a protocol's trace is the same in a comparison as when it runs alone`(name: String) throws {
+  func `a protocol produces the same trace alone as when it runs alongside other protocols`(name: String) throws {
     let comparisonTrace = try traceText(
       "beside pbft vr paxos\n" + failoverCommands, "--trace-protocol \(name)")
     #expect(try comparisonTrace == traceText("world protocol=\(name)\n" + failoverCommands))
   }
 
-  @Test func `tracing a scenario with several protocols lists the ones that can be traced`() throws
+  @Test func `asking to trace a multi-protocol scenario lists the protocols that can be traced`() throws
   {
     let arguments =
       "run \(try scratch.file("beside vr paxos\n" + failoverCommands)) --trace /dev/null"
@@ -144,13 +144,13 @@ import Testing
       wrongProtocolResult.status == 2 && wrongProtocolResult.output.contains("runs only vr, paxos"))
   }
 
-  @Test func `diff accepts an earlier release's trace that lacks newer fields`() throws {
+  @Test func `the diff command accepts a trace from an earlier release, which has fewer fields`() throws {
     let oldPathStem = "Tests/Released/07f9d94/short"
     #expect(
       try Program.run("diff \(oldPathStem).jsonl \(oldPathStem).pbft").output == "same: 2 steps\n")
   }
 
-  /// When updating these checksums because the events of a run changed, also raise
+  /// If you update these checksums because the simulation's events have changed, also increase
   /// `engineRevision`.
   @Test(arguments: [
     ("world protocol=vr", "3939950711 34383"), ("world protocol=paxos", "88808417 33817"),

@@ -61,7 +61,7 @@ private struct TracedVotes {
     }
 
     switch line["rule"] as? String {
-    // A PREPARE-OK acknowledges every sequence number up to its own.
+    // A PREPARE-OK for one sequence number also acknowledges all lower ones.
     case "committed-by-majority": return votes("PREPARE-OK") { $0 >= n }
     case "accepted-by-majority": return votes("ACCEPTED") { $0 == n }
     case "do-view-change-quorum": return votes("DO-VIEW-CHANGE")

@@ -33,8 +33,8 @@ import Testing
 
   /// Counts the messages of one request in a run without faults.
   ///
-  /// The first count ends when the client has its result. The second also includes the COMMITs sent
-  /// to the followers.
+  /// 2n messages are sent before the client has its result. The COMMITs sent to the followers bring
+  /// the total to 3n - 1.
   @Test(arguments: [
     (ReplicationProtocol.vr, 3), (.vr, 5), (.vr, 7), (.paxos, 3), (.paxos, 5), (.paxos, 7),
   ])

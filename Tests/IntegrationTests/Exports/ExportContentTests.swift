@@ -91,7 +91,7 @@ import Testing
         }) == ["1.0"])
   }
 
-  @Test func `a crash, a loss, a rejection and a conflict are marked in each diagram format`()
+  @Test func `every diagram format marks crashes and lost, rejected or conflicting messages`()
     throws
   {
     let run = try ExportedRun(
@@ -146,7 +146,7 @@ import Testing
   @Test(arguments: [
     "1-normal-case", "2-primary-crash", "3-delayed-link", "4-equivocation", "9-checkpoints",
   ])
-  func `at each pause in a lesson, the web page shows the same diagram as the Diagram tab`(
+  func `wherever a lesson pauses, the exported diagram matches the Diagram tab`(
     demo: String
   )
     throws
@@ -209,7 +209,7 @@ import Testing
   }
 
   @Test
-  func `a run too large to export is rejected with a suggested range that fits`()
+  func `an export that is too large is rejected, and a smaller range is suggested`()
     throws
   {
     let run = try ExportedRun(
@@ -303,7 +303,7 @@ import Testing
 
   @Test
   func
-    `of two conflicting PRE-PREPAREs, an export draws only the forged one dashed`()
+    `an export draws a forged PRE-PREPARE dashed, but not the genuine one it conflicts with`()
     throws
   {
     let runWithForgery = try ExportedRun(
@@ -320,7 +320,7 @@ import Testing
   }
 
   @Test(arguments: ["n=4", "n=7", "protocol=vr", "protocol=paxos"])
-  func `a web page of 1,000 steps is smaller than 1 MB`(settings: String) throws {
+  func `the web page exported from a 1,000-step run is smaller than 1 MB`(settings: String) throws {
     let run = try ExportedRun(scenario: "world \(settings) scheme=ideal\nload 300ms\nstep 999")
     #expect(try run.text(.html).utf8.count < 1_000_000)
   }

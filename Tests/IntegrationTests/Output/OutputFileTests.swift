@@ -74,7 +74,7 @@ import Testing
   }
 
   @Test(arguments: [OutputKind.trace, .svg, .textScreenshot])
-  func `replacing a file keeps its mode and symbolic links, and is reported`(
+  func `overwriting a file prints a notice and preserves permissions and symbolic links`(
     kind: OutputKind
   ) throws {
     let existingPath = try scratch.file("what was there", "old")
@@ -194,7 +194,7 @@ import Testing
     #expect(try fileNames() == ["page.pbft"])
   }
 
-  @Test func `the soak command saves under a new name instead of overwriting a scenario`() throws {
+  @Test func `the random tester saves a scenario under a new name rather than overwrite a file`() throws {
     func soak(_ seed: String) throws -> String {
       let result = try Program.shell(
         "( cd '\(scratch.path)' && '\(Program.path)' soak --without committed --seed \(seed) --seconds 30 )"

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite struct `Request names in the text trace of run --plain` {
+@Suite struct `Request labels in the plain-text trace` {
   @Test(arguments: ["pbft", "vr", "paxos"])
   func `the text trace labels a request with a letter such as A, never with its digest`(
     _ protocolName: String

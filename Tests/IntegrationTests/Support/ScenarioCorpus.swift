@@ -19,7 +19,7 @@ enum ScenarioCorpus {
     var failures: [String] = []
   }
 
-  /// Returns the paths of the test scenarios and the demos, relative to the root.
+  /// Returns the paths of the test scenarios and the demos, relative to the repository root.
   static func files() throws -> [String] {
     let folder = "Tests/IntegrationTests/ScenarioFiles"
     let pbftScenarios = try RepositoryFiles.entryNames(in: folder).filter { $0.hasSuffix(".pbft") }

@@ -23,7 +23,7 @@ import Testing
     #expect(try scratch.text(of: "bank.gift").matches(of: #/\n::/#).count == 13)
   }
 
-  @Test func `every quiz output mode warns if and only if there are too few distinct questions`()
+  @Test func `in every output mode, a quiz export warns exactly when it has too few questions`()
     throws
   {
     for outputOptions in [

@@ -19,7 +19,7 @@ private func prepare(_ digest: Digest) -> Message {
 
 @Suite struct `Formatting events as sentences` {
   @Test(arguments: Rule.allCases)
-  func `every outcome of every rule is formatted as one line, with or without values`(rule: Rule) {
+  func `every rule outcome is formatted as one line, even if no numbers were recorded for it`(rule: Rule) {
     let values: [Values] = [
       .none, Values(.have, 2, .need, 3, .n, 14, .high, 10),
       Values(.view, 1, .ownView, 0, .replica, 999, .client, -1),
@@ -82,7 +82,7 @@ private func prepare(_ digest: Digest) -> Message {
     #expect(formatter.sentence(result) == sentence)
   }
 
-  @Test func `a digest is shown as its request's letter, as "null", or as its first hex digits`() {
+  @Test func `a digest is shown as a request label such as B, as "null", or as a hex prefix`() {
     #expect(formatter.name(of: digestB) == "B")
     #expect(formatter.name(of: Batch.null.digest) == "null")
     #expect(EventFormatter().name(of: Batch.null.digest) == "null")
@@ -90,7 +90,7 @@ private func prepare(_ digest: Digest) -> Message {
     #expect(formatter.name(of: unknownDigest) == String(unknownDigest.description.prefix(4)))
   }
 
-  @Test func `a receive event formats as a sentence and as a plain trace line`() {
+  @Test func `a message's arrival can be formatted as a sentence and as a plain-text trace line`() {
     let result = RuleResult.accepted(.prepareCounts, Values(.have, 2, .need, 2, .n, 1))
     let traceEvent = TraceEvent(
       step: 16, time: Instant(microseconds: 342_000),

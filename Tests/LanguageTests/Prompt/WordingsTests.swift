@@ -158,7 +158,7 @@ import Testing
     #expect(try Scenario.Statement(typed: "put \"\(word)\" \"\(word)\"", in: world) == expected)
   }
 
-  @Test func `wordings such as "crash primary" are resolved from the cluster's state`() throws {
+  @Test func `the meaning of an informal command like "crash primary" depends on the cluster's state`() throws {
     let afterViewChange = try cluster(after: ["crash R0", "run until view 1", "silence R2"]).world
     for (line, expected) in [
       ("crash primary", "crash R1"), ("heal R0", "restart R0"), ("fix R2", "honest R2"),
@@ -178,7 +178,7 @@ import Testing
   }
 
   @Test(arguments: ["n=4", "n=7", "protocol=vr", "protocol=paxos"])
-  func `"force view change" replaces the primary in every protocol`(settings: String) throws {
+  func `the informal command to force a view change replaces the primary in every protocol`(settings: String) throws {
     let worldBefore = try cluster(settings, after: ["run 1s"]).world
     let lines = try canonicalCommands("force view change", in: worldBefore).split(separator: "; ")
     let worldAfter = try cluster(settings, after: ["run 1s"] + lines.map(String.init) + ["run 1s"])

@@ -41,8 +41,9 @@ import Testing
         && driver.text.containsWords("ran 2 pasted lines"))
   }
 
-  /// The argument is how many milliseconds the pasted commands may run at a time; nil runs them all
-  /// at once.
+  /// `sliceMilliseconds` limits how long the pasted commands run without a break.
+  ///
+  /// Nil means no limit.
   @Test(arguments: [nil, 1, 2, 3, 5, 70])
   func `a paste stops at a failing line, keeps it for editing and skips the rest`(
     sliceMilliseconds: Int?

@@ -182,7 +182,7 @@ import Testing
   }
 
   @Test(arguments: ["] ]", "] ] +"])
-  func `with 16 replicas, each row shows the replica's side of the partition`(_ keys: String) throws
+  func `with 16 replicas, each replica's row shows which side of a partition it is on`(_ keys: String) throws
   {
     var driver = try ScreenDriver(
       "n=16", "partition R0 R1 R2 R3 R4 R5 R6 R7 | R8 R9 R10 R11 R12 R13 R14 R15")
@@ -193,7 +193,7 @@ import Testing
     }
   }
 
-  @Test func `the header shows a partition as it was typed`() throws {
+  @Test func `the header shows a network partition as the user typed it`() throws {
     var driver = try ScreenDriver()
     driver.command("partition R0 R1 alice bob | R2 R3")
     #expect(driver.render(100, 28).text.contains("partition R0 R1 alice bob | R2 R3  faulty 0/1"))

@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: 0..<7)
-  func `every key on every tab has an effect or explains why not`(_ index: Int) throws {
+  func `every key on every tab either has an effect or shows why it does nothing`(_ index: Int) throws {
     let state = Self.states[index]
     let initialDriver = try driver(state.lines)
     for tab in Tab.allCases {
@@ -60,14 +60,14 @@ import Testing
   }
 
   @Test(arguments: 0..<7)
-  func `the buttons of a slide clicker never quit the program or discard history`(_ index: Int) throws {
+  func `the keys sent by a presentation remote never quit the program or discard history`(_ index: Int) throws {
     let state = Self.states[index]
     var driver = try driver(state.lines)
     let endsBefore = driver.model.history.branches.map(\.end)
     let keys: [Key] = [.pageUp, .pageDown, .character("."), .function(5), .escape]
     for tab in Tab.allCases {
       driver.press(.escape, .escape, .character(tab.shortcutKey))
-      // Press the slide clicker's keys in varying order.
+      // Press the keys that a presentation remote sends, in varying order.
       for pairIndex in 0..<keys.count * keys.count {
         let key = keys[
           pairIndex.isMultiple(of: 2) ? pairIndex / keys.count : pairIndex % keys.count]

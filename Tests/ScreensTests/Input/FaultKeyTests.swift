@@ -7,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `The keyboard shortcuts that inject crashes, delays and equivocation` {
-  @Test func `five steps after the equivocate key, two requests share a sequence number`() throws {
+  @Test func `the equivocation shortcut gives two requests one sequence number in five steps`() throws {
     var driver = try ScreenDriver("")
     driver.type("e")
     #expect(driver.shows("equivocate R0; request bob append x 2"))
@@ -28,7 +28,7 @@ import Testing
   }
 
   @Test(arguments: ["", "n=7", "protocol=vr", "protocol=paxos"], [0, 1, 4, 9, 22, 200])
-  func `the e key causes an equivocation, regardless of the step at which it is pressed`(
+  func `the equivocation shortcut works at any step of a run`(
     _ cluster: String, _ steps: Int
   )
     throws
@@ -44,7 +44,7 @@ import Testing
   }
 
   @Test
-  func `stepping from a primary crash to the NEW-VIEW stops at each new VIEW-CHANGE`()
+  func `after a primary crash, stepping pauses at each new VIEW-CHANGE until the NEW-VIEW`()
     throws
   {
     var driver = try ScreenDriver("")
@@ -76,7 +76,7 @@ import Testing
     #expect((7...9).contains(driver.tickAndMeasureSeconds { $0.model.world.hasChangedView }))
   }
 
-  @Test func `the d key makes a message take several times as long to cross its link`() throws {
+  @Test func `the delay shortcut makes a message take several times as long to arrive`() throws {
     let crossingSeconds = try ["Nl ", "Ndl "].map { keys in
       var driver = try ScreenDriver("")
       driver.type(keys)
@@ -99,7 +99,7 @@ import Testing
     #expect(driver.shows(phase) && driver.shows("too few correct replicas agree"))
   }
 
-  @Test func `stepping stops at a redundant COMMIT that makes a Paxos leader step down`() throws {
+  @Test func `stepping does not skip a redundant COMMIT if it makes a Paxos leader step down`() throws {
     var driver = try ScreenDriver(
       "protocol=paxos", "run 1s", "cut R1>R0", "cut R0>*", "fire R1 view-change", "run 300ms",
       "heal R1>R0")

@@ -45,7 +45,7 @@ import Testing
     #expect(driver.click(quitPosition) == .quit)
   }
 
-  @Test func `clicks above the timeline neither change the step nor quit`() throws {
+  @Test func `clicking above the timeline bar never moves the simulation or quits the program`() throws {
     for (columns, rows) in PictureTests.sizes + [(10, 5), (59, 30), (60, 18)] {
       for keys: [Key] in [
         [], [.character("L")], [.character("?")], [.character(":")], [.character("k")],

@@ -170,7 +170,7 @@ import Testing
   }
 
   @Test
-  func `if the selected message is not sent yet, Up selects the last sent message`() throws {
+  func `after a rewind to before the selected message, the Up key selects the last one sent`() throws {
     var driver = try GoldenState.request.driver()
     driver.command("goto 6")
     let firstUnsentID = driver.model.world.copiesSent + 1

@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `The branch comparison window` {
-  @Test func `differences between branches are marked at every size, in Unicode and ASCII`() throws
+  @Test func `differences between branches are marked at every screen size, in Unicode and ASCII`() throws
   {
     var driver = try ScreenDriver.withBranches()
     driver.press(.character("v"))
@@ -27,7 +27,7 @@ import Testing
   }
 
   @Test
-  func `compared branches are equal at their fork, and the arrow keys step through both`() throws {
+  func `the arrow keys step through both compared branches together`() throws {
     var driver = try ScreenDriver.withBranches()
     let history = driver.model.history
     let forkStep = history.branches[history.branch].forkStep
@@ -45,7 +45,7 @@ import Testing
     #expect(driver.model.history.step == history.step, "the present moment has not moved")
   }
 
-  @Test func `the Up and Down keys cycle through the other branches, and Enter switches to one`()
+  @Test func `the user can cycle through the other branches and switch to one of them`()
     throws
   {
     var driver = try ScreenDriver.withBranches()
@@ -71,7 +71,7 @@ import Testing
     #expect(driver.model.history.step == forkStep + 2)
   }
 
-  @Test func `on the Timeline tab, the v key toggles a comparison with the selected branch`()
+  @Test func `a shortcut on the Timeline tab opens and closes a comparison with the selected branch`()
     throws
   {
     var driver = try ScreenDriver.withBranches()
@@ -87,7 +87,7 @@ import Testing
     #expect(driver.model.overlay == nil)
   }
 
-  @Test func `comparing with only one branch shows a notice instead of the window`() throws {
+  @Test func `the comparison window does not open if the history has only one branch`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("v"))
     #expect(
@@ -95,7 +95,7 @@ import Testing
         && driver.shows("there is only one branch; go back, do something different"))
   }
 
-  @Test func `the comparison scrolls to every replica and client at the smallest size`() throws {
+  @Test func `on the smallest screen, the comparison can be scrolled to every replica and client`() throws {
     var driver = try ScreenDriver.withBranches()
     driver.resize(60, 18)
     driver.press(.character("v"))

@@ -91,8 +91,8 @@ extension ScreenDriver {
     #expect(world.waitingRequests().allSatisfy { !$0.reason.remedies.isEmpty })
   }
 
-  /// Returns the screen text with the Why window open, after running the commands with every
-  /// optimisation enabled.
+  /// Runs the commands with every optimisation enabled, opens the window that explains why a
+  /// request is waiting, and returns the screen text.
   private func whyWindowText(_ commands: String..., replicas: Int = 4) throws -> String {
     var driver = try ScreenDriver(
       "n=\(replicas) auth=macs tentative=on reads=fast digest-replies=on")
@@ -116,7 +116,7 @@ extension ScreenDriver {
     #expect(text.containsWords("R3's COMMIT is lost") != isBlamed, "\(text)")
   }
 
-  @Test func `if the selected replica is up to date, the client's wait is explained instead`()
+  @Test func `if the selected replica is up to date, the screen explains why the client is waiting`()
     throws
   {
     let textForWrite = try whyWindowText("crash R1", "run 500ms")

@@ -68,7 +68,7 @@ import Testing
     #expect(!primarySentCommit)
   }
 
-  @Test func `collusion requires a partner that equivocates and is not itself an accomplice`()
+  @Test func `a replica can collude only with an equivocator that is not itself an accomplice`()
     throws
   {
     var cluster = TestCluster()

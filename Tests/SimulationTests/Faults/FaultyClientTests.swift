@@ -18,7 +18,7 @@ import Testing
     #expect(testCluster.world.faultCount == 0)
   }
 
-  @Test func `a mute client causes no timeouts and is served once it is honest again`()
+  @Test func `a client that sends nothing causes no timeouts, and is served once its fault is removed`()
     throws
   {
     var testCluster = try testCluster(.mute)
@@ -54,7 +54,7 @@ import Testing
     try expectHarmless(&testCluster)
   }
 
-  @Test func `without relaying, a backup that is the sole recipient of a request times out`()
+  @Test func `if backups do not relay requests, a request sent only to a backup makes it time out`()
     throws
   {
     var testCluster = try testCluster(.onlyTo(r2), rulesOff: [.relayRequest])
@@ -125,14 +125,14 @@ import Testing
     try expectHarmless(&testCluster)
   }
 
-  @Test func `of two operations with one timestamp, only the new primary's choice executes`()
+  @Test func `if two operations share a timestamp, only the one that the new primary proposes executes`()
     throws
   {
     var testCluster = try testCluster(.twoOperations)
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")
-    // Odd-numbered replicas received the client's other operation, which R1 proposes as primary of
-    // view 1.
+    // The client sent a different operation with the same timestamp to the odd-numbered replicas.
+    // R1 proposes that operation as primary of view 1.
     try testCluster.run(until: .executed(1))
     try testCluster.run(5_000)
     #expect(Set([r1, r2, r3].map { testCluster.replica($0).state.store["x"] }) == ["other"])
@@ -144,7 +144,7 @@ import Testing
     }
   }
 
-  @Test func `a huge timestamp blocks its own client and no other`() throws {
+  @Test func `a request with a huge timestamp blocks only the client that sent it`() throws {
     var testCluster = try testCluster(.hugeTimestamp)
     try testCluster.request(alice, "a")
     try testCluster.run(until: .executed(1))
@@ -183,7 +183,7 @@ import Testing
     try expectHarmless(&testCluster)
   }
 
-  @Test func `a client that does not misbehave cannot be made honest`() throws {
+  @Test func `removing a client's fault is rejected if the client has none`() throws {
     var testCluster = TestCluster()
     let error = #expect(throws: CommandError.self) { try testCluster.perform(.honestClient(bob)) }
     #expect(error?.reason == "bob is not misbehaving")

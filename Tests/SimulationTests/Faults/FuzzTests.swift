@@ -44,7 +44,7 @@ import Testing
   }
 
   @Test(arguments: 0..<partCount)
-  func `fuzzed messages from more than f replicas cause no trap`(part: Int) throws {
+  func `fuzzed messages from more than f replicas do not crash the program`(part: Int) throws {
     for seed in Seeds.part(part, of: Self.partCount, outOf: Self.runCount / 2) {
       var walk = RandomWalk(seed: seed)
       walk.injectFaults(rounds: walk.randomSource.number(5...60))
@@ -57,7 +57,7 @@ import Testing
     }
   }
 
-  @Test func `joining the maximum view and timing out there causes no trap`() throws {
+  @Test func `a timeout in the highest possible view does not crash the program`() throws {
     var testCluster = TestCluster()
     for byzantineReplica in [r1, r2, r3] {
       try testCluster.perform(.silence(byzantineReplica))

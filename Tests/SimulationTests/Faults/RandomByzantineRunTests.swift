@@ -4,7 +4,8 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Runs clusters in which at most f replicas have random combinations of the catalogued faults.
+/// Runs clusters in which at most f replicas have random combinations of the built-in Byzantine
+/// faults.
 @Suite struct `Random Byzantine replicas (§3, §4.5)` {
   static let partCount = 8
   static let seedCount = 640
@@ -116,10 +117,10 @@ private struct RandomByzantineRun {
     attempt(.heal(nil))
   }
 
-  /// Runs until the clients' requests are complete.
+  /// Runs until the clients' requests are complete, and then returns nil.
   ///
-  /// Returns nil on success, or a description of the state if `seconds` plus four view-change
-  /// timeouts pass first.
+  /// The time limit is `seconds` plus four view-change timeouts. If it is reached, returns a
+  /// description of the cluster's state.
   mutating func checkLiveness(within seconds: Int) -> String? {
     let lastTimestamps = world.clients.map(\.lastTimestamp)
     let longestTimeout =

@@ -30,7 +30,7 @@ import Testing
     #expect(comparisonAtFork.lastCommonStep == 20 && comparisonAtFork.isEqual)
   }
 
-  @Test func `comparing two branches just after they fork shows the crash that separates them`()
+  @Test func `comparing two branches just after their fork shows a crash that only one of them has`()
     throws
   {
     let history = try Self.history()
@@ -97,7 +97,7 @@ import Testing
     #expect(original.replicas.map(\.left) == swappedComparison.replicas.map(\.right))
   }
 
-  @Test func `the event flags of a range of steps are the union of the flags of its steps`()
+  @Test func `the event categories of a range of steps are the union of those of each step`()
     throws
   {
     let history = try Self.history()

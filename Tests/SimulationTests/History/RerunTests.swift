@@ -52,7 +52,7 @@ import Testing
     #expect(history.step == expectedStep && history.stoppedAt == breakpoint)
   }
 
-  @Test func `a breakpoint interrupts both "run until" and "back until"`()
+  @Test func `a breakpoint interrupts a run towards a condition, whether forwards or backwards`()
     throws
   {
     var history = try historyWithTwoRuns()
@@ -123,7 +123,7 @@ import Testing
     }
   }
 
-  @Test func `a branch comparison uses each branch's last step if asked for a later step`() throws {
+  @Test func `comparing branches at a step beyond their ends uses the last step of each`() throws {
     var history = try historyWithTwoRuns()
     history.seek(3)
     try history.perform(.crash(r2))

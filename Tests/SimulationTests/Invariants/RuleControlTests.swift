@@ -24,7 +24,7 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `without the f + 1 join threshold, one faulty replica forces a view change`(isRuleOff: Bool)
+  func `if joining a view change does not need f + 1 votes, one faulty replica can force it`(isRuleOff: Bool)
     throws
   {
     var world = world(Settings(rulesOff: isRuleOff ? [.joinWeak] : []))

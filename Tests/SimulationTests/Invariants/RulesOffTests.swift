@@ -54,7 +54,7 @@ import Testing
     }
   }
 
-  @Test func `the rule command rejects disabling a mandatory rule, or a change with no effect`()
+  @Test func `disabling a mandatory rule, or setting a rule to its current state, is rejected`()
     throws
   {
     var world = world(Settings())

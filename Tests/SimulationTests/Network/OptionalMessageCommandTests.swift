@@ -4,9 +4,9 @@ import Scenarios
 import Simulation
 import Testing
 
-@Suite struct `Message commands with the "if any" suffix` {
+@Suite struct `Commands on in-flight messages that the words "if any" make optional` {
   @Test(arguments: ["deliver", "drop", "duplicate", "hold", "release", "alter"])
-  func `the suffix "if any" turns a command into a no-op only when no message matches`(verb: String)
+  func `a command marked optional does nothing only when no message matches`(verb: String)
     throws
   {
     let alterationText = verb == "alter" ? " corrupt" : ""
@@ -28,7 +28,7 @@ import Testing
   }
 
   @Test
-  func `with "if any", hold skips held messages and release skips messages that are not held`()
+  func `optional hold and release commands skip messages that are already in that state`()
     throws
   {
     var harness = try ScenarioHarness()
@@ -42,7 +42,7 @@ import Testing
     #expect(throws: CommandError.self) { try harness.play("release COMMIT *>*") }
   }
 
-  @Test func `the "if any" suffix does not suppress errors other than a missing message`() throws {
+  @Test func `an optional command still reports errors other than a missing message`() throws {
     var harness = try ScenarioHarness()
     try harness.play("request alice append x a\nrun 60ms")
     // R0 is correct, so the messages that it signs cannot be altered.
@@ -51,7 +51,7 @@ import Testing
   }
 
   @Test
-  func `after a failed "run until", an invalid command is reported but the scenario continues`()
+  func `once a wait for a condition has failed, an invalid command does not stop the scenario`()
     throws
   {
     let scenario = try Scenario(

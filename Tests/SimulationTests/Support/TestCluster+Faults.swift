@@ -47,8 +47,8 @@ extension TestCluster {
     }
   }
 
-  /// The results that the clients have accepted, each after the name of its request, as in `alice/1
-  /// a`.
+  /// The results that the clients have accepted, each prefixed with the name of its request, as in
+  /// `alice/1 a`.
   var allAcceptedResults: [String] {
     traceEvents.compactMap {
       if case .observed(.client(let client), .accepted(let timestamp, let result, _)) = $0.kind {

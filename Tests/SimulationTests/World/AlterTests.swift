@@ -108,7 +108,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `changing a PRE-PREPARE's digest to another request's digest also replaces its batch`() throws {
+  @Test func `altering a PRE-PREPARE to name another request also attaches that request`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.silence(r0))
     try testCluster.perform(.honest(r0))

@@ -33,7 +33,7 @@ import Testing
     }
   }
 
-  @Test func `a DigestList and an earlier copy of it ignore duplicates and keep insertion order`()
+  @Test func `a DigestList ignores duplicates and keeps insertion order, as do its earlier copies`()
   {
     let digests = (0..<3_000).map { Digest(of: [UInt8($0 & 255), UInt8($0 >> 8)]) }
     for seed in Seeds.part(0, of: 1, outOf: 4) {

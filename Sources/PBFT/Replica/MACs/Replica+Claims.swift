@@ -1,5 +1,7 @@
-/// Building and validating a VIEW-CHANGE with MACs, which has unproven claims about the sender's
-/// log instead of certificates (TOCS 2002, §4.5).
+/// Builds and validates the VIEW-CHANGE that is used with MACs.
+///
+/// Instead of certificates, this message carries unproven claims about the sender's log (TOCS 2002,
+/// §4.5).
 extension Replica {
   /// The prepared (*P*), pre-prepared (*Q*) and checkpoint (*C*) sets that this replica would
   /// report in a VIEW-CHANGE.

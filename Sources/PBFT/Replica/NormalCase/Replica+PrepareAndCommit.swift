@@ -50,7 +50,8 @@ extension Replica {
 
   /// Rejects a sender's second vote, or returns nil if the vote may count.
   ///
-  /// With the rule `one-pre-prepare` disabled, a sender may vote once for each digest.
+  /// If the rule of one PRE-PREPARE per sequence number is disabled, a sender may vote once for
+  /// each digest.
   private mutating func checkSecondVote(_ vote: Vote, in round: Round) -> RuleResult? {
     let earlierVote: Vote? = log[at: vote.sequence][round].first {
       $0.replica == vote.replica && (isOn(.onePrePrepare) || $0.digest == vote.digest)
@@ -85,8 +86,9 @@ extension Replica {
     reportGap(below: n, &effects)
   }
 
-  /// Advances the phase of every slot, skipping slots that a stable checkpoint removes along the
-  /// way.
+  /// Advances the phase of every log slot.
+  ///
+  /// A checkpoint may become stable during the loop, and the slots that it discards are skipped.
   mutating func advanceAllPhases(_ effects: inout [Effect]) {
     for n in log.sequenceNumbers where log.hasSlot(n) { advancePhase(of: n, &effects) }
   }

@@ -12,8 +12,8 @@ extension Replica {
     if let lastCheckpoint = ownCheckpoints.last, lastCheckpoint.sequence > lowWatermark {
       return true
     }
-    // Include uncommitted slots that were already executed in an earlier view, because other
-    // replicas may need this replica's votes for them in the current view.
+    // An uncommitted slot counts even if this replica executed it in an earlier view. Other
+    // replicas may still need this replica's votes for the slot in the current view.
     if log.slots.contains(where: { [lowWatermark] in
       $0.sequence > lowWatermark && $0.handledPhase < .committed
     }),
@@ -170,8 +170,8 @@ extension Replica {
     if !settings.members.contains(status.replica), view.epoch > 0,
       !settings.usesLegacy(.noRecoveryAcrossEpochs)
     {
-      // A removed replica needs no votes. It sends STATUS only to learn whether this replica holds
-      // the new epoch's state.
+      // A replica that was removed from the cluster needs no votes. It sends STATUS only to learn
+      // whether this replica holds the state of the new configuration.
       if canServeEpoch { effects.append(.send(epochMessage, to: recipient)) }
       return .accepted(
         .statusHelps,
@@ -188,8 +188,8 @@ extension Replica {
         effects.append(.send(ownViewChange, to: recipient))
       }
     }
-    // Send the stable checkpoint's whole proof: the log below it is gone, and some of its signers
-    // may never respond again (§4.3).
+    // Send all the CHECKPOINTs that prove the stable checkpoint. The log below the checkpoint is
+    // gone, and some signers may never respond again (§4.3).
     if stableProof.sequence > status.lowWatermark {
       for checkpoint in stableProof.checkpoints {
         if checkpoint.isSigned {
@@ -219,10 +219,10 @@ extension Replica {
 
   /// Resends the PRE-PREPAREs and votes that the sender of a STATUS is missing.
   ///
-  /// In answer to a first STATUS, this replica resends only its own messages. For a repeated
-  /// STATUS, it also forwards the PRE-PREPAREs of executed batches and the votes of other replicas,
-  /// which may be down or in another view. Messages with MACs cannot be forwarded: see
-  /// ``resend(_:to:_:)``.
+  /// In answer to a first STATUS, this replica resends only its own messages. If the STATUS is
+  /// repeated, it also forwards other replicas' votes and the PRE-PREPAREs of executed batches,
+  /// because their authors may be down or in another view. Messages with MACs cannot be forwarded:
+  /// see ``resend(_:to:_:)``.
   private func resendVotes(
     to status: Status, missing missingMessages: [MissingMessages], _ effects: inout [Effect]
   ) {

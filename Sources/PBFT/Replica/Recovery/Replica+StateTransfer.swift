@@ -1,6 +1,6 @@
 /// Fetching batches and checkpoint states that the replica knows only by digest (§4.3, §4.4).
 extension Replica {
-  /// The highest checkpoint above `lastExecuted` that enough replicas vouch for to allow a state
+  /// The highest checkpoint above `lastExecuted` with enough matching CHECKPOINTs to start a state
   /// transfer, or nil.
   public var fetchableCheckpoint: SequenceNumber? { checkpointAhead?.0 }
 
@@ -11,8 +11,8 @@ extension Replica {
   @inline(__always)
   var checkpointAhead: (SequenceNumber, Digest)? {
     var highestCheckpoint: (SequenceNumber, Digest)?
-    // If a state transfer is replacing the state at an earlier checkpoint, the executions after
-    // that checkpoint cannot be trusted.
+    // A state transfer may be repairing this replica's state at a checkpoint below `lastExecuted`.
+    // Executions after that checkpoint cannot be trusted.
     let lastTrustedSequence = min(lastExecuted, transfer?.sequence ?? lastExecuted)
     for checkpoint in checkpoints
     where checkpoint.sequence > lastTrustedSequence
@@ -21,9 +21,9 @@ extension Replica {
       // f + 1 matching CHECKPOINTs include one from a correct replica (TOCS 2002, §4.4), whereas
       // the 1999 paper's proof needs 2f + 1.
       let checkpointThresholds = thresholds(at: checkpoint.sequence)
-      // If the cluster forwards committed batches, f + 1 CHECKPOINTs always suffice. MACs cannot
-      // prove a stable checkpoint to others, and a replica that got its state by transfer has no
-      // batches to forward.
+      // If replicas forward committed batches to lagging replicas, f + 1 CHECKPOINTs always
+      // suffice. The other ways to catch up can fail: MACs cannot prove a stable checkpoint to a
+      // third replica, and a replica that fetched its state has no batches to forward.
       let requiredCount =
         isAboveWindow(checkpoint.sequence) || settings.forwardsDecisions
         ? checkpointThresholds.stateTransfer : checkpointThresholds.stableCheckpoint
@@ -40,10 +40,11 @@ extension Replica {
     n > highWatermark && !settings.ignoresHighWatermark
   }
 
-  /// Starts a state transfer if f + 1 replicas vouch for a checkpoint above the high watermark,
-  /// which this replica cannot reach from its log (TOCS 2002, §6.2.2).
+  /// Starts a state transfer if f + 1 replicas vouch for a checkpoint above the high watermark
+  /// (TOCS 2002, §6.2.2).
   ///
-  /// `checkpoint` has just arrived, and `voteCount` replicas have sent a matching CHECKPOINT.
+  /// This replica cannot reach such a checkpoint by executing its log. `checkpoint` has just
+  /// arrived, and `voteCount` replicas have sent a matching CHECKPOINT.
   mutating func fetchStateIfBehind(
     _ checkpoint: Checkpoint, votes voteCount: Int, _ effects: inout [Effect]
   ) {
@@ -54,9 +55,9 @@ extension Replica {
         highWatermark.number)
       reportDetail(.notYet(.checkpointVouched, values), &effects)
     }
-    // With MACs, also fetch the state once the resend timer has expired without progress. Replacing
-    // MAC keys causes message loss even in a healthy cluster, and waiting for a second expiry would
-    // cause a view change.
+    // With MACs, also fetch the state after the resend timer has expired once without progress. Key
+    // refreshes lose messages even in a healthy cluster. Waiting for the timer to expire again
+    // would take long enough to trigger a view change.
     let hasWaited: Bool = settings.usesMACs && periodsWithoutProgress > 0
     guard let (n, digest) = checkpointAhead, isAboveWindow(n) || hasWaited else { return }
     startStateTransfer(n, digest, &effects)
@@ -102,8 +103,9 @@ extension Replica {
     }
   }
 
-  /// Fetches the batch of every PRE-PREPARE known only by digest, from the replicas that proposed,
-  /// certified or voted for it.
+  /// Fetches the batch of every logged PRE-PREPARE for which the replica knows only the digest.
+  ///
+  /// It asks the replicas that proposed, certified or voted for the batch.
   func fetchMissingBatches(_ effects: inout [Effect]) {
     for slot in log.slots where slot.prePrepare != nil && !slot.hasBatch {
       fetchBatch(at: slot.sequence, from: batchSources(for: slot), &effects)
@@ -207,8 +209,9 @@ extension Replica {
     }
   }
 
-  /// Returns the result for DATA that is not awaited: ignored if the replica already has the data,
-  /// otherwise rejected.
+  /// Returns the verdict on a DATA message that the replica is not waiting for.
+  ///
+  /// The message is ignored if the replica already has the data, and rejected otherwise.
   private func unrequestedDataResult(_ n: SequenceNumber, isDuplicate: Bool) -> RuleResult {
     RuleResult(.dataWanted, isDuplicate ? .nothingNew : .refused, Values(.n, n.number))
   }
@@ -263,7 +266,8 @@ extension Replica {
       sequence: n, digest: digest, replica: id, in: members(at: n).epoch, by: checkpointSigner)
     publishCheckpoint(checkpoint, snapshot, &effects)
     if !epochProofs.isEmpty { announceEpoch(&effects) }
-    // Complete a reconfiguration whose checkpoint became stable before its state arrived.
+    // A reconfiguration may have been waiting for this state, because its checkpoint became stable
+    // first. If so, complete it.
     if epochEnd <= lowWatermark { completeReconfiguration(&effects) }
     execute(&effects)
     updateTimer(&effects)
@@ -274,8 +278,8 @@ extension Replica {
     }
   }
 
-  /// Fetches the state at n if this replica lacks it, has a different digest for it, or computed it
-  /// from a corrupt state (not in the paper).
+  /// Fetches the state at checkpoint n if this replica's own copy is missing, has a different
+  /// digest, or derives from a corrupt state (not in the paper).
   mutating func repairState(
     at n: SequenceNumber, _ digest: Digest, from sources: [ReplicaID]?, _ effects: inout [Effect]
   ) {

@@ -1,12 +1,12 @@
 internal import Language
 internal import Simulation
 
-/// Adapts a saved session to a simulation engine that has changed since the session was saved, so
-/// that no branch or note is lost.
+/// Replays a saved session without losing branches or notes, even though the simulation engine has
+/// changed since the save.
 ///
 /// Every saved step becomes at least one replayed step. If a saved command is rejected, or a saved
-/// event does not happen, the replay records an empty step. If events happen during a wait that had
-/// none in the saved run, they add steps, and later step numbers shift accordingly.
+/// event does not happen, the replay records an empty step. A wait that had no events in the saved
+/// run may have some in the replay. Those events add steps and shift later step numbers.
 struct ReplayAdapter: Sendable {
   private(set) var skippedCommands: [ReplayReport.SkippedCommand] = []
   /// The ranges of replayed steps that the saved run did not have, in order, keyed by branch id.
@@ -52,7 +52,7 @@ struct ReplayAdapter: Sendable {
     stepCountAtLineStart = history.stepCount
   }
 
-  /// Completes a replayed command, recording any steps that it added beyond the expected one.
+  /// Finishes replaying a command, which is expected to add one step, and records any extra steps.
   ///
   /// Throws if the command added no step at all.
   mutating func finish(_ line: Session.Line, in history: inout History) throws(CommandError) {
@@ -70,8 +70,7 @@ struct ReplayAdapter: Sendable {
 
   /// Skips a line of the session file that the simulation rejected.
   ///
-  /// Only a rejection that a change in the simulation engine could explain is skipped; any other is
-  /// thrown.
+  /// Rethrows the rejection unless a change in the simulation engine could have caused it.
   mutating func recover(
     from rejection: CommandError, _ line: Session.Line, in history: inout History
   ) throws(CommandError) {

@@ -76,8 +76,8 @@ extension ClusterDrawing {
       logRegion: isWide ? right.split(left: 2).rest : below)
   }
 
-  /// Draws a focused border with the zoom-out hint on its lower edge, and returns the region
-  /// inside.
+  /// Draws a zoomed pane's highlighted border, with a hint on how to zoom out, and returns the
+  /// region inside the border.
   func drawZoomFrame(_ buffer: inout CellBuffer, _ region: Region, _ title: [Span]) -> Region {
     let innerRegion = buffer.drawBox(
       region, title: title, lines: glyphs.heavyLines, style: Style(.focus),
@@ -90,7 +90,8 @@ extension ClusterDrawing {
 
   private func sequencesInUse(_ id: ReplicaID) -> [SequenceNumber] {
     world.pbft(id).map { replica in
-      // Also list these sequence numbers, for which the replica's log might not hold any message.
+      // Also list the sequence numbers of unverified proposals, forwarded batches and a rolled-back
+      // execution. The replica's log may hold no message for them.
       let extraSequences: [SequenceNumber] =
         replica.unverifiedProposals.map(\.prePrepare.sequence)
         + replica.forwardedDecisions.map(\.sequence)

@@ -63,8 +63,10 @@ struct LadderFilterWindow: ListWindow {
       + (replicas + activeClients).map(LadderFilterLine.node)
   }
 
-  /// Changes a filter option: a positive `distance` increases or ticks it, a negative one decreases
-  /// or unticks it, and nil toggles it.
+  /// Changes a filter option.
+  ///
+  /// A positive `distance` increases a number or ticks a checkbox, and a negative one does the
+  /// opposite. Nil toggles the option.
   private func change(_ line: LadderFilterLine, by distance: Int?, _ context: inout ActionContext) {
     let world: World = context.world
     var filter: LadderFilter = filter

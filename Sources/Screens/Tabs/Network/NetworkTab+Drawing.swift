@@ -161,8 +161,8 @@ struct NetworkDrawing: Drawing {
   private func networkTarget(at position: Position, _ region: Region) -> ClickTarget? {
     let picture: NetworkPicture = networkPicture(region)
     if let label = picture.labels.first(where: { $0.region.contains(position) }) {
-      // A label may represent several messages. If one of them is already selected, it comes first
-      // and so stays selected.
+      // A label may represent several messages. A selected message is always first in the label's
+      // list, so clicking the label keeps it selected.
       return label.messages.first.map { .message($0.id) }
         ?? .item(.onTab(NetworkAction.chooseLink(label.pair)))
     }

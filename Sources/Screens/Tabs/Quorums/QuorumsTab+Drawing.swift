@@ -206,7 +206,7 @@ struct QuorumsDrawing: ClickableDrawing {
     }
   }
 
-  /// Returns the set of digests from which a vote's colour is chosen: state digests for
+  /// Returns the digests that determine the colours of votes of this kind: state digests for
   /// CHECKPOINTs, otherwise request digests.
   private func digests(of kind: Message.Kind, _ table: QuorumTable) -> [Digest] {
     guard kind == .checkpoint else { return table.digests }
@@ -333,8 +333,9 @@ extension QuorumsDrawing {
 }
 
 extension VoteKind {
-  /// The phase that enough votes of this kind establish; nil for CHECKPOINTs, which cover many
-  /// sequence numbers.
+  /// The phase that a replica reaches once it has enough votes of this kind.
+  ///
+  /// It is nil for CHECKPOINTs, which cover many sequence numbers.
   fileprivate var milestone: Milestone? {
     switch self {
     case .prePrepare: .prePrepared

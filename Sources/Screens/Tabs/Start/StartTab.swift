@@ -5,7 +5,7 @@ internal import Simulation
 struct StartTab: TabDefinition {
   /// The index of the selected row among the selectable rows.
   var selectedIndex: Int = 0
-  /// The settings for a new cluster, once the user has changed one.
+  /// The settings for a new cluster; nil until the user changes a setting.
   var changedConfiguration: Configuration?
   private(set) var filter: TypedFilter = TypedFilter()
 

@@ -15,8 +15,8 @@ struct Equivocator: Adversary {
   var sentProposals: SentProposals?
   /// The backups that collude with this primary.
   ///
-  /// If there are any, only the remaining backups are split into the two groups that get
-  /// conflicting proposals, and the primary always sends COMMITs.
+  /// They are left out when the backups are split into two groups for the conflicting proposals. A
+  /// primary with accomplices always sends COMMITs.
   var accomplices: [ReplicaID] = []
   /// Whether the primary has sent its COMMITs for the conflicting proposals.
   private var hasVoted: Bool = false

@@ -1,7 +1,7 @@
 internal import PBFT
 
-/// A primary that follows each proposal, after a delay, with a conflicting one for the same
-/// sequence number and backup.
+/// A Byzantine primary that sends each backup a second, conflicting proposal for a sequence number,
+/// some time after the first.
 ///
 /// The second proposal holds another authentic request if one is known, and otherwise the null
 /// request.

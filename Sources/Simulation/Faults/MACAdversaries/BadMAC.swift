@@ -1,10 +1,10 @@
 internal import PBFT
 
-/// The fault `bad-mac`: a replica puts invalid MACs for some receivers into its messages'
-/// authenticators (§5.2).
+/// The `bad-mac` fault, in which a replica's authenticators contain invalid MACs for some receivers
+/// (§5.2).
 ///
-/// Every copy of a broadcast gets the same authenticator, so the other receivers accept the message
-/// and cannot tell that anything is wrong.
+/// All receivers of a broadcast get the same authenticator. Those whose MAC is valid accept the
+/// message and cannot detect the fault.
 struct BadMAC: Adversary {
   /// The receivers whose MACs are invalid; nil for all.
   let receivers: [Principal]?

@@ -3,7 +3,8 @@ internal import Language
 internal import Platform
 internal import Simulation
 
-/// One of the two runs that `diff` compares: a trace file read line by line, or a played scenario.
+/// One of the two runs that `diff` compares, which is either read from a trace file or produced by
+/// running a scenario.
 struct DiffSide {
   /// The run's name in the report: `A` or `B`.
   let name: String
@@ -118,8 +119,9 @@ struct DiffSide {
 
   private static let stepPrefix: [UInt8] = Array(#"{"step":"#.utf8)
 
-  /// Reads the step from a line that begins with `{"step":`, as this program writes it, without a
-  /// full JSON parse.
+  /// Reads the step number from a trace line without parsing all of its JSON.
+  ///
+  /// The line must begin with `{"step":`, like the lines that this program writes.
   private static func leadingStep(of bytes: [UInt8]) -> Int? {
     guard bytes.starts(with: stepPrefix), bytes.last == UInt8(ascii: "}") else { return nil }
     var step: Int = 0
@@ -133,7 +135,9 @@ struct DiffSide {
     return nil
   }
 
-  /// The number of steps in the run; nil for a trace, which omits steps without events.
+  /// The number of steps in the run.
+  ///
+  /// It is nil for a trace file, because a trace omits steps that have no events.
   var stepCount: Int? {
     if case .scenario(let playback) = source { playback.stepCount } else { nil }
   }

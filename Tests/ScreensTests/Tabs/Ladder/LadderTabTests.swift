@@ -6,7 +6,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `The Ladder tab` {
+@Suite struct `The Ladder tab, which shows a sequence diagram` {
   /// Selects every row of the Ladder tab from the newest to the oldest, and returns the rows in
   /// that order.
   private func selectEveryRow(_ driver: inout ScreenDriver) -> [SequenceDiagramRow] {
@@ -62,8 +62,8 @@ import Testing
       seed: UInt64
     ) throws
   {
-    // The tab loads the history in chunks, and the run for seed 1 is long enough to need more than
-    // one.
+    // The tab loads the history in blocks of steps. The run for seed 1 is long enough to need more
+    // than one block.
     let fuzzer = try SequenceDiagramFuzzer(seed: seed, steps: seed == 1 ? 1_100 : 250)
     var driver = try driver(fuzzer.history)
     let expectedDeliveries = SequenceDiagramFuzzer.expectedDeliveries(of: fuzzer.history)
@@ -117,7 +117,7 @@ import Testing
   }
 
   @Test
-  func `the Ladder tab loads a long history a few chunks at a time`()
+  func `the Ladder tab loads a long history incrementally`()
     throws
   {
     let fuzzer = try SequenceDiagramFuzzer(seed: 9, steps: 8_000)
@@ -141,8 +141,8 @@ import Testing
       (previousChunkCount, tickCount) = (chunkCount, tickCount + 1)
       if tickCount > 10 { break }
     }
-    // The model stops requesting ticks once it has searched the whole history for rows that match
-    // the filter.
+    // The model stops requesting timer ticks for background work once it has searched the whole
+    // history for matching rows.
     #expect(!driver.model.ladder.isScanningHistory && driver.model.tickInterval == nil)
     var referenceChunk = SequenceDiagramChunk(from: 1)
     driver.model.history.visit(1...7_000) { referenceChunk.append($0) }

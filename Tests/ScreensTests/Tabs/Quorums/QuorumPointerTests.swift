@@ -6,7 +6,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `Highlighting by a lesson on the Quorums tab` {
+@Suite struct `Lesson highlights on the Quorums tab` {
   @Test(arguments: [(50, " PP R0"), (120, " PRE-PREPARE R0")])
   func `a lesson highlights the PRE-PREPARE row, whether or not its label is abbreviated`(
     columns: Int, label: String

@@ -7,7 +7,7 @@ import Testing
 
 /// Tests the keyboard shortcuts of the Quorums tab.
 extension QuorumsTabTests {
-  @Test func `the Up and Down keys select a sequence number, which persists while stepping`() throws
+  @Test func `a sequence number selected with the arrow keys stays selected while stepping`() throws
   {
     var driver = try ScreenDriver()
     for letter in "bc" { driver.command("request bob append x \(letter)") }
@@ -33,7 +33,7 @@ extension QuorumsTabTests {
   }
 
   @Test
-  func `the / key cycles through the focused replica's votes and explains each`() throws {
+  func `a shortcut cycles through the votes at the selected replica and explains each`() throws {
     var driver = try Fixture.equivocation.driver()
     driver.press(.character("3"), .character("/"))
     #expect(driver.shows("R3 counts R0's PRE-PREPARE v0 seq 1 B"))
@@ -65,7 +65,7 @@ extension QuorumsTabTests {
     #expect(rejectingRules.contains(.oneVote), "\(rejectingRules)")
   }
 
-  @Test func `the Enter key opens the Why window for the selected replica and sequence number`()
+  @Test func `pressing Enter opens an explanation for the selected replica and sequence number`()
     throws
   {
     var driver = try Fixture.equivocation.driver()
@@ -75,7 +75,7 @@ extension QuorumsTabTests {
     #expect(driver.shows("R3 has not prepared seq 1"))
   }
 
-  @Test func `the Quorums tab has three key bindings, and stepping and Esc still work`() throws {
+  @Test func `the Quorums tab's three shortcuts do not interfere with stepping or the Esc key`() throws {
     var driver = try Fixture.equivocation.driver()
     let bindings = KeyTable.table.filter { $0.group == .tab(.quorums) }
     #expect(bindings.count == 3)

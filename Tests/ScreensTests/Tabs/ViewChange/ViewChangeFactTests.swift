@@ -67,7 +67,7 @@ import Testing
       "\(comparisonCounts)")
   }
 
-  /// Checks that the VIEW-CHANGEs that `record` marks as counted are those that the replica stores.
+  /// Checks that the replica stores the same VIEW-CHANGEs that `record` counts towards its quorum.
   ///
   /// A counted VIEW-CHANGE may be absent if the replica stores another from the same sender.
   /// Returns the number of stored VIEW-CHANGEs from other replicas.
@@ -94,7 +94,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `the set O that the tab derives from V matches an independent computation`(
+  func `the PRE-PREPAREs that the tab derives for a NEW-VIEW match an independent computation`(
     _ replicaCount: Int
   ) throws {
     var (correctCount, wrongCount, previewCount) = (0, 0, 0)
@@ -186,8 +186,8 @@ import Testing
           #expect(record.initiations[id.index]?.time == requestEvent?.time, context)
           #expect(record.viewEntries[id.index]?.time == entryEvent?.time, context)
           guard let requestEvent else { continue }
-          // The replica joined the view change if it reached f + 1 VIEW-CHANGEs in the same step;
-          // otherwise its timer expired.
+          // A replica that collected f + 1 VIEW-CHANGEs in the step in which it requested the view
+          // was joining the others. Otherwise its own timer expired.
           let didJoin = fuzzer.traceEvents.contains {
             guard case .observed(.replica(id), .held(let result)) = $0.kind else { return false }
             return $0.step == requestEvent.step && result.rule == .join
