@@ -1,6 +1,6 @@
 /// How many colours the screen has.
 package enum ColourDepth: Int, Comparable, CaseIterable, Sendable {
-  /// Only bold, reverse and underline.
+  /// No colours; only bold, reverse video and underlining are available.
   case none
   /// The basic eight or sixteen ANSI colours, which users can customise in their terminal.
   case sixteen
@@ -67,8 +67,8 @@ package struct Theme: Hashable, Sendable {
 
   /// Returns the text attributes for a style at a colour depth.
   ///
-  /// The style's emphasis is added to the emphasis that the theme gives its role. If both are
-  /// reverse video they cancel out, so that a selection stands out even in reversed text.
+  /// The style's own emphasis is combined with the theme's. If both ask for reverse video, they
+  /// cancel out, so that a selection stands out even in reversed text.
   package func attributes(for style: Style, depth: ColourDepth) -> TextAttributes {
     let table =
       switch depth {

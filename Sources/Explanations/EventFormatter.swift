@@ -2,7 +2,8 @@ package import Language
 package import PBFT
 package import Simulation
 
-/// Formats trace events, messages, rule results and the reasons why replicas are waiting as text.
+/// Produces the text for trace events, messages, rule checks and explanations of why a replica is
+/// waiting.
 ///
 /// Digests appear under the same labels (A, B, …) as on screen.
 package struct EventFormatter: Hashable, Sendable {
@@ -11,12 +12,13 @@ package struct EventFormatter: Hashable, Sendable {
   package var cluster: Cluster
   /// The settings that affect the wording, such as the use of MACs.
   ///
-  /// For the cluster size use `cluster`, which follows reconfigurations.
+  /// Read the cluster size from `cluster` instead, because that property is updated after a
+  /// reconfiguration.
   package var settings: Settings = Settings()
   /// The protocol whose events are formatted.
   package var `protocol` = ReplicationProtocol.pbft
-  /// The cluster sizes before each reconfiguration, so that older events are described with the
-  /// quorum sizes of their time.
+  /// The cluster sizes before each reconfiguration, so that a past event is described with the
+  /// quorum size that applied then.
   package var earlierClusters: [Cluster] = []
   /// Whether times are rounded to a hundredth of a second, as on screen, instead of exact to the
   /// microsecond.
@@ -63,10 +65,10 @@ package struct EventFormatter: Hashable, Sendable {
     isMadeUp(digest) ? "a made-up digest" : name(of: digest)
   }
 
-  /// Whether `digest` is the fixed digest that faulty nodes fabricate.
+  /// Returns whether `digest` should be displayed as "made-up".
   ///
-  /// The result is false once that digest has been proposed, because it is then shown as a letter
-  /// like any other.
+  /// This is true for the fixed fake digest that faulty nodes use, until a primary proposes that
+  /// digest and it gets a letter (A, B, …) like any request.
   package func isMadeUp(_ digest: Digest) -> Bool {
     digest == Self.bogusDigest && labelledDigests.firstIndex(of: digest) == nil
   }

@@ -73,8 +73,10 @@ package struct RunExporter {
       : try SequenceListing(title: title, clusters: clusters, notes: notes).output(as: format)
   }
 
-  /// Records the messages of every cluster, and returns one array of clusters for each range of
-  /// steps in `plan`.
+  /// Collects the messages to export.
+  ///
+  /// The result has one array for each range of steps in `plan`, with one element for each
+  /// simulated cluster.
   ///
   /// - Throws: `ExportError` if `--seq` or `--view` selects nothing.
   func record(_ plan: ExportPlan, keepingContext: Bool) throws(ExportError) -> [[RecordedCluster]] {

@@ -14,9 +14,9 @@ extension RandomWalk {
     attempt(.run(duration))
   }
 
-  /// Sends Byzantine VIEW-CHANGEs for the next views.
+  /// Makes Byzantine replicas send VIEW-CHANGEs for the next few views.
   ///
-  /// Then, in 80 % of calls, fires the view-change timers of the correct replicas.
+  /// Then, with probability 80 %, fires the view-change timers of the correct replicas.
   mutating func attackViewChange() {
     for attacker in byzantineReplicas where randomSource.chance(70) {
       sendViewChangesAhead(attacker)
@@ -46,9 +46,10 @@ extension RandomWalk {
 
   /// Sends the attacker's VIEW-CHANGE for each of the next f + 1 views.
   ///
-  /// Each goes to that view's primary and to randomly chosen backups, the `witnesses`. With MACs,
-  /// the primary's copy is valid only for the primary, so the remaining backups need the witnesses
-  /// to confirm it. Finally, the witnesses receive a VIEW-CHANGE for a still later view.
+  /// Each message goes to that view's primary and to randomly chosen backups, called witnesses.
+  /// With MACs, only the primary can verify the message that it received, so the other backups need
+  /// the witnesses to confirm that message. Finally, the witnesses receive a VIEW-CHANGE for an
+  /// even later view.
   private mutating func sendViewChangesAhead(_ attacker: ReplicaID) {
     let (currentView, members): (View, Membership) = (trial.highestView, world.members)
     let views: [View] = (1...members.cluster.faultsTolerated + 1).map {

@@ -20,12 +20,11 @@ package struct RandomWalk: Sendable {
   /// Whether the run repeatedly reconfigures the cluster.
   let changesMembers: Bool
 
-  /// Sets up a randomised run, without starting it, in which the protocol rules in `rulesOff` are
-  /// disabled.
+  /// Sets up a randomised run without starting it.
   ///
-  /// With `mixed`, the run combines optional features. These include MACs and the optimisations of
-  /// §5, unless `optimised` is false. With `release`, the replicas behave as they did in that
-  /// PBFTScope release.
+  /// The protocol rules in `rulesOff` are disabled. If `mixed` is true, the run combines optional
+  /// protocol features. These include MACs and the optimisations of §5, unless `optimised` is
+  /// false. If `release` is given, the replicas behave as they did in that PBFTScope release.
   package init(
     seed: UInt64, rulesOff: RuleSet = [], changingMembers changesMembers: Bool = false,
     mixed isMixed: Bool = false, optimised mayOptimise: Bool = true, like release: Release? = nil,
@@ -73,8 +72,9 @@ package struct RandomWalk: Sendable {
     }
   }
 
-  /// Continues the run in `trial` with the same Byzantine replicas; if there are none, the primary
-  /// turns Byzantine.
+  /// Creates a randomised run that continues the simulation in `trial`.
+  ///
+  /// Its Byzantine replicas stay Byzantine. If there are none, the primary becomes Byzantine.
   init(attacking trial: Trial) {
     self.trial = trial
     seed = trial.world.configuration.seed
@@ -130,10 +130,11 @@ package struct RandomWalk: Sendable {
     trial.recover(until: isOver)
   }
 
-  /// Whether the run also injects narrow faults, which affect one message kind, one part of a
-  /// message or one replica's timeout.
+  /// Whether the run also injects faults that affect only one message kind, one part of a message
+  /// or one replica's timeout.
   ///
-  /// Only every fifth seed uses such faults, so that the runs of the other seeds stay unchanged.
+  /// Only every fifth seed uses such faults, so that the other seeds still reproduce their known
+  /// runs.
   var usesFineGrainedFaults: Bool { seed % 5 == 4 }
 
   package var outcome: WalkOutcome { WalkOutcome(trial, seed: seed) }
@@ -200,7 +201,7 @@ extension RandomWalk {
   }
 }
 
-/// Reconfiguration, which never leaves more than f faulty members.
+/// Random membership changes, chosen so that at most f members are ever faulty.
 extension RandomWalk {
   mutating func changeMembers() {
     guard let administrator = world.clients.last, administrator.id.isAdministrator,

@@ -1,13 +1,15 @@
 internal import PBFT
 internal import Simulation
 
-/// The checks that `soak --mixed` runs after the network has healed.
+/// The recovery checks that the randomised stress test (`soak --mixed`) runs after the network has
+/// healed.
 extension Trial {
-  /// Checks that the cluster recovers from the faults of `soak --mixed`.
+  /// Checks that the cluster recovers from the faults of the randomised stress test (`soak
+  /// --mixed`).
   ///
   /// Requests must complete even under attack, and replicas must catch up even after missing a
-  /// reconfiguration. A replica erases its keys when a membership epoch ends, so it must be unable
-  /// to forge replies for that epoch.
+  /// reconfiguration. Forged replies for a past membership epoch must also fail, because replicas
+  /// erase their keys when an epoch ends.
   mutating func recoverFromMixedFaults(until isOver: () -> Bool) {
     var attackedTrial: Trial = self
     attackedTrial.checkProgressUnderAttack(until: isOver)
@@ -66,8 +68,8 @@ extension Trial {
       attempt(.restart(crashedReplica))
       checkConvergence(until: isOver)
     } else {
-      // All members known to the restarted replica may be gone, in which case it can learn of the
-      // new epoch only from new traffic.
+      // Every member that the restarted replica knows may have left the cluster. The replica can
+      // then learn of the new membership only from the messages of later requests.
       for machine in removedReplicas { attempt(.crash(machine)) }
       attempt(.restart(crashedReplica))
     }

@@ -37,7 +37,7 @@ extension RealProgram {
       #expect(try resumedMirror.loadedJournal().report.lines == [])
     }
 
-    @Test func `the journal starts at the first action, unless --no-journal turns it off`()
+    @Test func `autosave begins at the user's first action, unless --no-journal is given`()
       async throws
     {
       var mirror = try await MirroredTerminal.started()
@@ -59,7 +59,7 @@ extension RealProgram {
       try await terminal.expectExit(status: 2)
     }
 
-    @Test func `a journal open in a running program is listed but cannot be resumed`() async throws
+    @Test func `a session in use by another process is listed but cannot be resumed`() async throws
     {
       var mirror = try await MirroredTerminal.started()
       try mirror.press(.right, "Right")
@@ -105,7 +105,7 @@ extension RealProgram {
       ) { $0.prefix(19) == names.suffix(19) && $0.count == 22 }
     }
 
-    @Test func `the program reports that autosave is off when there is no state folder`()
+    @Test func `the program reports that autosave is off when it has no folder to save in`()
       async throws
     {
       let terminal = try Tmux(columns: 120, environment: "-u HOME -u XDG_STATE_HOME")
@@ -194,8 +194,8 @@ extension RealProgram {
 extension MirroredTerminal {
   /// Returns the paths of the autosave journals written in this terminal, oldest first.
   ///
-  /// The files are sorted by modification time, because names from the same second differ only by a
-  /// process ID, which can wrap around.
+  /// Sorting by name would be unreliable: the names of files created in the same second differ only
+  /// by a process ID, which can wrap around.
   func journalPaths() throws -> [String] {
     let folder = terminal.stateHome + "/pbftscope"
     guard FileManager.default.fileExists(atPath: folder) else { return [] }
@@ -227,8 +227,8 @@ extension MirroredTerminal {
 
   /// Restarts the killed program and waits until `message` appears on screen.
   ///
-  /// Returns the terminal together with a new in-process model of the session, which predicts the
-  /// screen.
+  /// Returns the terminal paired with a new in-process copy of the session, from which the test
+  /// computes the expected screen.
   func resumed(
     _ arguments: String = "resume", expecting message: String
   ) async throws -> MirroredTerminal {

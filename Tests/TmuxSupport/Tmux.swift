@@ -94,8 +94,8 @@ public final class Tmux: Sendable {
     try tmux("display-message", "-p", format)
   }
 
-  /// Returns the modes that a program must restore (alternate screen, cursor, mouse and keypad) and
-  /// the name of the running command.
+  /// Returns the name of the running command, and the terminal modes that a program must restore on
+  /// exit: alternate screen, cursor, mouse and keypad.
   public func modes() throws -> String {
     try expandFormat(
       """

@@ -44,10 +44,10 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   public internal(set) var nextSequence = SequenceNumber(1)
   /// The highest sequence number that the leader has announced as chosen.
   var lastAnnouncedCommit = SequenceNumber.zero
-  /// The number of times that the leader has repeated its COMMIT to lagging replicas since its last
-  /// execution.
+  /// The number of times that the leader has resent its COMMIT to lagging replicas since it last
+  /// executed an entry.
   var commitResendCount = 0
-  /// The number of elections that this replica has started since its last execution.
+  /// The number of elections that this replica has started since it last executed an entry.
   var electionsWithoutProgress = 0
 
   /// The CATCH-UP request that has not been fully answered, if any.
@@ -141,7 +141,8 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
 
   // MARK: Events
 
-  /// Handles a message, appends the resulting effects, and returns the verdict on the message.
+  /// Handles a message, appends the resulting effects, and returns whether the message was accepted
+  /// and by which rule.
   public mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
   ) -> RuleResult {

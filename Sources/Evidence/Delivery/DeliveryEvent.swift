@@ -1,9 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// A change in the delivery of a message to one recipient, extracted from a trace event.
+/// A change in the delivery status of a message to one recipient, extracted from a trace event.
 ///
-/// Every tab and export derives a message's status from these events, through ``DeliveryState``.
+/// ``DeliveryState`` combines these events into the status that all tabs and exported files show.
 struct DeliveryEvent: Sendable {
   enum Change: Sendable {
     /// The message has entered the network.
@@ -12,7 +12,9 @@ struct DeliveryEvent: Sendable {
     case sent(DeliveryStatus, original: Int?)
     case statusChanged(DeliveryStatus)
     case altered
-    /// The recipient processes a message that it had buffered, with this result (§4.4).
+    /// The recipient processes a message that it had buffered (§4.4).
+    ///
+    /// The associated value says whether the message was accepted.
     case judgedLater(RuleResult)
   }
 

@@ -46,7 +46,8 @@ extension Message {
 extension ViewChange {
   /// The sequence numbers and digests in the VIEW-CHANGE's set *P* of prepared requests.
   ///
-  /// They come from certificates if signatures are used, and from unproven claims if MACs are used.
+  /// With signatures, they come from prepared certificates. With MACs, the sender lists them
+  /// without proof.
   package var preparedDigests: [(sequence: SequenceNumber, digest: Digest)] {
     claims?.prepared.map { ($0.sequence, $0.digest) } ?? prepared.map { ($0.sequence, $0.digest) }
   }

@@ -3,27 +3,28 @@ package import Simulation
 
 /// The data of a table that shows one view change.
 ///
-/// Each replica has a row for the message in which it reports its log: a VIEW-CHANGE in PBFT, a
-/// DO-VIEW-CHANGE in VR or a PROMISE in Multi-Paxos. The new primary's proposals follow in a result
-/// row. The columns show the sequence numbers, and the delivery of each row's message.
+/// Each replica has one row for its VIEW-CHANGE (a DO-VIEW-CHANGE in VR, a PROMISE in Multi-Paxos).
+/// A further row holds the new primary's proposals. There is a column for each sequence number, and
+/// further columns show which replicas have received each row's message.
 package struct ViewChangeTable: Sendable {
   package enum RowID: Hashable, Sendable {
-    /// The row of a replica's VIEW-CHANGE or its equivalent.
+    /// The row of a replica's VIEW-CHANGE, or of the corresponding VR or Multi-Paxos message.
     ///
-    /// If a Byzantine replica sent several different ones, `version` is the zero-based index among
-    /// them.
+    /// A Byzantine replica may send several different messages; `version` is the zero-based index
+    /// among them.
     case report(ReplicaID, version: Int)
-    /// The row of a NEW-VIEW or its equivalent.
+    /// The row of a NEW-VIEW, or of the new leader's proposals in VR or Multi-Paxos.
     ///
-    /// If a Byzantine primary sent several different ones, the value is the zero-based index among
-    /// them.
+    /// A Byzantine primary may send several different messages; the value is the zero-based index
+    /// among them.
     case result(Int)
   }
 
   /// The reason why a row's message was sent, or why the row has no message.
   package enum Status: Hashable, Sendable {
     case timedOut, joined, forged
-    /// The replica rejected the NEW-VIEW of this earlier view.
+    /// The replica asked for a view change because it rejected the NEW-VIEW of the given earlier
+    /// view.
     case rejected(View)
     /// A Byzantine replica omitted part of its genuine VIEW-CHANGE.
     case altered
@@ -48,8 +49,8 @@ package struct ViewChangeTable: Sendable {
     /// P).
     case prePrepared(Digest)
     case proposed(Digest)
-    /// The NEW-VIEW proposes this digest (nil if it proposes none), but V requires a different
-    /// proposal.
+    /// The NEW-VIEW proposes this digest (nil if it proposes none), but its VIEW-CHANGEs require a
+    /// different proposal.
     case wrongProposal(Digest?)
     /// With MACs: the new primary needs another VIEW-CHANGE before it can choose a proposal for
     /// this sequence number.
@@ -94,7 +95,7 @@ package struct ViewChangeTable: Sendable {
   }
 
   package let record: ViewChangeRecord
-  /// Whether a replica has requested the view; if not, the table previews the next view.
+  /// Whether any replica has requested this view change; if not, the table is only a preview.
   package let hasBegun: Bool
   /// Every view to which a view change has been requested, in order.
   package let views: [View]
@@ -102,7 +103,7 @@ package struct ViewChangeTable: Sendable {
   /// the leader.
   package let primary: ReplicaID?
   package let members: [ReplicaID]
-  /// The rows for the replicas' VIEW-CHANGEs or their equivalents.
+  /// The rows for the replicas' VIEW-CHANGEs (DO-VIEW-CHANGEs in VR, PROMISEs in Multi-Paxos).
   package internal(set) var reportRows: [Row] = []
   package internal(set) var newViewRows: [Row] = []
   /// The columns that show each message's delivery to a recipient, starting with the new primary.

@@ -4,8 +4,9 @@ public import Simulation
 /// Why something has not happened, as a chain of causes that ends in something the user can change.
 public struct Reason: Hashable, Sendable {
   public let fact: Fact
-  /// The command with which the user could remove this cause, if any; the `run` command if waiting
-  /// is enough.
+  /// A command that would remove this obstacle, if any.
+  ///
+  /// If the user only has to wait, this is the `run` command.
   public let remedy: Command?
   /// The underlying reasons, or the pending events that would end the wait; empty for a root cause.
   public let causes: [Reason]
@@ -49,7 +50,7 @@ public struct Reason: Hashable, Sendable {
     return causes.contains(where: \.hasLinkFault)
   }
 
-  /// A fact about the cluster that is one step in the explanation of a wait.
+  /// A fact about the cluster that helps to explain why progress is blocked.
   public enum Fact: Hashable, Sendable {
     // The progress of a request
     /// The client has too few matching replies.
@@ -80,7 +81,8 @@ public struct Reason: Hashable, Sendable {
     case decidedByOthers(ReplicaID, SequenceNumber, epoch: Int, [ReplicaID])
     /// The next sequence number is above the high watermark H.
     case windowFull(ReplicaID, SequenceNumber, high: SequenceNumber)
-    /// The next sequence number is more than `assignAhead` (W) above the last executed one.
+    /// The primary cannot assign the next sequence number, because that number is more than
+    /// `assignAhead` above the last executed one.
     case flowControl(ReplicaID, SequenceNumber, executed: SequenceNumber, assignAhead: Int)
     /// A state transfer is under way.
     case transfer(ReplicaID, SequenceNumber, source: ReplicaID, attempt: Int)
@@ -101,7 +103,7 @@ public struct Reason: Hashable, Sendable {
     /// Too few replicas are active in the view.
     case fewActive(View, have: Int, need: Int)
 
-    /// A future leader of VR or Multi-Paxos holds too few DO-VIEW-CHANGEs or PROMISEs.
+    /// A VR or Multi-Paxos replica has too few DO-VIEW-CHANGEs or PROMISEs to become the leader.
     case election(Message.Kind, View, at: ReplicaID, have: Int, need: Int)
     // Reconfiguration
     /// A replica or client has not received proof of the membership change that started this epoch.
@@ -115,18 +117,19 @@ public struct Reason: Hashable, Sendable {
     // Replies and reads (section 5.1)
     /// The client needs 2f + 1 replies rather than f + 1.
     case replyQuorum(ReplyQuorumCause)
-    /// The client holds tentative replies from these views.
+    /// The client's tentative replies come from different views, which are listed.
     case mixedViews(ClientID, [View])
     /// A replica's reply differs from those that the client is counting.
     case otherResult(ReplicaID, isOtherVersion: Bool)
     /// The client has enough matching result digests, but the full result from the designated
     /// replica is missing or wrong (§5.1).
     case fullResult(ClientID, from: ReplicaID, isWrong: Bool)
-    /// The client will retry after its timeout, with the given purpose.
+    /// The client will resend its request after a timeout; `RetryPurpose` says what the retry
+    /// should achieve.
     case retries(ClientID, RetryPurpose)
     /// The replica has deferred a read-only request, for the given reason.
     case readWaits(ReplicaID, ReadObstacle)
-    /// Neither the READ for a replica nor its answer is in flight.
+    /// Neither the client's read-only request to this replica nor the replica's reply is in flight.
     case readLost(ReplicaID)
 
     // Tentative execution and decision forwarding
@@ -171,8 +174,9 @@ public struct Reason: Hashable, Sendable {
     case split
     /// No request is waiting to be proposed.
     case nothingRequested
-    /// The time of the simulation's next event; reported only if no other cause suggests a command
-    /// to the user.
+    /// The time of the simulation's next event.
+    ///
+    /// This is a fallback, reported only if no other cause comes with a suggested command.
     case next(Instant)
   }
 

@@ -5,7 +5,8 @@ internal import Simulation
 extension WaitAnalyser {
   mutating func whyWaits(_ request: Request, _ client: Client) -> Reason {
     self.request = request
-    // A READ needs no agreement, so neither a view change nor the links between replicas matter.
+    // A read-only request needs no agreement, so view changes and the links between replicas cannot
+    // be the cause.
     if client.isReading { return whyReadWaits(request, client) }
     let executors = members.filter {
       !world.isFaulty($0.id)
@@ -34,7 +35,8 @@ extension WaitAnalyser {
     {
       extraCauses = members.map(\.id).filter(world.isCrashed).map(crashReason)
     }
-    // If no awaited message is in flight, a view-change timeout may restore progress.
+    // If none of the missing messages is in flight, mention the view-change timer, whose expiry may
+    // restore progress.
     if !hasPendingEvent(reason), let timer = earliestViewChangeTimerReason {
       extraCauses.append(timer)
     }
@@ -115,9 +117,10 @@ extension WaitAnalyser {
 
   // MARK: Requests that no replica has executed
 
-  /// The highest view of the current membership in which a quorum is active.
+  /// The highest view in which a quorum of replicas is active, considering only views of the
+  /// current membership.
   ///
-  /// A crashed replica is counted in the view that it was in when it crashed.
+  /// A crashed replica counts towards the view that it was in when it crashed.
   var quorumView: View? {
     var highestView: View?
     let views: [View] = members.compactMap { $0.isActive ? $0.view : nil }
@@ -247,8 +250,9 @@ extension WaitAnalyser {
     return [Reason(.nobodySuspects(backupsWithoutRequest.map(\.id)), causes)]
   }
 
-  /// Explains why a primary has not proposed a request that it has received, such as a full window
-  /// or a pending fetch.
+  /// Explains why a primary has not proposed a request that it has received.
+  ///
+  /// For example, the primary may have reached the high watermark or may be fetching state.
   private mutating func whyNotProposed(_ primary: Replica) -> Reason {
     if primary.transfer != nil { return whyTransferWaits(primary) }
     if let slot = primary.log.slots.first(where: { $0.prePrepare != nil && $0.batch == nil }) {

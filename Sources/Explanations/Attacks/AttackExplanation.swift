@@ -80,8 +80,9 @@ package struct AttackExplanation: Sendable {
       + world.formatter.sentence(violation)
   }
 
-  /// Returns the opening words of the final sentence, which name the event that achieved the
-  /// attack's goal, if there was one.
+  /// Returns the opening words of the explanation's last sentence.
+  ///
+  /// If a simulation event achieved the attack's goal, these words describe that event.
   private static func finalSentenceOpening(of step: ReplayedStep, in world: World) -> String {
     guard case .runUntil = step.command else { return "now " }
     return Narrator(world).clauses(step.events.filter { $0.step == world.step })[0] + ". Now "
@@ -98,7 +99,8 @@ package struct AttackExplanation: Sendable {
 
   package var lines: [String] { sentences.map(\.text) + [caveat].compactMap { $0 } }
 
-  /// Splits the steps into index ranges, one for each action of the attacker and each wait.
+  /// Splits the steps into index ranges: one for each action of the attacker, and one for each
+  /// period in which the simulation just runs.
   ///
   /// Consecutive identical requests share a range.
   private static func ranges(of steps: [Attack.Step]) -> [Range<Int>] {

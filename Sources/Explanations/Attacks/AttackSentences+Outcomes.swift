@@ -7,8 +7,10 @@ extension AttackSentences {
   /// A clause that describes one effect of the attack, with the step at which the effect occurred.
   typealias Outcome = (text: String, step: Int)
 
-  /// Describes, in order of time, the timeouts, new views, equivocations and progress at the
-  /// attacked sequence number.
+  /// Describes the attack's effects in chronological order.
+  ///
+  /// The effects are timeouts, new views, equivocations, and the progress of the sequence number
+  /// under attack.
   func outcomes(of events: [TraceEvent]) -> [Outcome] {
     (timeouts(in: events) + newViews(in: events) + equivocations(in: events) + progress(in: events))
       .sorted {

@@ -7,8 +7,9 @@ struct AttackSentences {
   /// The simulation at the end of the attack, when every proposed request has been given a display
   /// letter (A, B, …).
   let world: World
-  /// The sequence number at which an invariant is violated, or else the one in the attack's goal
-  /// condition.
+  /// The sequence number at which the attack violates an invariant.
+  ///
+  /// If there is none, this is the sequence number named in the attack's goal.
   let attackedSequence: SequenceNumber?
   /// The events of the whole attack.
   let allEvents: [TraceEvent]

@@ -22,12 +22,13 @@ package struct MessageField: Hashable, Sendable {
       resultDigest, version, author, counter, prepared, prePrepared, signer, authenticator
     /// Any other field, which is shown without an explanation.
     ///
-    /// The associated values are the paper's symbol, if any, and the field's name.
+    /// The associated values are the letter that the paper uses for the field, if any, and the
+    /// field's name.
     case other(String?, String)
 
-    /// The field's name with the paper's symbol, as in `d digest`.
+    /// The field's name, preceded by the letter that the paper uses for it, as in `d digest`.
     package var name: String { (nameParts.letter.map { $0 + " " } ?? "") + nameParts.noun }
-    /// The field's name without the paper's symbol, as in `digest`.
+    /// The field's name without its letter from the paper: `digest` rather than `d digest`.
     package var shortName: String { self == .sequence ? "seq" : nameParts.noun }
 
     private var nameParts: (letter: String?, noun: String) {

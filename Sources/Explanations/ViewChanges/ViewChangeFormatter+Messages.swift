@@ -60,10 +60,10 @@ extension ViewChangeFormatter {
     return texts.isEmpty && !derivation.isCorrect ? [flaw] : texts
   }
 
-  /// Explains why the NEW-VIEW proposes a row's request, in alternative texts of different lengths.
+  /// Explains why the NEW-VIEW proposes the request in `row`.
   ///
-  /// The longer texts also say whether the new primary must fetch the request or has already
-  /// fetched it.
+  /// Returns alternative texts of different lengths. The longer texts also say whether the new
+  /// primary must fetch the request or has already fetched it.
   package func reasons(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
     let reasons: [String] =
       derivation.decision.flatMap { row.isWrong ? nil : claimReasons(row, $0, derivation) }
@@ -90,8 +90,8 @@ extension ViewChangeFormatter {
       + reasons.map { "\($0); \(primary) \(fetchNote.short)" } + reasons
   }
 
-  /// Names the running replicas that have already executed the request that a row re-proposes; nil
-  /// if there are none.
+  /// Returns a note that lists the running replicas that have already executed the request in
+  /// `row`; nil if there are none.
   package func alreadyExecutedNote(_ row: NewViewRow) -> String? {
     let digest = row.proposedDigest ?? row.expectedProposal?.digest
     let replicasThatExecuted = world.pbftReplicas.filter { replica in

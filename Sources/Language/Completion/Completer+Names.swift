@@ -108,8 +108,9 @@ extension Completer {
       ]
   }
 
-  /// Returns the completions for the `misbehave` command applied to a client: first the client,
-  /// then a fault, then the fault's argument.
+  /// Returns the completions for a `misbehave` command that makes a client faulty.
+  ///
+  /// Its arguments are the client, the fault and the fault's parameter.
   func clientFault(_ rest: [String]) -> [Completion] {
     switch rest.count {
     case 0: return clients

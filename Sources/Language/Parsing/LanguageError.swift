@@ -10,7 +10,7 @@ package struct LanguageError: Error, Hashable, Sendable, CustomStringConvertible
   package var expected: String?
   /// The valid word whose spelling is closest to the invalid one, if any is close.
   package var closestValidWord: String?
-  /// Complete lines that would work instead.
+  /// Corrected commands to suggest in place of the invalid line.
   package var suggestions: [String] = []
   package private(set) var kind: Kind = .other
 

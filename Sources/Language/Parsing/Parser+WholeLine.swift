@@ -64,8 +64,10 @@ extension Parser {
     return nil
   }
 
-  /// Returns a parser whose tokens in `range` have ASCII punctuation and, if `withLetters` is true,
-  /// ASCII letters and digits.
+  /// Returns a copy of the parser in which the punctuation of the tokens in `range` is converted to
+  /// ASCII.
+  ///
+  /// If `withLetters` is true, full-width letters and digits are converted too.
   private func convertingToASCII(_ range: Range<Int>, withLetters: Bool) -> Parser {
     var parser: Parser = self
     for tokenIndex in range.reversed() where tokens[tokenIndex].firstNonASCII != nil {
@@ -119,8 +121,10 @@ extension Parser {
     return nil
   }
 
-  /// Extends an error with the name of an invisible or look-alike character in the word, such as a
-  /// Cyrillic letter in `сrash`.
+  /// If the rejected word contains an invisible or look-alike character, adds that character's name
+  /// to the error.
+  ///
+  /// An example is a Cyrillic letter in `сrash`.
   private func addingCharacterName(in error: LanguageError) -> LanguageError {
     guard let token = tokens.first(where: { $0.column == error.column }),
       error.problem.contains(token.quotedExcerpt), let scalar = token.firstNonASCII,

@@ -14,7 +14,7 @@ package struct Parser {
   var skipsNormalisation = false
   /// The number of operators parsed so far in the current condition.
   var operatorCount = 0
-  /// How many `in PROTOCOL` prefixes the command has so far.
+  /// The number of protocol prefixes, such as `in vr`, parsed so far in the current command.
   var protocolPrefixCount: Int = 0
 
   package init(
@@ -82,10 +82,9 @@ package struct Parser {
     return next
   }
 
-  /// Consumes a word and converts it with `convert`.
+  /// Consumes a word and converts it with `convert`, or throws if the conversion fails.
   ///
-  /// If the conversion fails, the error says that the word is not `noun`, as in `"x" is not a
-  /// view`.
+  /// `noun` completes the error message: "a view" gives `"x" is not a view`.
   mutating func word<Value>(
     as noun: String, _ expected: String, among words: [String] = [], convert: (String) -> Value?
   ) throws(LanguageError) -> Value {
@@ -96,9 +95,9 @@ package struct Parser {
     return value
   }
 
-  /// Consumes a natural number within `range`.
+  /// Consumes a natural number within `range`, or throws for any other word.
   ///
-  /// For any other word, the error says that the word is not `noun`, as in `"x" is not a step`.
+  /// `noun` completes the error message: "a step" gives `"x" is not a step`.
   mutating func number(
     as noun: String, _ expected: String, in range: ClosedRange<Int> = 0...maxNumber
   ) throws(LanguageError) -> Int {

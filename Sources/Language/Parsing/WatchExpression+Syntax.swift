@@ -1,7 +1,7 @@
 internal import PBFT
 package import Simulation
 
-/// The keywords for the values of a replica that `watch` can follow.
+/// The keywords that name the replica properties available to the `watch` command.
 private let watchExpressionWords = ["view", "status", "executed", "h", "H", "phase", "holds"]
 
 extension WatchExpression {
@@ -28,8 +28,8 @@ extension WatchExpression.Value {
   /// The value as displayed, such as `3`, `view change`, `prepared` or `"a b"`.
   package var text: String {
     switch self {
-    // Format the number as a view, so that a ballot or a view after a reconfiguration prints as
-    // `1.2`. Ordinary numbers print as usual.
+    // The number may encode a ballot or a view after a reconfiguration, which `View` prints in two
+    // parts, such as `1.2`. Other numbers print as usual.
     case .number(let number): View(number).name
     case .status(let status): status.rawValue
     case .milestone(let milestone): milestone?.name ?? "not proposed"

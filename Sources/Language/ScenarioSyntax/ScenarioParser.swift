@@ -130,9 +130,9 @@ package struct ScenarioParser: Sendable {
     return .world(try parser.settings(base: scenario.configuration, at: firstToken))
   }
 
-  /// Parses the protocols after `compare` or `beside`.
+  /// Parses the list of protocols that follows the keyword `compare` or `beside`.
   ///
-  /// The rest of the scenario refers to the first protocol's cluster.
+  /// Each protocol gets its own cluster, and the rest of the scenario refers to the first cluster.
   private func comparedProtocols(
     _ parser: inout Parser, _ firstToken: Token
   ) throws(LanguageError) -> [ReplicationProtocol] {

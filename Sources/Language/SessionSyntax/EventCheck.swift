@@ -8,8 +8,9 @@ package struct EventCheck: Hashable, Sendable {
   package let step: Int
   /// The hash of all events up to `step`, which a faithful replay must reproduce.
   let hash: StateHash
-  /// One character of the running hash for each step since the last check, used to find the step at
-  /// which a replay diverges.
+  /// A one-character hash for each step since the previous `check` line.
+  ///
+  /// These characters locate the step at which a replay diverges.
   let stepCodes: String
 }
 

@@ -1,6 +1,7 @@
 /// Support for several outstanding requests per client (not in the paper).
 extension Client {
-  /// An outstanding request other than the oldest, with its replies.
+  /// An unanswered request that was sent while an older request was still outstanding, with the
+  /// replies received so far.
   public struct PipelinedRequest: Hashable, Sendable {
     public let request: Request
     public internal(set) var replies: [Reply] = []
@@ -41,7 +42,9 @@ extension Client {
     }
   }
 
-  /// Promotes the next pipelined request once the oldest is answered, and restarts the retry timer.
+  /// Makes the next pipelined request the oldest outstanding request, and restarts the retry timer.
+  ///
+  /// This is called when the previous oldest request has been answered.
   mutating func promoteNextPipelinedRequest(_ effects: inout [Effect]) {
     let oldest = pipelinedRequests.removeFirst()
     makeOutstanding(oldest)

@@ -25,7 +25,7 @@ public struct ViewChangeAck: Signed {
 ///
 /// It is always signed. The simulation derives the keys from the counter, so the message omits them.
 public struct NewKey: Signed {
-  /// *t*, which rises with each NEW-KEY, so that an old one cannot be replayed.
+  /// The counter *t*, which increases with each NEW-KEY so that an old NEW-KEY cannot be replayed.
   public let counter: Int
   public let replica: ReplicaID
   public let signature: Signature

@@ -24,7 +24,7 @@ extension Membership {
   /// Returns the membership after a change.
   ///
   /// The remaining replicas keep their order in the rotation of primaries, and joining replicas
-  /// come last. The current membership still orders the sequence numbers up to `since`.
+  /// come last. The new membership applies only to sequence numbers above `since`.
   package func applying(_ change: MembershipChange, since: SequenceNumber) -> Membership {
     Membership(
       epoch: epoch + 1, since: since,

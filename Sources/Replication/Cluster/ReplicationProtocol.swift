@@ -1,4 +1,4 @@
-/// The protocols by which replicas can agree on an order.
+/// The protocols by which replicas can agree on the order of requests.
 public enum ReplicationProtocol: String, Hashable, Sendable, CaseIterable {
   /// Practical Byzantine Fault Tolerance (Castro and Liskov, OSDI '99), which tolerates f Byzantine
   /// replicas among 3f + 1.

@@ -1,9 +1,8 @@
-/// A list that is modified mostly near its end, and whose copies share the storage of older
-/// elements.
+/// A list whose copies share most of their storage, optimised for changes near its end.
 ///
-/// The simulation's history keeps many copies of each log. Changing a copy of an array copies the
-/// whole array. Changing a copy of this list copies only one chunk, one group of chunks and the
-/// list of groups.
+/// The simulation's history keeps many copies of each log, and changing a shared array would
+/// duplicate all of it. This list stores its elements in chunks, and its chunks in groups. A change
+/// duplicates only one chunk, one group and the list of groups.
 @usableFromInline package struct SharedList<Element: Sendable>: Sendable {
   /// The elements, split into chunks that are collected in groups.
   ///

@@ -7,8 +7,8 @@ public struct CrashTolerantMessage: Hashable, Sendable {
   public let replica: ReplicaID
   /// The view *v*, or in Multi-Paxos the ballot *b*.
   ///
-  /// A ballot is written round.proposer: `1.2` is round 1 of replica R2. The zero-based round is
-  /// stored in `View.epoch`.
+  /// A ballot is written as `round.proposer`, so `1.2` is round 1 of replica R2. Rounds count from
+  /// zero and are stored in `View.epoch`.
   public let view: View
   public let content: Content
   public let signature: Signature
@@ -40,9 +40,12 @@ public struct CrashTolerantMessage: Hashable, Sendable {
     case newState(ViewLog)
     /// ⟨RECOVERY, i, x⟩: starts a recovery.
     ///
-    /// Unlike in the paper, the message also carries the view that survived the sender's disk loss.
+    /// Unlike in the VR paper, the message also carries a view number, which the sender remembers
+    /// even after losing its disk.
     case recovery(nonce: Int)
-    /// ⟨RECOVERY-RESPONSE, v, x, l, n, k, j⟩: only the primary of v sends its log.
+    /// ⟨RECOVERY-RESPONSE, v, x, l, n, k, j⟩: answers a RECOVERY.
+    ///
+    /// The log is nil unless the sender is the primary of v.
     case recoveryResponse(nonce: Int, ViewLog?)
 
     // Multi-Paxos (Paxos Made Simple 2.2, 3)

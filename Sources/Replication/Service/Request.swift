@@ -95,8 +95,8 @@ public struct Batch: Hashable, Sendable {
   @inlinable public var requests: [Request] { content.requests }
   /// The batch's digest D(m), computed over the digests of its requests.
   @inlinable public var digest: Digest { content.digest }
-  /// The primary's clock reading in milliseconds, or nil if the cluster is not set to agree on a
-  /// clock value for each batch.
+  /// The primary's clock reading for this batch, in milliseconds; nil unless the cluster is
+  /// configured to timestamp batches.
   @inlinable public var clock: Int? { content.clock }
 
   public init(_ requests: [Request], clock: Int? = nil) { content = Content(requests, clock) }

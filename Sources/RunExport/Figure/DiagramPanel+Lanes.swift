@@ -44,7 +44,7 @@ extension DiagramPanel {
     }
   }
 
-  /// Whether any line is dashed because its replica is crashed.
+  /// Whether the diagram shows a crashed replica, whose lifeline is dashed.
   var showsCrash: Bool {
     lanes.contains { node in
       cluster.source.health(of: node, at: recordedDiagram.steps.lowerBound - 1)?.isCrashed == true

@@ -107,8 +107,8 @@ struct Figure {
     return sorted
   }
 
-  /// The paragraphs below the figure: the request that each letter stands for, violated invariants
-  /// and the user's notes.
+  /// The paragraphs below the figure: a key to the letters (A, B, …) that label requests, any
+  /// violated invariants, and the user's notes.
   private var footnotes: [String] {
     let requestLegend: [String] = clusters.flatMap(\.requestLegend).uniqued()
     let violations: [String] = clusters.compactMap { cluster in

@@ -8,8 +8,10 @@ internal import Simulation
 /// Mermaid or PlantUML.
 struct SequenceListing {
   enum Item {
-    /// A message to one or more recipients; its arrows are dashed if the message is for a
-    /// conflicting request.
+    /// A message to one or more recipients.
+    ///
+    /// Its arrows are dashed if its request conflicts with another request for the same sequence
+    /// number.
     case message(from: Principal, deliveries: [Delivery], label: String, isDashed: Bool)
     /// A note on one node's lifeline, or across all lifelines if the node is nil.
     case note(String, at: Principal?)
@@ -77,8 +79,8 @@ struct SequenceListing {
       {
         arrows[$0.id]
       }
-      // List each distinct content separately, because a broadcast may have been altered in transit
-      // for some recipients.
+      // Give each variant of a broadcast its own item, because the message may have been altered in
+      // transit for some recipients.
       for message in shownArrows.map(\.arrow.message).uniqued() {
         let matchingArrows: [(arrow: MessageDiagram.Arrow, isConflicting: Bool)] =
           shownArrows.filter {
@@ -110,7 +112,7 @@ struct SequenceListing {
 
   /// Returns the note that describes a row's event.
   ///
-  /// The result is nil if the row is a message, or a routine timer that the options omit.
+  /// The result is nil for a message, and for a routine timeout that the export options exclude.
   private static func note(for row: SequenceDiagramRow, of cluster: RecordedCluster) -> String? {
     guard case .event(let kind) = row.content else { return nil }
     switch kind {
@@ -139,14 +141,15 @@ struct SequenceListing {
       summary: pluralised(messageCount, "message"))
   }
 
-  /// Joins the entries, or throws if their total size exceeds the renderer's limit.
+  /// Joins the pieces of diagram source, or throws if their total size exceeds the renderer's
+  /// limit.
   func join(_ entries: [SourceFragment], limit: Int, reason: (Int) -> String) throws(ExportError)
     -> String
   {
     let totalSize: Int = entries.reduce(0) { $0 + $1.size }
     guard totalSize > limit else { return entries.map(\.text).joined() }
-    // The error suggests a shorter range of steps. That range fills only 80% of the limit, because
-    // ending the run early adds "(in flight)" to some labels.
+    // Find a shorter range of steps to suggest in the error. Aim for 80% of the limit, because
+    // messages not delivered within that range get a longer label, with "(in flight)" appended.
     var remainingSize: Int = limit * 4 / 5
     let firstEntryOverLimit: SourceFragment? = entries.sorted { $0.step < $1.step }.first {
       remainingSize -= $0.size

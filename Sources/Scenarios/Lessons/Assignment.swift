@@ -8,10 +8,12 @@ package struct Assignment: Hashable, Sendable {
   package let text: String
   /// Whether the assignment is a graded task, rather than ungraded experimentation.
   package let isTask: Bool
-  /// The texts to show to the student, each when its condition becomes true.
+  /// The remarks for the student; each appears when its condition becomes true.
   package var remarks: [Remark] = []
   package var goals: [LessonLine.Goal] = []
-  /// The keywords of the allowed commands; if empty, every command except `rule` is allowed.
+  /// The keywords of the commands that the student may use.
+  ///
+  /// An empty list allows every command except `rule`, which turns protocol rules on and off.
   package var allowedCommands: [String] = []
   package var maxCommands: Int?
   package var maxFaults: Int?
@@ -77,8 +79,8 @@ extension Command {
 }
 
 extension Scenario {
-  /// Returns the assignment that a `free` or `task` line and its following lines define; nil for
-  /// any other line.
+  /// Returns the assignment that begins at the given line of the scenario; nil unless that line
+  /// starts with the keyword `free` or `task`.
   package func assignment(at index: Int) -> Assignment? {
     var assignment: Assignment
     switch lines[index].statement {

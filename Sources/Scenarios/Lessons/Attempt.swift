@@ -11,19 +11,21 @@ package struct Attempt: Sendable {
   package let assignment: Assignment
   /// The step at which the student took control.
   package let startStep: Int
-  /// For each goal, the step at which it was reached; nil if it has not been.
+  /// For each goal, the step at which it was reached, or nil if it has not been reached.
   ///
-  /// For a goal that must hold throughout (`keep`), the entry is instead the step at which it was
-  /// first violated.
+  /// For a goal that must hold throughout the run, the entry is instead the step at which the goal
+  /// was first violated.
   package private(set) var goalSteps: [Int?]
-  /// The step at which each of the assignment's feedback messages was triggered; nil for a message
-  /// that has not been.
+  /// For each of the assignment's feedback messages, the step that triggered it, or nil if it has
+  /// not been triggered.
   package private(set) var remarkSteps: [Int?]
   /// The student's commands that count towards the command limit.
   package private(set) var commands: [Command] = []
   /// The first violation of the task's rules, after which no further goal can be reached.
   package private(set) var taskViolation: TaskViolation?
-  /// Whether every goal that must become true has been reached, which makes the score final.
+  /// Whether all goals have been reached, not counting goals that must hold throughout the run.
+  ///
+  /// The score is then final.
   private var hasReachedGoals: Bool = false
   private var lastCommandTime: Instant
   private var cursor = HistoryCursor()
@@ -150,8 +152,8 @@ package struct Attempt: Sendable {
 extension Attempt {
   /// Returns whether the goal at `index` is met.
   ///
-  /// A goal that must hold throughout (`keep`) counts only after at least one ordinary goal is
-  /// reached, if the task has any.
+  /// Some goals must hold throughout the run. If the task also has ordinary goals, such a goal
+  /// counts only after an ordinary goal has been reached.
   package func isReached(_ index: Int) -> Bool {
     guard assignment.goals[index].mustHoldThroughout else { return goalSteps[index] != nil }
     let ordinaryGoals = assignment.goals.indices.filter { !assignment.goals[$0].mustHoldThroughout }

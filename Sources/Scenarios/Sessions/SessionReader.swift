@@ -37,7 +37,7 @@ package struct SessionReader: Sendable {
   /// The replica implementation to use if the session runs a custom protocol; nil for a built-in
   /// protocol.
   private let nodeType: (any Node.Type)?
-  /// The number of the first session line that must not be read.
+  /// The line number at which to stop reading the session; that line is excluded.
   private let endLine: Int
   private var parser = ScenarioParser(advice: LanguageError.advice)
   /// Replays the session, once it has been parsed.
@@ -59,7 +59,7 @@ package struct SessionReader: Sendable {
     return reader.loadedSession
   }
 
-  /// A reader that has read nothing yet.
+  /// Creates a reader positioned at the start of `text`.
   package init(
     _ text: String, limit: Int = History.defaultLimit, upTo line: Int? = nil,
     playedBy nodeType: (any Node.Type)? = nil
@@ -99,8 +99,9 @@ package struct SessionReader: Sendable {
     return result
   }
 
-  /// Continues loading for about as long as `steps` simulation steps take, and returns whether
-  /// loading has finished.
+  /// Continues loading, and returns whether loading has finished.
+  ///
+  /// One call does roughly as much work as `steps` simulation steps.
   ///
   /// - Throws: `SessionProblem`, which includes the part that could be loaded.
   package mutating func proceed(for steps: Int) throws(SessionProblem) -> Bool {
@@ -114,8 +115,8 @@ package struct SessionReader: Sendable {
     do throws(SessionProblem) {
       if try loader?.proceed(for: &steps) == false { return false }
     } catch {
-      // Replay the loadable lines again from the start, because the failed line may have partly
-      // run.
+      // The failed line may have partly run, so start again and replay only the lines that are
+      // known to load.
       pendingProblem = error
       var scenario: Scenario = parser.scenario
       scenario.session?.lines.removeAll { $0.number >= error.firstUnloadableLine }
@@ -131,7 +132,8 @@ package struct SessionReader: Sendable {
   /// Parses at most `count` lines, deducts them from `count`, and returns whether parsing is
   /// finished.
   ///
-  /// - Throws: `SessionProblem` for a mistake in the scenario, since nothing can be loaded then.
+  /// - Throws: `SessionProblem` if an error occurs before the saved session begins, since nothing
+  ///   can be loaded then.
   private mutating func parse(for count: inout Int) throws(SessionProblem) -> Bool {
     while pendingProblem == nil, !isCutShort {
       guard count > 0 else { return false }

@@ -27,8 +27,10 @@ extension Scene {
       padded && name.utf8.count < 3 ? " \(name) " : name, Style(role(of: digest), .reverse))
   }
 
-  /// Splits a program-generated text into spans, so that the letter (A, B, …) of each given request
-  /// has that request's colour.
+  /// Colours the letters (A, B, …) that label the given requests in a text, and returns the
+  /// resulting spans.
+  ///
+  /// The text must come from the program rather than from the user.
   func colouring(_ digests: [Digest], in span: Span) -> [Span] {
     guard !digests.isEmpty else { return [span] }
     let names: [String] = digests.map(requestLabel)

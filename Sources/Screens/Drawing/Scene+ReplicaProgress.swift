@@ -16,8 +16,9 @@ extension Scene {
 
   /// The sequence number that the tabs focus on.
   ///
-  /// In order of preference, it is the sequence number that the lesson highlights, that of the last
-  /// event's message, one with conflicting requests, or the one in progress.
+  /// A sequence number highlighted by the lesson takes priority. The fallbacks are, in order: the
+  /// number in the last event's message, a number with conflicting requests, and the number in
+  /// progress.
   var focusedSequence: SequenceNumber {
     lessonHighlightedSequence ?? lastEventSequence ?? world.sequenceInConflict
       ?? world.sequenceInProgress
@@ -34,8 +35,9 @@ extension Scene {
     return nil
   }
 
-  /// Returns the name of the phase in its colour; the success colour is used only once the request
-  /// has committed.
+  /// Returns the name of the request's phase as coloured text.
+  ///
+  /// The colour for success is used only once the request has committed.
   func phaseLabel(_ progress: SequenceProgress) -> Span {
     let word: String = formatter.phaseWord(progress)
     guard progress.earlierView == nil else { return Span(word, .muted) }
@@ -121,8 +123,8 @@ extension Scene {
       votes.need > 5
       ? "\(votes.have)/\(votes.need)"
       : bar(votes.have, of: votes.need, glyphs.received, glyphs.incomplete)
-    // Abbreviate VIEW-CHANGE votes as `new view`. The label appears below a request, where `votes`
-    // would suggest votes for that request.
+    // The short name for VIEW-CHANGE votes is "new view" rather than "votes". The label appears
+    // below a request, so "votes" would seem to mean votes for that request.
     let shortName: String = votes.kind == .viewChange ? "new view" : "votes"
     return Span(
       firstFitting(width, ["\(name) \(countText)", "\(shortName) \(countText)", countText]))

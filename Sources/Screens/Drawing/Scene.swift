@@ -37,13 +37,14 @@ final class Scene: SharedState {
   /// The displayed time, which lies between two events during an animation.
   private(set) lazy var now: Instant = shownInstant ?? world.now
 
-  /// Another protocol's simulation, shown in place of the main one.
+  /// The simulation of a protocol that is being compared with the main one, for a scene that draws
+  /// that protocol.
   typealias ComparedSimulation = (history: History, messages: MessageLog, previousWorld: World?)
 
   /// Creates a scene.
   ///
-  /// Requests are labelled A, B, and so on. If `requestLabels` is given, the labels follow its
-  /// order of digests instead of the simulation's.
+  /// `requestLabels` lists the digests to label A, B and so on. If it is nil, the simulation's own
+  /// labels are used.
   init(
     _ state: some SharedState, highlightsReplica: Bool = true,
     showing comparedSimulation: ComparedSimulation? = nil,
@@ -116,8 +117,8 @@ final class Scene: SharedState {
     }
   }
 
-  /// Returns the symbol for how a receiver handled a message: counted, stored, not needed or
-  /// rejected.
+  /// Returns the symbol that shows whether a recipient counted a message, stored it, did not need
+  /// it or rejected it.
   func resultSymbol(_ result: RuleResult) -> Span {
     let mark = text(glyph(of: result.deliveryCategory))
     return switch result.deliveryCategory {

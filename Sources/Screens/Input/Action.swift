@@ -8,8 +8,7 @@ package enum Action: Hashable, Sendable {
   case forward, back
   /// Steps to the next (1) or previous (-1) event that changes protocol state.
   case stepToSignificantEvent(Int)
-  /// `goToStart` goes to the step that was shown when the scenario was opened, and from that step
-  /// to step 0.
+  /// `goToStart` returns to the step at which the scenario opened, or to step 0 if already there.
   ///
   /// `goToEnd` goes to the last step.
   case goToStart, goToEnd
@@ -18,7 +17,8 @@ package enum Action: Hashable, Sendable {
   case pageBy(Int)
   /// Jumps to the next or previous event of a given kind, such as the start of a view.
   case next(NavigationTarget), previous(NavigationTarget)
-  /// Moves this many cells along the timeline bar; a negative count moves back.
+  /// Moves through the history by this many screen columns of the timeline bar; a negative count
+  /// moves back.
   case scrub(Int)
   /// Goes to the next pause in the lesson; outside a lesson, starts or pauses playback.
   case advance
@@ -26,7 +26,7 @@ package enum Action: Hashable, Sendable {
   case previousLessonStop
   /// Undoes a user command.
   ///
-  /// If the next step would replay a recorded command, the run continues without that command.
+  /// If the user has rewound to just before a command, the run continues without that command.
   /// Otherwise the user chooses an earlier fault to undo.
   case retract
   /// Opens the window that compares two branches side by side.
@@ -43,7 +43,7 @@ package enum Action: Hashable, Sendable {
   case askOrAnswer
   /// Opens the list of exercises.
   case exercises
-  /// Prompts for the number of students who chose each answer.
+  /// Prompts the teacher to enter how many students chose each answer to a quiz question.
   case showOfHands
   /// Opens the prompt to add a note to the current step.
   case addNote
@@ -81,8 +81,10 @@ package enum Action: Hashable, Sendable {
   case zoom
   /// Switches to the large display for projectors, or back to the normal display.
   case enterBigMode, leaveBigMode
-  /// Toggles whether consecutive STATUS messages (replicas' progress reports) and their responses
-  /// are collapsed into one line.
+  /// Collapses consecutive STATUS messages and their responses into one line, or expands them
+  /// again.
+  ///
+  /// A STATUS message reports a replica's progress.
   case toggleStatusCollapsing
   /// Toggles the display of the messages in flight, the next event, the state hash and the seed.
   case toggleDetails

@@ -11,8 +11,8 @@ struct ActionContext {
   var cursor: Cursor
   var display: Display
   var notice: Notice?
-  /// The step up to which the tab has scanned the history, for the progress display; `.max` if the
-  /// tab reports no scan.
+  /// The last step that the tab has read while scanning the history, shown as progress; `.max` if
+  /// the tab reports no scan.
   var scannedStep: Int = .max
   fileprivate var followUps: [FollowUp] = []
 
@@ -23,8 +23,9 @@ struct ActionContext {
   mutating func showError(_ reason: String) { notice = Notice(error: reason) }
   mutating func request(_ followUps: FollowUp...) { self.followUps += followUps }
 
-  /// Returns a list index moved by `distance` and clamped to the list; if it cannot move, a notice
-  /// explains why.
+  /// Returns a list index moved by `distance` and clamped to the list.
+  ///
+  /// If the index stays the same, shows the user a notice with the reason.
   mutating func movedIndex(_ index: Int, by distance: Int, of count: Int, _ itemName: String) -> Int
   {
     let newIndex = min(max(index + distance, 0), count - 1)
@@ -38,7 +39,8 @@ struct ActionContext {
   }
 }
 
-/// What a tab or a window asks the model to do once it has handled an input.
+/// An action that a tab or window requests while handling an input, and that the model performs
+/// afterwards.
 enum FollowUp {
   case action(Action)
   case command(Command)

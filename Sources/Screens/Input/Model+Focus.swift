@@ -5,7 +5,7 @@ internal import Simulation
 extension Model {
   var selection: SelectedItem { tabs[tab].selection(in: Scene(self)) }
 
-  /// Selects a replica and clears the current tab's own selection.
+  /// Selects a replica, and deselects any other item on the current tab.
   mutating func selectReplica(_ id: ReplicaID) {
     cursor.select(id)
     tabs[tab].clearSelection()

@@ -67,7 +67,7 @@ extension Model {
     showError("paused: \(violation.invariant.name) is violated")
   }
 
-  /// Shows the last note attached to a step that playback has just passed.
+  /// Shows the last note among the steps that playback has just moved through.
   ///
   /// The note stays on screen until the next key press.
   private mutating func showPassedNote(from step: Int, to nextStep: Int) {

@@ -13,10 +13,10 @@ struct PendingWork: Sendable {
     case time(TimeCommand)
     /// The simulation runs forwards until a breakpoint's condition becomes true.
     case breakpoint
-    /// A line of the lesson's scenario that is played on the way to the next pause.
+    /// The lesson is advancing to its next pause, and is running one line of its script.
     case lesson(LessonSegment)
-    /// The lesson's steps up to its next pause are replayed, to stop at the first breakpoint that
-    /// the user has set.
+    /// The lesson's steps are being replayed to find the first user-set breakpoint before the
+    /// lesson's next pause.
     case userBreakpoint
   }
 
@@ -24,8 +24,8 @@ struct PendingWork: Sendable {
   var resumableOperation: ResumableOperation
   /// Whether the command was typed at the `:` prompt, where any error is then shown.
   var wasTypedAtPrompt = false
-  /// The history's branch count and step count when the work began, and whether it began before the
-  /// end of the branch.
+  /// The history's branch count and step count when the work began, and whether the user had
+  /// rewound to a past step.
   let (initialBranchCount, initialStepCount, startedInPast): (Int, Int, Bool)
   let startStep: Int
   let initialBranchNames: [String]
@@ -51,17 +51,17 @@ struct PendingWork: Sendable {
   }
 }
 
-/// Runs long operations in slices, so that the screen stays responsive.
+/// Runs long operations a few steps at a time, so that the screen stays responsive.
 ///
-/// An operation continues until it finishes or the user interrupts it. The resulting model does not
-/// depend on how the work was sliced.
+/// An operation continues until it finishes or the user interrupts it. The result is the same
+/// however the steps are divided up.
 extension Model {
   /// The number of steps that run as soon as work begins; enough to finish the action of almost any
   /// key press.
   private static let stepsInFirstSlice = 1_000
-  /// The number of steps to run between checks of the clock.
+  /// The number of simulation steps to run between checks of the clock.
   ///
-  /// They take a few milliseconds if messages are signed.
+  /// This many steps take a few milliseconds when messages are signed.
   private static let stepsPerSlice = 16
 
   /// Whether a long operation is in progress; ``proceed(until:clock:)`` continues it.
@@ -128,7 +128,7 @@ extension Model {
     return true
   }
 
-  /// Handles finished work: records it for undo, and reports it or continues the lesson.
+  /// Records finished work in the undo log, then shows its result or continues the lesson.
   private mutating func conclude(_ work: PendingWork) {
     switch work.origin {
     case .command, .time(.forward), .time(.next):
@@ -151,7 +151,9 @@ extension Model {
     if work.wasTypedAtPrompt { overlay = nil }
   }
 
-  /// Reports an error from the work; returns true if the work continues anyway, as a lesson does.
+  /// Reports an error from the work, and returns whether the work continues.
+  ///
+  /// A lesson continues despite errors.
   private mutating func handleError(_ error: CommandError, of work: PendingWork) -> Bool {
     if case .lesson(var segment) = work.origin {
       recordProblem(error.description + missedConditionExplanation(segment), on: &segment)
@@ -193,8 +195,8 @@ extension Model {
       _ = continueWork(for: 1)
     }
     pending.progress = isWorking && effect == .none ? Notice(progressText(after: clock())) : nil
-    // Close the prompt only while a command runs, so that a pasted line's error stays visible until
-    // the next line is due.
+    // Close the prompt only while a command is running. If a pasted line fails, its error then
+    // stays visible until the next pasted line starts.
     if pending.progress != nil, pending.work != nil { overlay = nil }
     refreshDerivedState(previousState)
     return effect
@@ -262,9 +264,9 @@ extension Model {
 
   // MARK: Progress
 
-  /// Returns the progress message, worded for an 80-column row.
+  /// Returns a progress message that is worded to fit 80 columns.
   ///
-  /// `running: step 120,344, 31.20 of 99,999 s, 21,000 steps/s; Esc stops`
+  /// An example is `running: step 120,344, 31.20 of 99,999 s, 21,000 steps/s; Esc stops`.
   private func progressText(after time: Duration) -> String {
     var text = pending.pastedLines.map { "line \($0.enteredCount) of \($0.count): " } ?? ""
     switch pending.work?.resumableOperation.goal {

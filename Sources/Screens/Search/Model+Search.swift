@@ -82,7 +82,7 @@ extension Model {
     if !lines.isEmpty { window = TextWindow(title: command.text, lines: lines) }
   }
 
-  /// Switches to the branch that omits the retracted command.
+  /// Switches to the history branch that replays the run without the command that the user removed.
   ///
   /// The new position has the same simulated time, but is at least one step past the fork. If the
   /// user was at the end of the old branch, the new position is the end of the new branch.

@@ -5,16 +5,16 @@ internal import Simulation
 /// The commands that make a replica equivocate when the user asks for it by key press or from the
 /// fault menu.
 ///
-/// A primary cannot invent requests, so the plan has clients send two. Equivocating backups collude
-/// with an equivocating primary.
+/// A primary cannot invent requests, so the plan includes two client requests for it to propose. A
+/// backup equivocates by colluding with an equivocating primary.
 struct EquivocationPlan {
   private(set) var commands: [Command] = []
   private(set) var explanation: String?
 
   /// Plans the equivocation of replica `id`.
   ///
-  /// If `countsCommands` is true, as in an exercise, the plan is a single command. The user must
-  /// then send the requests, and `requestHint` says how.
+  /// `countsCommands` is true when the user's commands are counted, as in an exercise. The plan is
+  /// then a single command, and `requestHint` tells the user how to send the client requests.
   init(for id: ReplicaID, in world: World, countsCommands: Bool, _ requestHint: String) {
     let equivocators: [ReplicaID] = world.machines.filter {
       !world.isCrashed($0) && world.equivocation(of: $0) != nil

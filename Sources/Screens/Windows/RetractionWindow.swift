@@ -2,8 +2,9 @@ internal import Cells
 internal import Language
 internal import Search
 
-/// The window that lists the current branch's injected faults, newest first, so that one can be
-/// undone.
+/// The window in which the user picks an injected fault to undo.
+///
+/// It lists the faults of the current history branch, newest first.
 struct RetractionWindow: ListWindow {
   let faults: [PastFault]
   var choice: Int = 0

@@ -4,8 +4,9 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The window that lists the selected replica's variables, such as its view and watermarks, so that
-/// the user can watch them.
+/// The window that lists the selected replica's variables, such as its view and watermarks.
+///
+/// The user can pick a variable to track its changes.
 struct ValuesWindow: ListWindow {
   var choice: Int
 

@@ -40,7 +40,8 @@ struct WhyDrawing: Drawing {
         .wrapped(width: innerWidth)
     }
     let reasons = reasonLines(cell, width: innerWidth)
-    // Give rows to the grid first, then to the explanation; the last event gets the remainder.
+    // Allocate screen rows to the grid first and to the explanation second. The description of the
+    // last event gets the remaining rows.
     let gridRows = min(sequences.count, availableRows < 14 ? 3 : 6)
     let reasonRows = min(reasons.count, max(availableRows - gridRows - 3, 0))
     let eventRows = min(
@@ -192,7 +193,9 @@ struct WhyLayout {
     )
   }
 
-  /// Returns the grid cell at a screen position; a click on a row's label keeps the selected cell's
+  /// Returns the grid cell at a screen position.
+  ///
+  /// If the position is on a row's label, the result is in that row and in the currently selected
   /// column.
   func cell(at position: Position, chosen cell: WhyCell) -> WhyCell? {
     guard let row = sequenceList.index(at: position) else { return nil }

@@ -3,7 +3,8 @@ internal import Simulation
 
 /// One attempt at an attack: the commands to perform in each of several consecutive views.
 ///
-/// Time is counted in ticks of half the longest latency, so a plan fits any latency.
+/// Time is counted in ticks. A tick is half the maximum network latency, so the same plan works at
+/// any latency.
 struct Plan: Hashable, Sendable {
   var stages: [Stage] = []
 
@@ -31,15 +32,16 @@ struct Plan: Hashable, Sendable {
     let move: Move
     let tick: Int
     let command: Command
-    /// If set, the command is a forced timeout that is skipped if its replica has already reached
-    /// this view.
+    /// For a command that forces a timeout, the view to which the timeout should lead.
+    ///
+    /// The command is skipped if its replica has already reached that view.
     var unlessInView: View?
 
-    /// The ticks of the actions at the start of a stage, which are negative so that they sort
-    /// first.
+    /// Two special ticks at the start of a stage: the second is for forced timeouts, and the first
+    /// for actions that must precede them.
     ///
-    /// Actions at the first tick precede the forced timeouts at the second. No simulated time
-    /// passes between the two ticks.
+    /// Both are negative so that they sort before all other ticks. No simulated time passes between
+    /// them.
     static let (beforeTimeoutsTick, timeoutsTick): (Int, Int) = (-2, -1)
   }
 

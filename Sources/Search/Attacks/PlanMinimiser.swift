@@ -2,16 +2,18 @@ internal import Simulation
 
 /// Shortens an attack plan that reached its goal, by testing one smaller version at a time.
 struct PlanMinimiser: Sendable {
-  /// The unit that one pass tries to remove: whole moves (such as a fault), or single commands.
+  /// What one minimisation pass tries to remove: single commands, or whole moves.
+  ///
+  /// A move consists of all the commands of one fault, view change or request.
   private enum Pass: Sendable { case moves, commands }
 
   private let planNumber: Int
   private var plan: Plan
   private var shortestRun: PlanRun
-  /// The remaining passes.
+  /// The minimisation passes that have not finished yet.
   ///
-  /// The pass that removes whole moves (such as faults) runs twice, because removing single
-  /// commands can make a move unnecessary.
+  /// The `.moves` pass runs twice, because removing single commands can make a whole fault
+  /// unnecessary.
   private var passes: [Pass] = [.moves, .commands, .moves]
   /// The delta debugger for the current pass.
   ///
@@ -31,8 +33,8 @@ struct PlanMinimiser: Sendable {
   /// The shortest attack so far.
   var attack: Attack {
     let moveCount: Int = shortestRun.performedActions.moves.count(where: \.isCounted)
-    // Cutting a link just to stop a request from reaching the primary does not normally count as an
-    // attacker's move. It does count if the attack has no other fault or view change.
+    // `moveCount` excludes link cuts that only keep a request from the primary. If the attack has
+    // no other fault or view change, count those cuts as one move.
     let hasLinkCut: Bool = shortestRun.performedActions.contains {
       if case .cut = $0.command { true } else { false }
     }
@@ -66,7 +68,7 @@ struct PlanMinimiser: Sendable {
     guard passes.first == .commands else {
       return actions.moves.map { move in actions.filter { $0.move == move } }
     }
-    // Identical actions, such as repeated preparatory requests, are kept or removed together.
+    // Identical actions, such as the same request sent several times, are kept or removed together.
     var seenActions: Set<Plan.Action> = []
     return actions.filter { !$0.command.isEssentialToMove && seenActions.insert($0).inserted }.map {
       [$0]

@@ -35,9 +35,10 @@ struct PlanRun: Sendable {
     (self.goal, self.maxFaulty, initialFaultCount) = (goal, maxFaulty, world.faultCount)
   }
 
-  /// Whether the attack has reached its goal without too many faulty members.
+  /// Whether the attack has reached its goal within the limit on faulty replicas.
   ///
-  /// The count is checked here because a reconfiguration can leave too many.
+  /// The limit is checked again here, because a reconfiguration can leave the cluster with too many
+  /// faulty members.
   var isSuccess: Bool { hasReachedGoal && world.faultCount <= max(faultLimit, initialFaultCount) }
 
   private var faultLimit: Int { max(maxFaulty, world.cluster.faultsTolerated) }
@@ -96,7 +97,9 @@ struct PlanRun: Sendable {
     }
   }
 
-  /// Advances time and records a `run` command, merging it with a directly preceding `run`.
+  /// Advances simulated time, and records this as a `run` command.
+  ///
+  /// If the last recorded command is also a `run`, the two are merged.
   private mutating func run(microseconds: Int) {
     guard microseconds > 0, !isOver else { return }
     var totalDuration: Duration = Duration(microseconds: microseconds)

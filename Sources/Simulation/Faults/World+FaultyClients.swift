@@ -2,8 +2,8 @@ internal import PBFT
 
 /// Sending the messages of faulty clients.
 extension World {
-  /// Sends a faulty client's substitutes for a REQUEST or READ that the honest client code
-  /// produced.
+  /// Sends the messages that a faulty client's fault produces in place of a correct REQUEST or
+  /// READ.
   mutating func sendFromFaultyClient(
     _ message: Message, _ fault: ClientFault, from id: ClientID, to: Principal, isBroadcast: Bool,
     _ traceEvents: inout [TraceEvent]
@@ -16,8 +16,8 @@ extension World {
     }
     guard case .replica(let replica) = to else { return }
     let client: Client = clients[id.index]
-    // With the optimisations of §5.1, a read-only request or a request for full replies is
-    // broadcast on its first transmission too.
+    // A client normally broadcasts only when it retries. With the optimisations of §5.1, it also
+    // broadcasts the first transmission of a read-only request or of a request for full replies.
     let original: ClientFault.OriginalRequest = ClientFault.OriginalRequest(
       request: request, to: replica,
       isBroadcast: client.retryCount > 0 || (isBroadcast && settings.hasOptimisations),

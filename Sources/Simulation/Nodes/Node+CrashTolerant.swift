@@ -14,7 +14,8 @@ extension ViewstampedReplica: Node, BuiltInNode {
       telling: reporting)
   }
 
-  /// The replica's view, which counts as active unless the replica is changing views or recovering.
+  /// The replica's view, and whether the replica is active in it (neither changing views nor
+  /// recovering).
   public var stand: ViewStatus? { ViewStatus(view, isActive: status == .normal) }
 
   /// The replica's current role or status, for display.

@@ -2,8 +2,8 @@ internal import PBFT
 
 /// Read access to the replicas of a simulation, whichever replication protocol they run.
 ///
-/// The conforming types are arrays of replicas, because an array fits in an existential without
-/// boxing and a single `Replica` does not.
+/// Whole arrays of replicas conform, rather than single replicas, because an array fits in an
+/// existential container without a heap allocation.
 protocol ReplicaCollection {
   /// A proposal in a replica's log, with the phase that it has reached.
   typealias Proposal = (sequence: SequenceNumber, digest: Digest, phase: Phase)
@@ -16,7 +16,8 @@ protocol ReplicaCollection {
   /// Returns the replica's configured view-change timeout, before back-off.
   func baseTimeout(of replica: ReplicaID) -> Duration
 
-  /// Returns the replica's view-change timeout after back-off; nil in a custom protocol.
+  /// Returns the replica's view-change timeout after back-off; nil if the replica runs a
+  /// user-defined protocol.
   func currentTimeout(of replica: ReplicaID) -> Duration?
 
   /// Returns the replica's low watermark *h*; nil in a protocol without checkpoints.
@@ -29,12 +30,14 @@ protocol ReplicaCollection {
   /// change.
   func epochSigner(of replica: ReplicaID) -> Signer?
 
-  /// Whether a replica removed by reconfiguration is still serving the new members.
+  /// Returns whether a replica removed by reconfiguration is still transferring its state to the
+  /// new members.
   func servesSuccessors(_ replica: ReplicaID) -> Bool
 
-  /// Whether a sequence number has reached a given phase, or has been executed, at a replica.
+  /// Returns whether a sequence number has reached a given phase, or has been executed, at a
+  /// replica.
   ///
-  /// `protocol` is nil for a custom ``Node``.
+  /// `protocol` is nil if the replica is a user-defined ``Node``.
   func hasReached(
     _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID,
     in protocol: ReplicationProtocol?

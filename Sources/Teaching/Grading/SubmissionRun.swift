@@ -10,10 +10,10 @@ struct SubmissionRun {
   private(set) var attempt: Attempt
   /// The problem that stopped the run; later lines are ignored.
   private(set) var problem: Grade.Problem?
-  /// Whether the lines come from a saved session.
+  /// Whether the submission is a saved session.
   ///
-  /// If so, running out of events is not an error, because the session may have been recorded with
-  /// another random seed.
+  /// If so, it is not an error for the simulation to run out of events, because the session may
+  /// have been recorded with another random seed.
   private let isSavedSession: Bool
   private var stepsLeft: Int = Exercise.maxSteps
   private var commandsLeft: Int = Submission.maxCommands
@@ -24,9 +24,9 @@ struct SubmissionRun {
     self.isSavedSession = isSavedSession
   }
 
-  /// Runs the lines until one fails.
+  /// Runs the submission's lines until one fails.
   ///
-  /// A saved session also stops as soon as the task is solved.
+  /// If the submission is a saved session, the run also stops as soon as the exercise is solved.
   mutating func play(_ lines: [Submission.Line]) {
     for line in lines {
       if problem != nil || (isSavedSession && attempt.isSolved && !attempt.commands.isEmpty) {
@@ -36,7 +36,7 @@ struct SubmissionRun {
     }
   }
 
-  /// Lets time pass for as long as a goal can still be reached.
+  /// Keeps running the simulation while an unmet goal of the exercise can still be reached.
   mutating func runUntilSettled() { attempt.runUntilSettled(in: &history, atMost: stepsLeft) }
 
   /// Performs the action, and returns an error message if it fails.

@@ -1,12 +1,13 @@
 internal import Platform
 
-/// A file that is written atomically; all output files except the journal are written through this
-/// class.
+/// A file that is written atomically.
 ///
-/// The data goes to a temporary file beside the destination, which is renamed when complete, so the
-/// old file survives if the program ends early. Links are followed. Pipes, devices and files that
-/// the shell has already opened for the program are written directly. An input file or the journal
-/// of a running instance is never replaced.
+/// All output files except the autosave journal use this class. The data goes to a temporary file,
+/// which replaces the destination when complete, so the old file survives if the program ends
+/// early. Symbolic links are followed.
+///
+/// Pipes, devices and files that the shell has already opened for the program are written directly.
+/// An input file or the journal of a running process is never replaced.
 final class OutputFile {
   let path: String
   /// A short description of the file being overwritten, such as `a trace`; nil if nothing is

@@ -1,6 +1,6 @@
 internal import Platform
 
-/// The files that `save` may overwrite.
+/// The files that the `save` command may overwrite.
 ///
 /// A file qualifies if this session was loaded from it or saved to it, and the file has not changed
 /// since.

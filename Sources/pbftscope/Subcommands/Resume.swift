@@ -137,7 +137,8 @@ struct Resume: ParsableCommand {
       return journal
     }
     for entry in folder.journals {
-      // Skip journals that are in use, and those that lost their `session` line in a power cut.
+      // Skip journals that another process is using, and journals whose `session` header line was
+      // lost in a power cut.
       if let journal = try? JournalFile(appendingTo: entry.path),
         (try? RecoveredSession.hasSession(journal)) == true
       {

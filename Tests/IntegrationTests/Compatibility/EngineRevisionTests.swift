@@ -4,12 +4,12 @@ import Scenarios
 import Simulation
 import Testing
 
-@Suite struct `The engine revision` {
+@Suite struct `The version number of the simulation engine` {
   /// It is safe to update the recorded hashes after editing a lesson.
   ///
   /// If the hashes changed because the simulation behaves differently, raise `engineRevision`
   /// first.
-  @Test func `every lesson's event hash matches the one pinned for this engine revision`() throws {
+  @Test func `every lesson produces the event hash recorded for this version of the simulator`() throws {
     var text =
       "# If these change because the engine did, raise engineRevision.\nrevision \(engineRevision)\n"
     for demo in try RepositoryFiles.demos() {

@@ -34,8 +34,10 @@ struct ExportedRun {
       .export(as: format).text
   }
 
-  /// Returns the export or, if it is too large, the export of the range that the error message
-  /// suggests.
+  /// Returns the exported text.
+  ///
+  /// If the run is too large to export, retries with the smaller range of steps that the error
+  /// message suggests.
   func textWithinSizeLimit(_ format: ExportFormat, _ options: String = "") throws -> String {
     do { return try text(format, options) } catch let error as ExportError {
       let range = try #require(

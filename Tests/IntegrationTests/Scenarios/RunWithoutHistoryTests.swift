@@ -4,9 +4,8 @@ import Scenarios
 import Simulation
 import Testing
 
-/// `pbftscope run` keeps no history for a scenario that never rewinds.
-///
-/// This optimisation must not change the results.
+/// Tests that results stay the same when `pbftscope run` skips recording a history, as it does for
+/// a scenario that never rewinds.
 @Suite struct `Running a scenario without a history` {
   private static let scenarioFiles = try? ScenarioCorpus.files() + RepositoryFiles.ruleDemos()
 

@@ -5,7 +5,7 @@ import Scenarios
 import Simulation
 import Testing
 
-@Suite struct `Sentences about MACs and the optimisations` {
+@Suite struct `Event descriptions for MACs and protocol optimisations` {
   /// Commands that cause a tentative execution, a rollback, a view change and a delayed read.
   ///
   /// R0 then restarts and catches up through DECIDED messages, which forward a committed request.
@@ -84,7 +84,7 @@ import Testing
     #expect(EventFormatter().sentence(result).contains(expectedText))
   }
 
-  @Test func `a rule's catalogue entry names its source and the setting that enables it`() {
+  @Test func `a rule's documentation cites its source and names the setting that enables it`() {
     let entry = RuleCatalogue.entry(of: .noConflict)
     #expect(entry[0].hasSuffix("(the journal version of the paper, TOCS 2002, section 4.5)"))
     #expect(entry.contains("It is used only with auth=macs."))

@@ -8,7 +8,7 @@ private let digestA = Digest(of: [1])
 private let digestB = Digest(of: [2])
 private let formatter = EventFormatter(labelledDigests: [digestA, digestB])
 
-@Suite struct `Sentences about violations and the fault guarantee` {
+@Suite struct `Descriptions of invariant violations and of how many faults are tolerated` {
   @Test func `an agreement violation names the replicas that disagree`() {
     let violation = Violation(
       .agreement, SequenceNumber(1), View(0),
@@ -19,7 +19,7 @@ private let formatter = EventFormatter(labelledDigests: [digestA, digestB])
     )
   }
 
-  @Test func `each invariant's violation sentence gives the conflicting values`() {
+  @Test func `the description of each invariant violation states the conflicting values`() {
     let firstWitness = Violation.Witness(
       ReplicaID(1), digestA, result: "a", at: SequenceNumber(1))
     let secondWitness = Violation.Witness(

@@ -15,7 +15,7 @@ import Testing
   @Test(arguments: [
     allOptimisations, "auth=macs", "auth=macs key-refresh=off", "reads=fast", "replies=quorum",
   ])
-  func `optimisation settings are printed as they were written`(line: String) throws {
+  func `parsing and then printing optimisation settings gives the original text`(line: String) throws {
     let configuration = try cluster(line)
     #expect(configuration.text == Configuration().text + " " + line)
     #expect(try cluster(configuration.text) == configuration)

@@ -7,7 +7,7 @@ import Testing
 @Suite struct `Partitions in sessions` {
   private let header = "world seed=3 clients=3 scheme=ideal\n"
 
-  @Test func `in session format 1, clients that a partition does not list join its first group`()
+  @Test func `in version 1 session files, a partition puts unlisted clients in its first group`()
     throws
   {
     let version1Text = header + "session 1 \"0.1\"\npartition R2 R3 | R0 R1 bob\n"

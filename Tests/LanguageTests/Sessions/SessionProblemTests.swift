@@ -5,8 +5,8 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Tests the errors for sessions that cannot be loaded completely, and the part that can still be
-/// loaded.
+/// Tests loading a damaged session file: which error is reported, and how much of the file can
+/// still be loaded.
 @Suite struct `Damaged sessions` {
   /// Returns the lines of a short, valid session file.
   private static func lines() throws -> [String] {
@@ -112,13 +112,13 @@ import Testing
     #expect(problem?.description == message)
   }
 
-  @Test func `a session with a wrong hash loads up to its last correct hash`() throws {
+  @Test func `a session file with a wrong state hash loads up to the last hash that matches`() throws {
     let problem = try loadingError(replacingLine: 13, with: "check 9 ~0000000000000000 a")
     #expect(problem?.firstUnloadableLine == 9 && problem?.loadedPart?.history.step == 13)
     #expect(problem?.loadedPart?.history.branches.count == 1)
   }
 
-  @Test func `a session that exceeds the history limit reports the limit`() throws {
+  @Test func `loading a session too long for the history fails with an error that states the limit`() throws {
     let problem = try loadingError(replacingLine: 7, with: "step 12", limit: 5)
     #expect(
       problem?.description
@@ -167,7 +167,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `a randomly edited session loads in full, or up to the line that its error names`(part: Int)
+  func `a randomly edited session file loads either fully or up to the reported error`(part: Int)
     throws
   {
     for seed in Seeds.part(part, of: 4, outOf: 16) {
@@ -205,7 +205,7 @@ import Testing
     }
   }
 
-  @Test func `a wrong hash counts as a failed expectation when a session is played`() throws {
+  @Test func `replaying a session with a wrong state hash reports a failed expectation`() throws {
     var lines = try Self.lines()
     var player = ScenarioPlayer(try Scenario(parsing: Self.text(lines)))
     try player.play()

@@ -104,7 +104,7 @@ import Testing
     #expect(driver.model.isPromptOpen && driver.model.prompt.text.isEmpty)
   }
 
-  @Test func `a step of the guided tour accepts a typed command in place of the suggested key`()
+  @Test func `the guided tour also advances if the user types a command instead of pressing its key`()
     throws
   {
     var driver = try ScreenDriver()

@@ -14,8 +14,10 @@ import Testing
     "", "K=2 L=4", "n=5", "n=7", "n=16", "spare=1 K=2 L=4", "protocol=vr", "protocol=paxos n=5",
   ]
 
-  /// Calls `check` at 80 points of a run with random faults, including past steps and branches,
-  /// each at a random screen size.
+  /// Calls `check` at 80 points of a run with random faults.
+  ///
+  /// The points include earlier steps and other history branches, and each call uses a random
+  /// screen size.
   private func checkRandomRun(
     _ cluster: String, on tab: String, _ check: (ScreenDriver, String) throws -> Void
   )
@@ -87,7 +89,7 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `the Network tab draws or counts every message in flight, without overlaps`(
+  func `each in-flight message has a non-overlapping label or is counted as not shown`(
     _ cluster: String
   ) throws {
     var (drawnCount, wellPositionedCount) = (0, 0)
@@ -124,7 +126,8 @@ import Testing
           world.now.microseconds - first.sent.microseconds,
           due.microseconds - first.sent.microseconds
         )
-        // A label whose position is occupied is moved along its link.
+        // Count the labels that are near their expected position. Some are not, because a label
+        // moves along its link to avoid an overlap.
         if (label.region.x - 1...label.region.endX).contains(
           start.x + (end.x - start.x) * elapsed / latency),
           abs(label.region.y - start.y - (end.y - start.y) * elapsed / latency) <= 2
@@ -178,7 +181,7 @@ import Testing
   }
 
   @Test(arguments: clusters.filter { $0 != "n=16" })
-  func `the routine events skipped during stepping do not change the protocol state`(_ cluster: String)
+  func `stepping forward skips only events that leave the protocol state unchanged`(_ cluster: String)
     throws
   {
     var housekeepingStepCount = 0

@@ -45,7 +45,7 @@ import Testing
     #expect(row.contains("├━━━━") && row.contains(" a-name-th… "), "\(row)")
   }
 
-  @Test func `the timeline bar marks events at their steps and draws the current step on top`()
+  @Test func `the timeline bar shows event symbols, with the position marker drawn over them`()
     throws
   {
     var driver = try GoldenState.changed.driver()
@@ -78,7 +78,7 @@ import Testing
   }
 
   @Test(arguments: PictureTests.sizes + [(60, 18)])
-  func `clicking the timeline bar jumps to that step, and dragging scrubs`(
+  func `clicking or dragging on the timeline bar moves to the step under the pointer`(
     _ columns: Int, _ rows: Int
   ) throws {
     var driver = try GoldenState.changed.driver()
@@ -173,7 +173,7 @@ extension ScreenDriver {
 
   /// Returns the first and last column of the timeline bar.
   ///
-  /// The current step must be the last one.
+  /// Call this only when the simulation is at the last step of its history.
   fileprivate func barEnds(_ columns: Int, _ rows: Int) throws -> (Int, Int) {
     let row = Array(timeline(columns, rows))
     return (

@@ -36,7 +36,7 @@ import Testing
     #expect(driver.shows("you cannot watch more than 4 values"))
   }
 
-  @Test func `the values window can jump to a value's last change and add a value to the watch list`()
+  @Test func `the user can watch a replica variable or jump to the step at which it last changed`()
     throws
   {
     var driver = try GoldenState.changed.driver()
@@ -53,7 +53,7 @@ import Testing
     #expect(driver.model.history.watchExpressions == [WatchExpression(ReplicaID(2), .status)])
   }
 
-  @Test func `the apostrophe key in the Why window shows the selected sequence number's phase`() throws
+  @Test func `opening the variable list from a progress explanation selects the explained phase`() throws
   {
     var driver = try ScreenDriver()
     driver.command("run until alice/1 accepted")
@@ -67,7 +67,7 @@ import Testing
   }
 
   @Test
-  func `the ! key lists the invariants and jumps to the step of a violation`() throws {
+  func `the user can list the invariants and jump to the step at which one was violated`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("!"))
     let text = driver.render(100, 40).text
@@ -93,7 +93,7 @@ import Testing
     #expect(!demoDriver.model.world.holds(.violated(.agreement)))
   }
 
-  @Test func `the Home key goes to the step where the session opened, then to step 0`() throws {
+  @Test func `pressing Home returns to the session's opening step, and pressing it again to step 0`() throws {
     var driver = try ScreenDriver()
     let openingStep = driver.model.history.step
     try #require(openingStep > 0)

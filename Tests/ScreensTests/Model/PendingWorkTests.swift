@@ -6,7 +6,7 @@ import Testing
 
 @testable import Screens
 
-/// A long operation runs in slices, reports its progress and can be cancelled.
+/// Tests that a long operation runs a little at a time, reports its progress and can be cancelled.
 @Suite struct `Long-running operations` {
   private func driver(lesson: Lesson? = nil) throws -> ScreenDriver {
     var driver = try ScreenDriver(lesson: lesson)
@@ -43,7 +43,7 @@ import Testing
   }
 
   @Test(arguments: [Input.key(.escape), .key(.control("c")), .quit(.interrupt)])
-  func `an interrupted run ends in the same state as a shorter run`(input: Input) throws {
+  func `interrupting a run gives the same state as running only up to that point`(input: Input) throws {
     var driver = try driver()
     driver.command("load 300ms")
     driver.command("run 99999s")
@@ -71,7 +71,7 @@ import Testing
     #expect(driver.model.update(input) == (input == .key(.escape) ? .none : .quit))
   }
 
-  @Test func `a long run discards keys, clicks and pastes, but handles a resize`() throws {
+  @Test func `during a long run, user input is ignored but a terminal resize is handled`() throws {
     var driver = try driver()
     driver.command("load 300ms")
     driver.command("run 20s")
@@ -99,7 +99,7 @@ import Testing
     "break executed 70 at R2", "run 40s", "back 9s", "crash R0", "run 25s", "goto 0",
   ]
 
-  @Test func `commands give the same result whether run in slices or all at once`() throws {
+  @Test func `commands give the same result whether run a little at a time or all at once`() throws {
     var slicedDriver = try driver()
     var unslicedDriver = slicedDriver
     unslicedDriver.model.pending.runsWorkInSlices = false
@@ -113,8 +113,8 @@ import Testing
       slicedDriver.press(.escape)
     }
     #expect(unslicedDriver.model.history.branches.count == 2)
-    // The keys that search for an event, and the Home key, must also give the same result with and
-    // without slicing.
+    // The keys that jump through the history must also give the same result whether they run a
+    // little at a time or all at once.
     for key: Key in [.character("("), .character(")"), .character("]"), .character("["), .home] {
       unslicedDriver.press(key)
       slicedDriver.press(key)
@@ -181,7 +181,7 @@ import Testing
     #expect(driver.model.history.breakpoints.map(\.text).sorted() == ["R2 crashed", "R3 crashed"])
   }
 
-  @Test func `a lesson still knows where it paused after it deletes an unrelated branch`()
+  @Test func `a lesson's pause points stay valid after an unrelated history branch is deleted`()
     throws
   {
     let source = """

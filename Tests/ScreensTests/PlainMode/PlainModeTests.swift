@@ -144,7 +144,7 @@ import Testing
     )
   }
 
-  @Test func `going back prints the new position in one line`() throws {
+  @Test func `rewinding prints one line that states the step reached`() throws {
     var session = Conversation(try ScreenDriver())
     session.enter("step 12")
     let output = session.enter("back 2").output
@@ -155,7 +155,7 @@ import Testing
     #expect(session.enter("goto 4").output.count == 1)
   }
 
-  @Test func `a typed condition is answered yes or no from the simulation's state`() throws {
+  @Test func `typing a condition prints whether it currently holds`() throws {
     var session = Conversation(try ScreenDriver())
     for _ in 0..<30 {
       session.enter("")
@@ -168,7 +168,7 @@ import Testing
     }
   }
 
-  @Test func `file, picture and quit commands are returned to the caller as effects`() throws {
+  @Test func `--plain mode leaves file access, screenshots and quitting to its caller`() throws {
     var session = Conversation(try ScreenDriver())
     #expect(session.enter("save \"x y.pbft\"").response == .save("x y.pbft"))
     #expect(session.enter("load \"a.pbft\" to line 7").response == .load("a.pbft", toLine: 7))
@@ -189,7 +189,7 @@ import Testing
     }
   }
 
-  @Test func `the "open again" command is suggested after the lesson's branch has been deleted`()
+  @Test func `after a lesson's history branch is deleted, the user is told how to reopen the lesson`()
     throws
   {
     var session = Conversation(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
@@ -230,7 +230,7 @@ import Testing
   }
 
   @Test(arguments: ["cluster", "ladder", "quorums", "view-change", "rules", "timeline", "start"])
-  func `the page command prints a tab as it is drawn, in ASCII`(name: String) throws {
+  func `--plain mode can print any tab of the full-screen interface as ASCII text`(name: String) throws {
     var session = Conversation(try GoldenState.changed.driver())
     let rows = session.enter("page \(name) 100x28").output
     #expect(rows.count == 28)

@@ -25,6 +25,7 @@ struct ScreenDriver {
     model = Model(history: history, lesson: lesson)
   }
 
+  /// Presses the keys in order, and repeats the sequence `times` times.
   @discardableResult
   mutating func press(_ keys: Key..., times: Int = 1) -> UpdateEffect {
     var effect = UpdateEffect.none
@@ -122,7 +123,7 @@ extension ScreenDriver {
     lines(of: name).joined(separator: " ").split(separator: " ").joined(separator: " ")
   }
 
-  /// Whether the notice caused by the last key is on the screen.
+  /// Whether the model's current status message is visible on the screen.
   var showsNotice: Bool { model.notice.map { shows(String($0.text.prefix(40))) } ?? false }
 
   var scene: Scene { Scene(model) }
@@ -131,13 +132,14 @@ extension ScreenDriver {
     NetworkDrawing(scene: scene).networkPicture(BodyLayout(scene).tabContent)
   }
 
-  /// Sends ticks until playback reaches the next event.
+  /// Advances the playback clock until the simulation moves to another step.
   mutating func tickToNextEvent() {
     let step = model.history.step
     _ = tickAndMeasureSeconds { $0.model.history.step != step }
   }
 
-  /// Sends ticks until `isDone` holds, and returns how many seconds they would take in real time.
+  /// Advances the playback clock until `isDone` returns true, and returns how many seconds that
+  /// would take in real time.
   mutating func tickAndMeasureSeconds(until isDone: (ScreenDriver) -> Bool) -> Double {
     var elapsedMicroseconds = 0
     while !isDone(self), let interval = model.tickInterval, elapsedMicroseconds < 60_000_000 {
@@ -149,7 +151,8 @@ extension ScreenDriver {
 }
 
 extension LadderDrawing {
-  /// The sequence diagram of the run up to the current step, built in one piece.
+  /// The sequence diagram of the run up to the current step, built from scratch rather than
+  /// incrementally.
   var fullSequenceDiagram: SequenceDiagram {
     var chunk = SequenceDiagramChunk(from: 1)
     history.visit(1...world.step) { chunk.append($0) }

@@ -89,7 +89,7 @@ import Testing
     }
   }
 
-  @Test func `the wording check detects each kind of problem`() throws {
+  @Test func `this suite's helper detects each kind of unreadable screen text`() throws {
     let world: World = try ScreenDriver("", "run 1s").model.world
     let digestPrefix: Substring = world.requestLabels[0].description.prefix(4)
     #expect(

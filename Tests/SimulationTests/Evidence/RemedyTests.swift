@@ -7,15 +7,15 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Tests the commands (remedies) that are suggested when a request or replica is waiting.
+/// Tests the commands that are suggested to the user when a request or replica is blocked.
 ///
-/// Each command must end the wait or change its explanation.
+/// Each command must either unblock it or change the reported reason.
 @Suite struct `Commands suggested for unblocking a request` {
   static let partCount = 4
   static let seedCount = 64
 
   @Test(arguments: 0..<partCount)
-  func `each command suggested for a blocked request changes or removes the reason it waits`(
+  func `each suggested command unblocks the request or changes why it is blocked`(
     part: Int
   ) {
     var remedyCount = 0
@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: FaultyCluster.allCases)
-  func `the suggested commands also take effect with reconfiguration, VR and Multi-Paxos`(
+  func `commands suggested for a blocked request work under reconfiguration, VR and Multi-Paxos`(
     cluster: FaultyCluster
   ) {
     // With seed 185 two VR replicas recover at once.

@@ -104,7 +104,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `the only backup to enter view 1 moves to view 2 when f + 1 replicas ask for view 2`()
+  @Test func `a backup that entered view 1 alone joins the f + 1 replicas that ask for view 2`()
     throws
   {
     var testCluster = try clusterInViewChange(.withhold, .message(.newView), to: [r0, r3])
@@ -128,8 +128,8 @@ import Testing
 
   /// Returns a cluster whose new primary R1 has sent two different NEW-VIEWs.
   ///
-  /// Request A is prepared only at R1, so R1's own VIEW-CHANGE decides whether the set O contains
-  /// A.
+  /// Alice's request is prepared only at R1, so R1's own VIEW-CHANGE decides whether a NEW-VIEW
+  /// re-proposes that request.
   private func clusterWithTwoNewViews(to recipients: [ReplicaID]?) throws -> TestCluster {
     var testCluster = TestCluster(clientTimeout: .seconds(10))
     try testCluster.request(alice, "a")
@@ -168,7 +168,7 @@ import Testing
   {
     var testCluster = try clusterWithTwoNewViews(to: [r2, r3])
     #expect(testCluster.reproposals(inView: 1).count == 2)
-    // Only R0 and R1 have alice's request in view 1, which is not a quorum.
+    // In view 1, only R0 and R1 have alice's request, and two replicas are not a quorum.
     #expect(
       testCluster.world.correctReplicas.allSatisfy {
         testCluster.phase($0, 1, in: 1) != "committed alice/1"

@@ -96,8 +96,8 @@ import Testing
     #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R0 R1 R3"]])
   }
 
-  /// The Byzantine replica claims a checkpoint and also serves the state that matches the claimed
-  /// digest.
+  /// The Byzantine replica reports a false checkpoint, and answers state transfers with a state
+  /// that matches the false digest.
   @Test func `without checkpoint certificate checks, all replicas adopt a bogus state`() throws {
     var testCluster = TestCluster(rulesOff: [.stableProof])
     try testCluster.request(alice, "a")
@@ -117,7 +117,7 @@ import Testing
   {
     for recipients in [[r1], [r0], [r0, r3]] {
       var testCluster = try clusterExecutedOnlyAtR3()
-      // R2 claims to `recipients` that it has prepared nothing. R1 is the primary of view 1.
+      // R2 sends `recipients` a VIEW-CHANGE with no prepared requests. R1 is the primary of view 1.
       try testCluster.misbehave(r2, .twoFaced, to: recipients)
       try testCluster.isolate(r3)
       for replica in [r0, r1, r2] { try testCluster.forceTimeout(at: replica) }

@@ -33,7 +33,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `two backups prepare but cannot commit if the primary also withholds its COMMIT`()
+  @Test func `two backups cannot commit if the primary withholds its COMMIT and the third PRE-PREPARE`()
     throws
   {
     var testCluster = TestCluster(clientTimeout: .seconds(10))

@@ -32,7 +32,7 @@ import Testing
     #expect(testCluster.world.faultCount == 1)
   }
 
-  @Test func `if two copies of the primary propose different requests, the one with more backups wins`()
+  @Test func `when two copies of a primary conflict, the request that reaches more backups wins`()
     throws
   {
     var testCluster = TestCluster()
@@ -90,8 +90,8 @@ import Testing
     #expect(testCluster.world.inFlight.allSatisfy { !$0.toTwin })
     #expect(testCluster.world.pendingTimers.allSatisfy { !$0.isTwin })
     #expect(testCluster.world.isFaulty(r3))
-    // If the network repeats a message that was sent to R3's removed second instance, the remaining
-    // instance must receive it.
+    // R3's second copy has been removed. If the network repeats a message that was sent to that
+    // copy, the remaining copy must receive it.
     let lastMessageID = try #require(
       testCluster.traceEvents.compactMap { traceEvent -> Int? in
         if case .ofTwin(.receive(let id, .checkpoint, _, _, _)) = traceEvent.kind {
@@ -137,7 +137,7 @@ import Testing
     #expect(testCluster.world.violations.contains { $0.invariant == .agreement })
   }
 
-  @Test func `a replica cannot be duplicated twice, after a crash, or with invalid peer groups`()
+  @Test func `duplicating a replica fails if it is already duplicated, crashed or given invalid peers`()
     throws
   {
     var testCluster = TestCluster()

@@ -40,7 +40,7 @@ import Testing
     }
   }
 
-  @Test func `a history that does not record its steps rejects time travel`() throws {
+  @Test func `a history that does not record its steps cannot be rewound`() throws {
     var history = History(withoutPast: Configuration(scheme: .ideal))
     try history.perform(.request(alice, .get(key: "x")))
     try history.perform(.forward(20))
@@ -60,13 +60,13 @@ import Testing
     #expect(history.traceEvents(of: 3).isEmpty && history.traceEvents(in: 1...20).isEmpty)
   }
 
-  @Test func `automatically generated requests all update one counter`() throws {
+  @Test func `the load generator reuses a single key, so the key-value store does not grow`() throws {
     let store = try history(steps: 12_000).world.replicas[0].state.store
     #expect(store.entries.map(\.key) == ["count"])
     #expect(store["count"].flatMap(Int.init) ?? 0 > 300)
   }
 
-  @Test func `short branches store no snapshots and count towards the history limit`() throws {
+  @Test func `short branches count towards the history's step limit but store no snapshots`() throws {
     // The branches fork just before a step at which a snapshot is taken.
     let forkStep = 2 * History.snapshotInterval - 2
     var history = try history(steps: 2_500, limit: 4_000)
@@ -87,8 +87,8 @@ import Testing
     }
     #expect(branchCount > 100 && branchCount <= remainingSteps / Branch.overheadInSteps)
     #expect(history.branches.map(\.snapshots.count).reduce(0, +) == snapshotCount)
-    // Each branch can be found by its unique name. Repeating a branch's first command at the fork
-    // returns to that branch.
+    // Each branch has a unique name by which it can be found. Repeating the command that created a
+    // branch, at the same step, switches to that branch.
     #expect(
       history.branches[1...].map(\.name) == ["delay"] + (2...branchCount).map { "delay-\($0)" })
     #expect(history.index(named: "DELAY-77") == 77)

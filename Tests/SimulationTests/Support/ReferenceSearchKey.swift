@@ -1,11 +1,12 @@
 @testable import PBFT
 @testable import Simulation
 
-/// A textual counterpart of `SearchKey`, the hash that identifies equivalent simulation states.
+/// A reference implementation for testing `SearchKey`, the hash that identifies equivalent
+/// simulation states.
 ///
-/// The text lists everything that determines the simulation's future, sorted wherever order does
-/// not matter. It is read directly from the simulation, and shares no code with `SearchKey` except
-/// the fingerprints of individual values.
+/// It lists, as text, everything that determines the simulation's future, sorted wherever order
+/// does not matter. It shares no code with `SearchKey` except the fingerprints of individual
+/// values.
 struct ReferenceSearchKey: Hashable {
   private(set) var lines: [String] = []
 

@@ -7,8 +7,8 @@ import Testing
   ///
   /// Returns the recipient's verdict, with the rule that decided it.
   ///
-  /// Checkpoint 2 is stable and sequence number 3 is prepared, so the sets C and P both have
-  /// entries.
+  /// Checkpoint 2 is stable and sequence number 3 is prepared, so a VIEW-CHANGE has both a
+  /// checkpoint proof and a prepared certificate to alter.
   private func resultOfAltering(_ alteration: String, in kind: String) throws -> RuleResult? {
     var harness = try ScenarioHarness(
       "latency=60ms scheme=ideal K=2 L=4",
@@ -53,7 +53,7 @@ import Testing
     ("NEW-VIEW", "O 3 drop", .newViewComputed), ("NEW-VIEW", "O 3 digest null", .newViewComputed),
     ("NEW-VIEW", "O 3 n 4", .newViewComputed), ("NEW-VIEW", "O 3 view 0", .newViewComputed),
   ])
-  func `an altered VIEW-CHANGE or NEW-VIEW is rejected by the rule that it breaks, if any`(
+  func `an altered VIEW-CHANGE or NEW-VIEW gets its verdict from the expected protocol rule`(
     kind: String, alteration: String, rule: Rule
   ) throws {
     let result = try #require(try resultOfAltering(alteration, in: kind))

@@ -8,8 +8,8 @@ struct OptimisationState: EmptyByDefault {
   var rolledBackExecution: TentativeExecution?
   /// The sequence number that must be executed before the replica answers read-only requests.
   ///
-  /// A client may have accepted a tentative result for that sequence number, which the replica has
-  /// since rolled back.
+  /// The replica has rolled back its tentative execution of that sequence number, but a client may
+  /// already have accepted the result.
   var minExecutedForReads: SequenceNumber = .zero
   var pendingReads: [ReadRequest] = []
   var forwardedDecisions: [Decided] = []
@@ -61,8 +61,9 @@ extension Replica {
   /// kept.
   public var pendingReads: [ReadRequest] { optimisations.pendingReads }
 
-  /// The received DECIDED messages, which forward committed batches, for sequence numbers that the
-  /// replica has not executed.
+  /// The DECIDED messages received for sequence numbers that the replica has not executed yet.
+  ///
+  /// A DECIDED message forwards a committed batch to a lagging replica.
   public var forwardedDecisions: [Decided] { optimisations.forwardedDecisions }
 
   /// Retries deferred work after each event: messages that await authentication, read-only requests
@@ -73,7 +74,8 @@ extension Replica {
       retryUnconfirmedNewViews(&effects)
       retryUnverifiedProposals(&effects)
     }
-    // Reads go first, or a steady stream of tentative executions would starve them.
+    // Answer read-only requests first. Otherwise a steady stream of tentative executions would
+    // starve them.
     if settings.hasFastReads { answerPendingReads(&effects) }
     if settings.executesTentatively { executeTentatively(&effects) }
   }
@@ -101,8 +103,7 @@ extension Replica {
     optimisations = trimmedState
   }
 
-  /// Restores, after a crash, the executed batches and the sequence number that read-only requests
-  /// must wait for.
+  /// Restores `executedBatches` and `minExecutedForReads` from disk after a crash.
   mutating func restoreOptimisations(from disk: StableStorage) {
     if settings.forwardsDecisions {
       optimisations.executedBatches = disk.entries.compactMap { entry in

@@ -9,8 +9,8 @@ extension Replica {
     if settings.usesMACs {
       sendViewChangeWithClaims(after: previousView, &effects)
     } else {
-      // Save the prepared certificates again, because a batch may have arrived since the replica
-      // left the view. The set P must include that batch's certificate too.
+      // Save the prepared certificates again. A missing batch may have arrived since the replica
+      // left the view, and the VIEW-CHANGE must include that batch's certificate too.
       log.keepCertificates(in: settings)
       // `stableProof` supplies the message's n (the last stable checkpoint) and C (its proof).
       let preparedProofs: [PreparedProof] = preparedCertificates(&effects)
@@ -33,7 +33,8 @@ extension Replica {
     stopTimer(&effects)
   }
 
-  /// P: a certificate for each batch that has prepared here above the stable checkpoint (§4.4).
+  /// Returns the VIEW-CHANGE's set P: a certificate for each batch that prepared at this replica
+  /// above the stable checkpoint (§4.4).
   func preparedCertificates(_ effects: inout [Effect]) -> [PreparedProof] {
     guard isOn(.proofsInViewChange) else { return [] }
     let certificates: [PreparedProof] = log.slots.compactMap(\.certificate).filter {
@@ -49,7 +50,7 @@ extension Replica {
     effects.append(.broadcast(.viewChange(viewChange)))
   }
 
-  /// ⟨VIEW-CHANGE, v, n, C, P, i⟩: replica i asks for view v (§4.4).
+  /// Handles ⟨VIEW-CHANGE, v, n, C, P, i⟩, in which replica i asks to move to view v (§4.4).
   mutating func receive(_ viewChange: ViewChange, _ effects: inout [Effect]) -> RuleResult {
     let (v, i) = (viewChange.view, viewChange.replica)
     assert(v.epoch == view.epoch)
@@ -84,7 +85,8 @@ extension Replica {
     viewChanges.append(viewChange)
   }
 
-  /// If f + 1 other replicas ask for higher views, the replica joins the lowest of them (§4.5.2).
+  /// If f + 1 other replicas ask for higher views, starts a view change to the lowest of those
+  /// views (§4.5.2).
   private mutating func joinViewChangeIfNeeded(_ effects: inout [Effect]) {
     let higherViews: [View] = viewChanges.filter { $0.replica != id && $0.view > view }.map(\.view)
     guard isOn(.join), let lowestView = higherViews.min() else { return }
@@ -96,7 +98,8 @@ extension Replica {
     }
   }
 
-  /// With 2f + 1 VIEW-CHANGEs, each replica starts its timer (§4.5.2), and the primary sends the NEW-VIEW (§4.4).
+  /// Once 2f + 1 VIEW-CHANGEs have arrived, starts the timer (§4.5.2) and, at the new primary,
+  /// sends the NEW-VIEW (§4.4).
   private mutating func actOnViewChanges(_ effects: inout [Effect]) {
     guard !isActive else { return }
     startNewViewTimerIfNeeded(&effects)

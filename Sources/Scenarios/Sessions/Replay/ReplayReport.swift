@@ -2,9 +2,10 @@ package import Language
 internal import PBFT
 internal import Simulation
 
-/// The differences, skipped commands and file damage found while replaying a session.
+/// The problems found while replaying a saved session: differences from the saved run, skipped
+/// commands and file damage.
 package struct ReplayReport: Sendable {
-  /// Where a branch first differs from the saved run.
+  /// The point at which a replayed history branch first differs from the saved run.
   package struct Difference: Sendable {
     let branchID: Int
     package internal(set) var branchName: String
@@ -30,7 +31,7 @@ package struct ReplayReport: Sendable {
 
   package private(set) var differences: [Difference] = []
   package private(set) var skippedCommands: [SkippedCommand] = []
-  /// The report as text; empty if an intact file replayed as it was saved.
+  /// The report's lines of text; empty if the file is intact and the replay matches the saved run.
   package internal(set) var lines: [String] = []
 
   /// Whether the replay matches the saved run.

@@ -10,8 +10,9 @@ package struct Display: Sendable {
   /// Whether the user asked for the large display, which shows fewer but bigger items; see
   /// ``usesLargeDisplay``.
   package internal(set) var wantsLargeDisplay: Bool = false
-  /// The user's choice of whether to show details; if nil, they are shown when the screen is tall
-  /// enough.
+  /// Whether the user wants extra details, such as the state hash and the seed.
+  ///
+  /// If nil, the details are shown when the screen is tall enough.
   var wantsDetails: Bool?
   /// Whether the Cluster tab shows the sequence diagram rather than the network when only one of
   /// them fits.

@@ -11,11 +11,14 @@ package struct WorkQueue: Sendable {
   package var isInterruptRequested: @Sendable () -> Bool = { false }
   /// The pasted lines being executed; nil once all are done.
   var pastedLines: PastedLines?
-  /// The number of steps since the work began.
+  /// The number of simulation steps completed since the current operation, or batch of pasted
+  /// lines, began.
   var completedStepCount: Int = 0
   @CopyOnWrite var work: PendingWork?
-  /// The running search for an attack (the `search` command) or for the essential faults of a run
-  /// (the `needed` command).
+  /// The search in progress, if any.
+  ///
+  /// The `search` command looks for an attack. The `needed` command finds which injected faults are
+  /// essential to a run's outcome.
   var search: SearchWork?
   /// The progress message, which replaces the usual status message while the work runs.
   package internal(set) var progress: Notice?

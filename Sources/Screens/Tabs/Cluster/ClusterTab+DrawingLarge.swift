@@ -7,8 +7,9 @@ internal import Simulation
 /// Draws the Cluster tab in large-display mode, which shows each replica's request and phase for a
 /// single sequence number.
 extension ClusterDrawing {
-  /// The minimum size of a replica's box in the large display: a border around three lines that fit
-  /// the longest phase name.
+  /// The minimum size of a replica's box in large-display mode.
+  ///
+  /// The box has a border and three lines of text, and is wide enough for the longest phase name.
   private static let minimumLargeCardSize: Size = Size(columns: 16, rows: 5)
 
   func largeDisplayParts(_ region: Region) -> [ScreenPart] {
@@ -87,7 +88,7 @@ extension ClusterDrawing {
     let width: Int = region.columns
     let viewLine: [Span] = [scene.viewLabel(id, width: width)]
     let timerBar: Span = scene.timerBar(id, width: min(width, 22))
-    // A running timer takes the place of the watermarks, unless there is a row for each.
+    // If there is no space for both, show the running timer instead of the watermarks.
     let watermarksOrTimer: [Span] =
       timerBar.text.isEmpty ? scene.watermarkLine(id, width: min(width, 18)) : [timerBar]
     let statusLines: [[Span]] =

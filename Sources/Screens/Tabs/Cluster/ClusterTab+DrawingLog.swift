@@ -19,8 +19,8 @@ extension ClusterDrawing {
         buffer.put([verdictMark], endingAt: region.endX, y: y)
       }
     }
-    // Show scroll indicators only in a scrolled log; an unscrolled one is expected to have older
-    // lines above.
+    // Show the scroll arrows only after the user has scrolled. An unscrolled log needs no hint that
+    // it has older lines.
     if scrollOffset > 0 {
       scene.drawScrollArrows(
         &buffer, region, from: max(lineCount - scrollOffset - region.rows, 0), of: lineCount)
@@ -38,8 +38,8 @@ extension ClusterDrawing {
 
   /// Returns the part of a node's log that is visible in `region`.
   ///
-  /// `first` is the number of newer lines scrolled out of view, `lines` are the visible lines from
-  /// the top, and `count` is the number of lines looked up.
+  /// In the result, `first` counts the newer lines that are scrolled out of view, and `lines` holds
+  /// the visible lines from top to bottom. `count` is the number of lines fetched, visible or not.
   func visibleLog(
     of node: Principal, _ region: Region
   ) -> (first: Int, lines: [LogLine], count: Int) {
@@ -60,8 +60,8 @@ extension ClusterDrawing {
         spans: line(entry, width: width),
         verdictMark: display.isZoomed ? entry.ruleResult.map(scene.resultSymbol) : nil,
         messageID: entry.messageID)
-      // Add a line that says why a message was rejected. The zoomed display adds such a line for
-      // every message that was not accepted.
+      // Add a line that says why a message was rejected. When the pane is zoomed, do so for every
+      // message with a verdict other than `accepted`.
       guard let result = entry.ruleResult,
         result.verdict == .refused || display.isZoomed && result.verdict != .accepted
       else { return [eventLine] }
@@ -128,8 +128,8 @@ extension ClusterDrawing {
           requestText.isEmpty ? " \(n.number)" : requestText
         ]
     }
-    // If the line for a repeated message is too long, omit the details rather than the sender,
-    // because the sender distinguishes such lines better.
+    // When a repeated message's line is too long, drop its details but keep its sender, which is
+    // more useful for telling such lines apart.
     if entry.repeatCount > 1, entry.peer != nil { detailTexts.append("") }
     // Only the primary sends a valid PRE-PREPARE, so a narrow log can omit the sender.
     let isSenderImplied: Bool =
@@ -261,7 +261,9 @@ extension ClusterDrawing {
     }
   }
 
-  /// Returns a short label for a fault command, omitting the replica in whose log it appears.
+  /// Returns a short label for a fault command.
+  ///
+  /// The label omits the replica's name, because it appears in that replica's log.
   private static func shortLabel(_ command: Command) -> String {
     switch command {
     case .misbehave(_, let fault): fault.kind.keyword

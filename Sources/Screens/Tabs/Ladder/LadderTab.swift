@@ -76,6 +76,7 @@ struct LadderTab: TabDefinition {
     return true
   }
 
+  /// Returns the screen area of the arrowhead that represents the message with the given ID.
   func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region? {
     LadderDrawing(scene: scene, tab: self).arrowheadRegion(ofCopy: id, tabRegion)
   }

@@ -11,7 +11,7 @@ struct SequenceDiagramLanes {
   /// own.
   let nodes: [Principal?]
   let labelsRegion: Region
-  /// The region of the rows, including the timestamps and the labels.
+  /// The screen area of the diagram's rows, including their timestamps and labels.
   let region: Region
   /// The distance between adjacent lanes, in screen columns.
   let width: Int
@@ -79,8 +79,10 @@ extension LadderDrawing {
     return world.isCrashed(replica) || !world.tookPart(replica, atStep: step)
   }
 
-  /// Returns one cell of a lane: dotted if the replica is crashed or was not a member, dashed if
-  /// one of the node's links is faulty.
+  /// Returns one screen cell of a node's lifeline.
+  ///
+  /// The line is dotted if the replica is crashed or is not a cluster member at `step`. It is
+  /// dashed if one of the node's links is faulty.
   func laneCell(_ lane: Principal?, atStep step: Int) -> Cell {
     if isInactive(lane, atStep: step) { return Cell(glyphs.empty, .muted) }
     let hasFaultyLink = lane.map(scene.network.hasFaultyLink) ?? false
@@ -107,7 +109,8 @@ extension LadderDrawing {
     }
   }
 
-  /// Returns the alternative names for a lane, longest first.
+  /// Returns alternative headings for a lane, from longest to shortest, so that the caller can pick
+  /// one that fits.
   private func laneNames(_ lane: Principal?, _ lanes: SequenceDiagramLanes) -> [String] {
     switch lane {
     case nil:

@@ -19,7 +19,7 @@ struct NetworkPicture {
   let layout: NetworkLayout
   /// The most severe fault of each faulty link.
   ///
-  /// `only` is the affected direction, or nil if both are affected.
+  /// The tuple's `only` element is the affected direction, or nil if both directions are affected.
   var faults: [NodePair: (condition: LinkCondition, only: Link?)] = [:]
   private(set) var labels: [Label] = []
   /// The number of in-flight messages that could not be drawn, for lack of space or of a visible
@@ -32,10 +32,11 @@ struct NetworkPicture {
     labelPlacer = LabelPlacer(region, obstacles: layout.nodes.map(\.region), gap: 2)
   }
 
-  /// Places a label, using the first of `texts` that fits over one of `cells`; returns false if
-  /// none fits.
+  /// Places a label at one of the candidate `cells`, using the first of the alternative `texts`
+  /// that fits.
   ///
-  /// `lead` is the fraction of the text that should be left of the cell.
+  /// Returns false if no text fits. `lead` is the fraction of the text that should be left of the
+  /// cell.
   mutating func add(
     _ texts: [[Span]], over cells: [Position], lead: Double, _ pair: NodePair,
     _ messages: [Envelope]
@@ -204,10 +205,10 @@ extension NetworkDrawing {
 }
 
 extension NetworkPicture {
-  /// Returns whether a link's fault is drawn.
+  /// Returns whether to draw the fault of the link between two nodes.
   ///
-  /// In a ring layout, a fault that also affects links between replicas is not repeated on the
-  /// clients' links.
+  /// When the replicas are arranged in a ring, a fault that affects both replica links and client
+  /// links is drawn only on the replica links.
   func showsFault(of pair: NodePair) -> Bool {
     guard let condition = faults[pair]?.condition else { return false }
     guard hasClient(pair), layout.hub == nil else { return true }

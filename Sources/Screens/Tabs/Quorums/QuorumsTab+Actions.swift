@@ -94,8 +94,8 @@ extension QuorumsTab {
 
   /// Changes the displayed sequence number in VR and Multi-Paxos.
   ///
-  /// Moving past the highest number clears the selection, so that the tab shows whichever number is
-  /// in progress.
+  /// Moving past the highest sequence number clears the selection, and the tab then follows the
+  /// sequence number in progress.
   private mutating func moveSelectionInVROrPaxos(by distance: Int, _ context: inout ActionContext) {
     let n = (context.cursor.sequence ?? context.world.sequenceInProgress).number + distance
     context.cursor.sequence =

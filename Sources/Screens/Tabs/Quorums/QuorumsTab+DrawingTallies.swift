@@ -3,7 +3,7 @@ internal import Evidence
 internal import Explanations
 internal import PBFT
 
-/// Draws the vote tallies of VR and Multi-Paxos as text tables with remarks.
+/// Draws the vote counts of Viewstamped Replication and Multi-Paxos as text tables.
 extension QuorumsDrawing {
   /// Draws the tables one below the other, as far as they fit.
   func drawTextTables(_ buffer: inout CellBuffer, _ region: Region, _ tables: [TextTable]) {

@@ -61,8 +61,8 @@ struct SettingWindow: ListWindow {
   /// Whether the user may type a value other than the suggested ones.
   var acceptsTypedValue: Bool { if case .cluster = subject { true } else { false } }
 
-  /// Returns the value on the given line of the list; nil if that is the line for typing a value
-  /// and nothing has been typed.
+  /// Returns the value on the given line of the list; nil for the text-entry line while it is
+  /// empty.
   func value(_ line: Int) -> String? {
     if suggestedValues.indices.contains(line) { return suggestedValues[line].text }
     return typedValue.isEmpty ? nil : typedValue

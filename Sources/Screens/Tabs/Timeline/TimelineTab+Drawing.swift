@@ -67,8 +67,9 @@ struct TimelineDrawing: ClickableDrawing {
     scene.drawDetails(&buffer, branchDetail(tab.selectedBranch), in: layout.detail, of: region)
   }
 
-  /// Returns the action that selects the clicked branch, and also the clicked step if the position
-  /// is on its bar.
+  /// Returns the action for a mouse click, which selects the clicked branch.
+  ///
+  /// A click on the branch's timeline bar also selects the step under the pointer.
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     let tree = BranchTree(history.branches)
     let layout = timelineTabLayout(region, tree)

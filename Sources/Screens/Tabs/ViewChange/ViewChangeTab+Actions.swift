@@ -4,14 +4,15 @@ internal import Language
 internal import PBFT
 internal import Scenarios
 
-/// A selectable item of the view-change table, other than a replica.
+/// A selectable item of the view-change table: a message delivery or a sequence number.
 enum ViewChangeItem: Hashable, Sendable {
   case delivery(ViewChangeTable.RowID, ViewChangeTable.Column)
   case sequence(SequenceNumber)
 }
 
 extension ViewChangeTable {
-  /// Everything that can be selected, column by column from the top; the sequence numbers come last.
+  /// The selectable items in navigation order: each column's message deliveries from top to bottom,
+  /// then the sequence numbers.
   var items: [ViewChangeItem] {
     let rows: [Row] = rows
     return deliveryColumns.flatMap { column in
@@ -36,7 +37,7 @@ enum ViewChangeAction: TabAction {
   /// Shows the next view change, wrapping around after the last.
   case nextView
   case show(View)
-  /// Opens a window with details of the selected item, followed by those of the whole view change.
+  /// Opens a window that describes the selected item and then the rest of the view change.
   case showDetails
 
   func perform(on tab: inout ViewChangeTab, _ context: inout ActionContext) {
@@ -53,8 +54,9 @@ enum ViewChangeAction: TabAction {
 }
 
 extension ViewChangeTab {
-  /// Returns the table to display, hiding the NEW-VIEW's proposals while a lesson question asks for
-  /// them.
+  /// Returns the table to display.
+  ///
+  /// While a lesson asks the user to predict the NEW-VIEW's proposals, the table hides them.
   func table(in scene: Scene) -> ViewChangeTable {
     let table: ViewChangeTable = ViewChangeTable(
       of: view, viewChangeEvents.pastEvents(of: scene.history), in: scene.world)

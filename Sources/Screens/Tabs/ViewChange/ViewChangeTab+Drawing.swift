@@ -61,8 +61,9 @@ struct ViewChangeDrawing: Drawing {
     }.filter { !$0.region.isEmpty }
   }
 
-  /// Returns the tab's lines, allocating rows to its parts in order of importance and then
-  /// arranging them in display order.
+  /// Returns the tab's lines in display order.
+  ///
+  /// When space is short, the most important parts get their screen rows first.
   private func viewChangeLines(_ table: ViewChangeTable, _ size: Size) -> [ViewChangeLine] {
     let (captions, item): (ViewChangeCaptions, ViewChangeItem?) = (
       captions(of: table), tab.selectedItem(in: table)
@@ -86,8 +87,8 @@ struct ViewChangeDrawing: Drawing {
     let stageLines: [ViewChangeLine] = allocate(
       text: stageLine(table, captions, width: size.columns))
     let footer: [ViewChangeLine] = allocate([grid.footer])
-    // If the table already highlights the selected replica, the important notes take priority over
-    // the "Selected:" caption when rows are allocated.
+    // If the table already highlights the selected replica, the "Selected:" caption matters less,
+    // so give screen rows to the important notes first.
     let isSelectedReplicaInTable: Bool =
       item == nil && table.reportRows.contains { $0.sender == scene.replica }
     var caption: [ViewChangeLine] =

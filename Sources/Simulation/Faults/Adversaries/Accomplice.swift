@@ -2,8 +2,8 @@ internal import PBFT
 
 /// A backup that colludes with an equivocating primary.
 ///
-/// It sends each replica votes for the request proposed to that replica, and otherwise follows the
-/// protocol.
+/// To each replica, it sends votes for whichever request the primary proposed to that replica.
+/// Otherwise it follows the protocol.
 struct Accomplice: Adversary {
   /// The primary's conflicting proposals, once it has sent them.
   private(set) var proposals: Equivocator.SentProposals?

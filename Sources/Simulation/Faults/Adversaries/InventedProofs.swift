@@ -2,8 +2,9 @@ internal import PBFT
 
 /// An adversary whose VIEW-CHANGEs falsely claim that a request prepared in the previous view.
 ///
-/// It uses an authentic request if it knows one, and otherwise a bogus digest. It can sign the
-/// PRE-PREPARE and the PREPAREs of the proof only with its own key.
+/// The false proof names an authentic request if the adversary knows one, and otherwise a bogus
+/// digest. The adversary has only its own key with which to sign the proof's PRE-PREPARE and
+/// PREPAREs.
 struct InventedProofs: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let original = replica.ownViewChange(in: message), original.view > View(0) else {

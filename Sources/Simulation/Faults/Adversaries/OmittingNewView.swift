@@ -1,6 +1,7 @@
 internal import PBFT
 
-/// A primary that sends its NEW-VIEW with an empty O, omitting the requests that V proves prepared.
+/// A primary whose NEW-VIEW has an empty set O of PRE-PREPAREs, although its VIEW-CHANGEs (the set
+/// V) may contain prepared requests.
 struct OmittingNewView: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let original = replica.ownNewView(in: message) else { return nil }

@@ -2,8 +2,8 @@ internal import PBFT
 
 /// A primary that proposes each request twice, at sequence numbers n and n + 1.
 ///
-/// The honest replica code is unaware of this, and assigns n + 1 to the next request. The backups
-/// reject that proposal, but accept its repetition at n + 2.
+/// The primary's protocol code does not know about the duplicate, so it assigns n + 1 to the next
+/// request. The backups reject that proposal, but accept its duplicate at n + 2.
 struct RepeatedRequest: Adversary {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant

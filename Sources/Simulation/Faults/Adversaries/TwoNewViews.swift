@@ -2,9 +2,9 @@ internal import PBFT
 
 /// A primary that starts its view with two different valid NEW-VIEWs.
 ///
-/// In the second, the primary's own VIEW-CHANGE in V has an empty P. The recipients listed in the
-/// fault command get the second NEW-VIEW. If none are listed, the higher-numbered half of the
-/// replicas gets it.
+/// In the second NEW-VIEW, the primary's own VIEW-CHANGE reports no prepared requests. The
+/// recipients listed in the fault command get the second NEW-VIEW. If none are listed, the
+/// higher-numbered half of the replicas gets it.
 struct TwoNewViews: Adversary {
   /// Whether the fault command lists recipients.
   ///
@@ -27,8 +27,8 @@ struct TwoNewViews: Adversary {
 }
 
 extension Replica {
-  /// Returns a NEW-VIEW from this replica with the given V and the O computed from it; nil if V
-  /// does not determine O.
+  /// Returns this replica's NEW-VIEW for the given VIEW-CHANGEs, or nil if they are not enough to
+  /// decide which requests to re-propose.
   func newView(_ view: View, from viewChanges: [ViewChange]) -> NewView? {
     guard let reproposedEntries = reproposals(from: viewChanges) else { return nil }
     return NewView(
@@ -38,7 +38,8 @@ extension Replica {
       }, replica: id, by: signer)
   }
 
-  /// Returns the entries of O computed from the given VIEW-CHANGEs; nil if they do not determine O.
+  /// Returns the requests that a new view must re-propose (the set O), or nil if the given
+  /// VIEW-CHANGEs are not enough to decide them.
   func reproposals(from viewChanges: [ViewChange]) -> [Selection.Row]? {
     let choice: Selection.Choice = Selection.choose(
       from: viewChanges, by: settings.members, logSize: settings.logSize,

@@ -1,6 +1,7 @@
 internal import PBFT
 
-/// A primary that labels its proposals with the next view, of which it is not the primary.
+/// A primary of view v that puts view v + 1 in its proposals, although it is not the primary of v +
+/// 1.
 struct WrongView: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let (prePrepare, _) = replica.ownProposal(in: message) else { return nil }

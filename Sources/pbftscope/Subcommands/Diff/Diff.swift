@@ -46,7 +46,7 @@ struct Diff: ParsableCommand {
 
 /// The first point at which two runs differ.
 struct FirstDifference {
-  /// The entry of run A at the difference; nil if that run has ended.
+  /// The first trace entry of run A that differs from run B; nil if run A has ended.
   private(set) var entryA: DiffSide.Entry?
   private(set) var entryB: DiffSide.Entry?
   /// The last few entries before the difference, which both runs share.

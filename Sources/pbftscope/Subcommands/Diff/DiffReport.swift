@@ -29,7 +29,7 @@ struct DiffReport {
     let (valueA, valueB): (String, String) = (
       fieldsA[name]?.canonicalText ?? "none", fieldsB[name]?.canonicalText ?? "none"
     )
-    // A long value is shown from just before the difference.
+    // For long values, start the excerpt just before the first character that differs.
     let isLong: Bool = valueA.count > 40 || valueB.count > 40
     let excerptStart: Int = isLong ? max(0, zip(valueA, valueB).prefix { $0 == $1 }.count - 12) : 0
     func excerpt(_ json: String) -> String {
@@ -93,8 +93,9 @@ struct DiffReport {
     "\(shorterSide.name) ends at step \(shorterSide.stepCount ?? firstDifference.lastStep); \(longerSide.name) continues: \(continuation)"
   }
 
-  /// The report for two runs that have the same events but different lengths, because one ends with
-  /// extra steps in which only time passes.
+  /// The report lines for two runs that have the same events but different lengths.
+  ///
+  /// The longer run ends with extra steps in which only time passes.
   private var trailingStepsDifference: [String]? {
     guard let steps = sideA.stepCount, let otherSteps = sideB.stepCount, steps != otherSteps else {
       return nil

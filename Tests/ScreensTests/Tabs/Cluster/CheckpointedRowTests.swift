@@ -6,7 +6,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `Sequence numbers below a stable checkpoint` {
-  @Test func `checkpointed sequence numbers share one row, above the active ones`() throws {
+  @Test func `all sequence numbers covered by a checkpoint collapse into one row at the top`() throws {
     var driver = try ScreenDriver("")
     driver.keys("3 c n n n n n n n n n n n n")
     driver.command("run 10s")
@@ -30,7 +30,7 @@ import Testing
     #expect(driver.words(of: "R1").contains("1-2 discarded"), "\(driver.text)")
   }
 
-  @Test func `a checkpointed sequence number keeps its own row at a replica that has not executed it`()
+  @Test func `a lagging replica still lists a sequence number that the others have checkpointed`()
     throws
   {
     let driver = try ScreenDriver("K=1 L=2", "cut COMMIT *>R3", "cut CHECKPOINT *>R3", "run 900ms")

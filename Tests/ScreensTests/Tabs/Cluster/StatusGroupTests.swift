@@ -49,7 +49,7 @@ import Testing
     return (statusCount, responseCount)
   }
 
-  @Test func `the Ladder tab collapses consecutive STATUS rows, and the ; key expands them`()
+  @Test func `the sequence diagram merges consecutive STATUS rows until the user expands them`()
     throws
   {
     var driver = try driver()
@@ -82,7 +82,7 @@ import Testing
     #expect(rows() == collapsedRows)
   }
 
-  @Test func `Enter expands a collapsed row on the Ladder tab and keeps it selected`() throws {
+  @Test func `pressing Enter on a collapsed diagram row expands it and keeps it selected`() throws {
     var driver = try driver()
     driver.press(.character("L"))
     for _ in 0..<100 {
@@ -101,7 +101,7 @@ import Testing
     Issue.record("no line was folded")
   }
 
-  @Test func `a log collapses STATUS traffic, but lists responses that changed the state`() throws {
+  @Test func `a replica's log collapses STATUS messages but lists the resent messages it accepted`() throws {
     var driver = try driver()
     driver.press(.character("3"), .character("z"))
     let text = driver.render(120, 120).text

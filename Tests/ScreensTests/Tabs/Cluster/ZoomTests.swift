@@ -73,7 +73,7 @@ import Testing
     #expect(!driver.model.display.isZoomed && driver.model.activeFilter?.text == "z")
   }
 
-  @Test func `zooming gives the Timeline and Ladder tabs more rows and still shows notices`() throws
+  @Test func `zooming enlarges the timeline and sequence diagram without hiding status messages`() throws
   {
     for tabKey: Key in [.character("T"), .character("L")] {
       var driver = try GoldenState.changing.driver()

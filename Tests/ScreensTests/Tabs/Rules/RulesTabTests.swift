@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct `The Rules tab and the display of disabled rules` {
   @Test
-  func `the arrow and page keys reach every rule on the Rules tab, at every size`() throws {
+  func `every rule on the Rules tab can be reached by keyboard at any terminal size`() throws {
     for (columns, rows) in PictureTests.sizes + [(60, 18), (300, 100)] {
       var driver = try GoldenState.request.driver()
       driver.press(.character("R"))
@@ -32,7 +32,7 @@ import Testing
     }
   }
 
-  @Test func `stepping works on the Rules tab, and C returns to the Cluster tab`() throws {
+  @Test func `the simulation can be stepped while the Rules tab is open`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("R"))
     let step = driver.model.history.step
@@ -55,7 +55,7 @@ import Testing
     #expect(driver.shows("on     one-vote"))
   }
 
-  @Test func `the Rules tab opens with a disabled rule selected`() throws {
+  @Test func `if a rule is disabled, opening the Rules tab selects that rule`() throws {
     var driver = try GoldenState.request.driver()
     driver.command("rule prepared off")
     driver.press(.character("R"))
@@ -74,7 +74,7 @@ import Testing
     #expect(driver.model.world.settings.rulesOff.rules == [.oneVote])
   }
 
-  @Test func `the notice after an undo names a shortcut that works on the Rules tab`()
+  @Test func `undoing a command on the Rules tab shows which key lists the history's branches`()
     throws
   {
     var driver = try GoldenState.request.driver()

@@ -15,7 +15,7 @@ import Testing
     return driver
   }
 
-  @Test func `a genuine VIEW-CHANGE stays listed beside the forged one after the view starts`()
+  @Test func `after a view change, the table lists both a genuine VIEW-CHANGE and its forgery`()
     throws
   {
     try driver(atLessonStop: 4).expect(
