@@ -26,7 +26,7 @@ static CTStart look_up(const char *name, int fd) {
   return result;
 }
 
-// Returns a compatible terminfo name or NULL, because older systems have no entries for newer terminals.
+// Older systems have no terminfo entries for newer terminals. Returns the name of a compatible entry, or NULL.
 static const char *fallback_for(const char *name) {
   static const struct {
     const char *part, *fallback;

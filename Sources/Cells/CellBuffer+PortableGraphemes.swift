@@ -8,9 +8,9 @@ extension CellBuffer {
     var buffer = self
     for index in cells.indices where cells[index].hasAmbiguousWidth {
       switch cells[index].part {
-      case .whole: buffer.cells[index] = cells[index].portableCell
+      case .whole: buffer.cells[index] = cells[index].cellWithPortableWidth
       case .left:
-        (buffer.cells[index], buffer.cells[index + 1]) = cells[index].portableHalves
+        (buffer.cells[index], buffer.cells[index + 1]) = cells[index].cellPairWithPortableWidth
       case .right: break
       }
     }
@@ -28,13 +28,13 @@ extension Cell {
     }
   }
 
-  fileprivate var portableCell: Cell {
+  fileprivate var cellWithPortableWidth: Cell {
     glyph.width == .one
       ? Cell([glyph] + combiningMarks, .whole, hasAmbiguousWidth: false, style)
       : Cell(whole: "?", style)
   }
 
-  fileprivate var portableHalves: (Cell, Cell) {
+  fileprivate var cellPairWithPortableWidth: (Cell, Cell) {
     if glyph.isRegionalIndicator {
       func letter(_ indicator: Unicode.Scalar?) -> Cell {
         let letter = indicator.flatMap { Unicode.Scalar($0.value - 0x1F1E6 + 0x41) }

@@ -2,7 +2,7 @@
 /// or a signal.
 package enum Input: Hashable, Sendable {
   case key(Key)
-  case mouse(Mouse)
+  case mouse(MouseEvent)
   /// The terminal was resized to this size.
   case resize(Size)
   /// Text that was pasted, not typed; lines are separated by `\n`.
@@ -31,7 +31,7 @@ package enum Key: Hashable, Sendable {
 }
 
 /// A mouse event: a button press, release or drag, or one notch of the wheel.
-package struct Mouse: Hashable, Sendable {
+package struct MouseEvent: Hashable, Sendable {
   package enum Button: Hashable, Sendable {
     case left, middle, right
     /// The wheel scrolled up; its action is always `press`.

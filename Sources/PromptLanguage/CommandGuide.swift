@@ -25,11 +25,11 @@ package struct CommandGuide: Sendable {
   /// for `delay`.
   package init?(meaning word: String) {
     let key: String = word.lowercased().filter { !"-_ ".contains($0) }
-    guard let guide = Self.byWord[key] else { return nil }
+    guard let guide = Self.guidesByWord[key] else { return nil }
     self = guide
   }
 
-  private static let byWord: [String: CommandGuide] = {
+  private static let guidesByWord: [String: CommandGuide] = {
     var guides: [String: CommandGuide] = [:]
     for guide in all { guides[guide.name] = guide }
     for phrasing in Phrasing.all {

@@ -51,8 +51,8 @@ struct PatternMatcher {
     }
     guard !phrasing.verbs.isEmpty else { return [matcher(terms)] }
     var argumentMatchers: [PatternMatcher] = []
-    for start in terms.indices.prefix(phrasing.isExact ? 1 : terms.count) {
-      for verb in phrasing.verbsByInitial[terms[start].text.utf8.first] ?? [] {
+    for start in terms.indices.prefix(phrasing.requiresExactWording ? 1 : terms.count) {
+      for verb in phrasing.verbsByFirstByte[terms[start].text.utf8.first] ?? [] {
         // A one-letter abbreviation counts as a command only at the start of the line, so that the
         // `s` in `5 s` is not read as `step`.
         guard start == 0 || verb.utf8.count > 1, let end = end(of: verb, at: start) else {
@@ -109,7 +109,7 @@ struct PatternMatcher {
   ///
   /// No two of the matches end at the same position.
   func matches(of choice: String, at start: Int) -> [Match] {
-    guard CommandPattern.isSlot(choice) else {
+    guard CommandPattern.isPlaceholder(choice) else {
       return matchSkippingFillers(from: start) { end(of: choice, at: $0).map { ([""], $0) } }
     }
     if let cached = cache.matches[start]?[choice] { return cached }
@@ -123,7 +123,9 @@ struct PatternMatcher {
   }
 
   private func matches(ofPhrase name: String, at start: Int) -> [Match] {
-    guard let forms = Phrase.all[name] else { preconditionFailure("there is no slot \(name)") }
+    guard let forms = Phrase.patternsByPlaceholder[name] else {
+      preconditionFailure("there is no slot \(name)")
+    }
     var phraseMatches: [Match] = []
     for form in forms {
       guard case .commands(let template) = form.meaning else { continue }

@@ -61,7 +61,7 @@ extension PatternMatcher {
     case .text:
       return token(at: start) { $0.kind == .quoted ? quoted($0.text) : $0.text }
     case .quotation: return token(at: start) { $0.kind == .quoted ? quoted($0.text) : nil }
-    case .key: return token(at: start) { Self.isKey($0.text) ? quotedIfNeeded($0.text) : nil }
+    case .key: return token(at: start) { Self.isStoreKey($0.text) ? quotedIfNeeded($0.text) : nil }
     case .file: return token(at: start, Self.fileName)
     case .restOfLine: return rest(from: start).map { ([$0], terms.count) }
     case .sentence: return rest(from: start).map { ([quoted($0)], terms.count) }
@@ -94,7 +94,7 @@ extension PatternMatcher {
   ///
   /// Words that resemble settings are excluded, so that the typo `set thme light` does not write to
   /// a key named `thme`.
-  private static func isKey(_ word: String) -> Bool {
+  private static func isStoreKey(_ word: String) -> Bool {
     guard word.first?.isLetter == true,
       word.allSatisfy({ $0.isLetter || $0.isNumber || $0 == "_" }),
       !Vocabulary().looksLikeReplica(word)

@@ -17,11 +17,11 @@ struct Phrasing: Sendable {
   ///
   /// A matching line must contain one of them, unless the list is empty.
   let verbs: [String]
-  let verbsByInitial: [UInt8?: [String]]
+  let verbsByFirstByte: [UInt8?: [String]]
   /// Whether the verb must start the line and filler words, such as `the`, are kept.
   ///
   /// This is needed for commands that can contain free text.
-  let isExact: Bool
+  let requiresExactWording: Bool
   /// Filler words, such as `the` and `please`, that are skipped during matching.
   let ignoredWords: Set<String>
   let patterns: [CommandPattern]
@@ -56,8 +56,8 @@ struct Phrasing: Sendable {
   ) {
     self.helpTopic = helpTopic
     self.verbs = Self.words(verbs).map(CommandPattern.removingHyphens)
-    self.verbsByInitial = Dictionary(grouping: self.verbs, by: \.utf8.first)
-    self.isExact = ignoredWords.isEmpty
+    self.verbsByFirstByte = Dictionary(grouping: self.verbs, by: \.utf8.first)
+    self.requiresExactWording = ignoredWords.isEmpty
     self.ignoredWords = ignoredWords
     self.patterns = patterns.map(CommandPattern.init)
   }
@@ -90,7 +90,7 @@ struct CommandPattern: Sendable {
 
     /// Whether the element contains a placeholder, whose value a template can refer to as `$1`,
     /// `$2` and so on.
-    var isCaptured: Bool { choices.contains(where: CommandPattern.isSlot) }
+    var isCaptured: Bool { choices.contains(where: CommandPattern.isPlaceholder) }
   }
 
   let elements: [Element]
@@ -107,7 +107,7 @@ struct CommandPattern: Sendable {
     }
   }
 
-  static func isSlot(_ choice: String) -> Bool {
+  static func isPlaceholder(_ choice: String) -> Bool {
     choice.utf8.first.map { $0 >= UInt8(ascii: "A") && $0 <= UInt8(ascii: "Z") } == true
   }
 

@@ -13,7 +13,7 @@ package enum PromptCommand: Hashable, Sendable {
 
   /// Parses a line in the canonical syntax, without accepting aliases or informal wordings.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
-    if Query.isQuestion(text) {
+    if Query.isWhyQuery(text) {
       self = .query(try Query(parsing: text, in: vocabulary))
     } else if FileCommand.isFileCommand(text) {
       self = .file(try FileCommand(parsing: text, in: vocabulary))

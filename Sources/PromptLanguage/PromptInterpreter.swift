@@ -46,14 +46,14 @@ struct PromptInterpreter {
         return .problem(error)
       }
     }
-    return (try? parseWithRepairs(line)).map { .commands([$0]) } ?? .unknown
+    return (try? parseRewritingArguments(line)).map { .commands([$0]) } ?? .unknown
   }
 
   private func parse(_ lines: [String]) -> Outcome {
     var commands: [PromptCommand] = []
     for line in lines {
       do throws(LanguageError) {
-        commands.append(try parseWithRepairs(line))
+        commands.append(try parseRewritingArguments(line))
       } catch {
         return .problem(error.addingSettingHint(in: line, context))
       }
@@ -62,15 +62,15 @@ struct PromptInterpreter {
   }
 
   /// The maximum number of informal arguments to rewrite in one line.
-  private static let maxRepairs: Int = 12
+  private static let maxArgumentRewrites: Int = 12
 
   /// Parses a line, rewriting each name or time that the parser rejects, such as `primary` in
   /// `watch primary view`.
   ///
   /// The parser accepts any key, value or quoted text, so those are never rewritten.
-  private func parseWithRepairs(_ line: String) throws(LanguageError) -> PromptCommand {
+  private func parseRewritingArguments(_ line: String) throws(LanguageError) -> PromptCommand {
     var line: String = line
-    for _ in 0..<Self.maxRepairs {
+    for _ in 0..<Self.maxArgumentRewrites {
       do throws(LanguageError) {
         return try PromptCommand(parsing: line, in: context.vocabulary)
       } catch {

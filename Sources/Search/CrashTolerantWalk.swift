@@ -61,7 +61,7 @@ package struct CrashTolerantWalk: Sendable {
     case request, deliver, advanceTime, drop, duplicate, fireTimer, partition, heal, crash, restart
   }
 
-  private static let actions: [RandomSource.WeightedChoice<Action>] = [
+  private static let weightedActions: [RandomSource.WeightedChoice<Action>] = [
     .init(14, .request), .init(60, .deliver), .init(3, .advanceTime), .init(10, .drop),
     .init(4, .duplicate),
     .init(9, .fireTimer), .init(3, .partition), .init(2, .heal), .init(3, .crash),
@@ -79,7 +79,7 @@ package struct CrashTolerantWalk: Sendable {
     let message = messages.isEmpty ? nil : randomSource.element(of: messages)
     let reference = message.map { MessageReference.number($0.id) }
     let replica = randomSource.element(of: world.machines)
-    switch randomSource.draw(from: Self.actions) {
+    switch randomSource.draw(from: Self.weightedActions) {
     case .request:
       let client = ClientID(randomSource.integerBelow(world.configuration.clientCount))
       trial.attempt(.request(client, .append(key: "x", value: "\(client.index)")))

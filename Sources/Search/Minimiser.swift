@@ -52,7 +52,7 @@ package struct Minimiser: Sendable {
   /// Returns the commands that minimisation may remove: those of the fault-injection phase, which
   /// precedes the recovery phase.
   private func removableCommands(of trial: Trial) -> [Command] {
-    Array(trial.commands.prefix(trial.faultCommandCount ?? trial.commands.count))
+    Array(trial.commands.prefix(trial.commandCountWhenFaultsStopped ?? trial.commands.count))
   }
 
   /// Replays the commands in a new simulation; returns nil if the failure does not recur.

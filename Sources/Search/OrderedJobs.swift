@@ -43,7 +43,7 @@ private final class OrderedJobs<Totals: SearchTotals>: @unchecked Sendable {
   private let lock: DispatchQueue = DispatchQueue(label: "ordered jobs")
   private var units: StrideToIterator<Int>
   private var totals: Totals
-  private let isOver: (Totals) -> Bool
+  private let shouldStop: (Totals) -> Bool
   /// How many units have been handed out, and how many outcomes have been added to the totals.
   private var (startedCount, recordedCount): (Int, Int) = (0, 0)
   /// The outcomes that are waiting for an earlier unit to finish, keyed by their unit's position.
@@ -52,10 +52,10 @@ private final class OrderedJobs<Totals: SearchTotals>: @unchecked Sendable {
   /// none.
   private var finalPosition: Int = .max
 
-  init(_ units: StrideTo<Int>, _ totals: Totals, _ isOver: @escaping (Totals) -> Bool) {
+  init(_ units: StrideTo<Int>, _ totals: Totals, _ shouldStop: @escaping (Totals) -> Bool) {
     self.units = units.makeIterator()
     self.totals = totals
-    self.isOver = isOver
+    self.shouldStop = shouldStop
   }
 
   var result: Totals { lock.sync { totals } }
@@ -63,7 +63,7 @@ private final class OrderedJobs<Totals: SearchTotals>: @unchecked Sendable {
   /// Returns the next unit of work and its position, or nil if no more units are needed.
   func beginNextUnit() -> (position: Int, unit: Int)? {
     lock.sync {
-      guard finalPosition == .max, !isOver(totals), let unit = units.next() else { return nil }
+      guard finalPosition == .max, !shouldStop(totals), let unit = units.next() else { return nil }
       startedCount += 1
       return (startedCount - 1, unit)
     }
@@ -71,7 +71,7 @@ private final class OrderedJobs<Totals: SearchTotals>: @unchecked Sendable {
 
   /// Whether the time is up, or an earlier unit has ended the search.
   func isCancelled(_ position: Int) -> Bool {
-    lock.sync { position > finalPosition || isOver(totals) }
+    lock.sync { position > finalPosition || shouldStop(totals) }
   }
 
   func finishUnit(_ position: Int, _ outcome: Totals.Outcome) {

@@ -55,7 +55,7 @@ extension RandomWalk {
   ///
   /// Counted from the start of its epoch, the view's number exceeds that of `current` by at most
   /// three.
-  private mutating func view(near current: View) -> View {
+  private mutating func randomView(near current: View) -> View {
     let viewsPerEpoch: Int = current.numberInEpoch + 4
     let index: Int = randomSource.number(0...(current.epoch + 1) * viewsPerEpoch - 1)
     return View(index % viewsPerEpoch, in: index / viewsPerEpoch)
@@ -64,7 +64,7 @@ extension RandomWalk {
   private mutating func randomForgeryContent(of replica: ReplicaID) -> Forgery.Content {
     let summary = world.summary(of: replica)
     let highWatermark: Int = summary.watermarks?.upperBound.number ?? 0
-    let view: View = randomSource.chance(80) ? summary.view : view(near: summary.view)
+    let view: View = randomSource.chance(80) ? summary.view : randomView(near: summary.view)
     let n = SequenceNumber(
       randomSource.chance(85)
         ? summary.lastExecuted.number + randomSource.number(0...2)

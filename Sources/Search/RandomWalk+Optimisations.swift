@@ -9,7 +9,7 @@ extension RandomWalk {
   ///
   /// These choices use a separate generator, so that they do not change the other settings drawn
   /// from the same seed.
-  static func mixOptimisations(into configuration: inout Configuration) {
+  static func enableRandomOptimisations(into configuration: inout Configuration) {
     var randomSource: RandomSource = RandomSource(~configuration.seed)
     guard randomSource.chance(70) else { return }
     var settings: Settings = configuration.settings

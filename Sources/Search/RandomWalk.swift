@@ -37,7 +37,7 @@ package struct RandomWalk: Sendable {
     if changesMembers { configuration.settings.spare = randomSource.number(1...4) }
     if isMixed {
       Self.mixFeatures(into: &configuration, &randomSource)
-      if mayOptimise { Self.mixOptimisations(into: &configuration) }
+      if mayOptimise { Self.enableRandomOptimisations(into: &configuration) }
     }
     configuration.settings.compatibility = release
     trial = Trial(configuration, mixed: isMixed, keepingTraceEvents: keepsTraceEvents)
@@ -125,7 +125,7 @@ package struct RandomWalk: Sendable {
   ///
   /// The run ends early if an invariant is violated.
   package mutating func finish(until isOver: () -> Bool = { false }) {
-    if trial.isMixed { injectTargetedFaults() } else { injectFaults() }
+    if trial.combinesOptionalFeatures { injectTargetedFaults() } else { injectFaults() }
     guard world.violations.isEmpty else { return }
     trial.recover(until: isOver)
   }

@@ -8,7 +8,7 @@ internal import Simulation
 extension Trial {
   /// A view-change timeout long enough for a correct primary to start its view and execute a
   /// request over the slowest links.
-  private static let timeout: Duration = .seconds(20)
+  private static let generousViewChangeTimeout: Duration = .seconds(20)
 
   /// Checks that a request executes within f + 1 further views, whatever the Byzantine replicas
   /// send.
@@ -19,7 +19,7 @@ extension Trial {
     guard let client = world.clients.first(where: { !world.isFaulty($0.id) })?.id,
       world.rulesOff.isEmpty
     else { return }
-    for machine in world.machines { attempt(.timeout(machine, Self.timeout)) }
+    for machine in world.machines { attempt(.timeout(machine, Self.generousViewChangeTimeout)) }
     for faultyClient in world.clients where world.isFaulty(faultyClient.id) {
       attempt(.honestClient(faultyClient.id))
     }

@@ -21,7 +21,7 @@ extension Trial {
   /// The replica accepts only the first such message from each sender (§4.2), so it is stuck until
   /// the next checkpoint or view change. It is therefore not expected to catch up until clients
   /// send more requests.
-  private func wasMisled(_ replica: Replica) -> Bool {
+  private func hasConflictingByzantineMessage(_ replica: Replica) -> Bool {
     let n: SequenceNumber = replica.lastExecuted.next
     guard let slot = replica.log[n] else { return false }
     var loggedVotes: [(sender: ReplicaID, digest: Digest)] = slot.prepares.map {
@@ -54,7 +54,7 @@ extension Trial {
   /// With MACs, only the view's primary can resend a NEW-VIEW, and a faulty primary might never do
   /// so. Until the next view change, the replica relies on other replicas to forward committed
   /// batches.
-  private func cannotEnter(_ view: View) -> Bool {
+  private func cannotObtainNewView(_ view: View) -> Bool {
     world.settings.usesMACs && view.numberInEpoch > 0
       && world.isFaulty(world.settings.primary(of: view))
   }
@@ -110,9 +110,11 @@ extension Trial {
         divergences.insert(.loneViewChange)
       } else if hasLostMessage(replica.id) {
         divergences.insert(.messageLoss)
-      } else if replica.lastExecuted >= highestSequence, cannotEnter(view) {
+      } else if replica.lastExecuted >= highestSequence, cannotObtainNewView(view) {
         continue
-      } else if !isMixed || !(wasMisled(replica) || cannotVerifyNextBatch(replica)) {
+      } else if !combinesOptionalFeatures
+        || !(hasConflictingByzantineMessage(replica) || cannotVerifyNextBatch(replica))
+      {
         livenessFailure = LivenessFailure(
           condition: .and(.executed(highestSequence, nil, .allCorrect), .view(view, .allCorrect)),
           message: "\(replica.id) is still behind although every link has recovered (\(world))")

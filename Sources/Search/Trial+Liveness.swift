@@ -17,7 +17,7 @@ extension Trial {
   mutating func recover(until isOver: () -> Bool = { false }) {
     stopFaults()
     if !world.supports(.certificates) { return checkCrashTolerantLiveness(until: isOver) }
-    if isMixed { return recoverFromMixedFaults(until: isOver) }
+    if combinesOptionalFeatures { return recoverFromMixedFaults(until: isOver) }
     checkConvergence(until: isOver)
     checkLiveness(until: isOver)
     isolateOneReplica()
@@ -26,7 +26,7 @@ extension Trial {
 
   /// Heals all links, restarts all crashed replicas and silences the faulty ones.
   package mutating func stopFaults() {
-    faultCommandCount = commands.count
+    commandCountWhenFaultsStopped = commands.count
     for replica in world.machines where world.isCrashed(replica) {
       attempt(.restart(replica))
     }
@@ -48,7 +48,7 @@ extension Trial {
   /// These runs use larger clusters, so detecting a stall takes more steps.
   package static let maxMixedSteps: Int = 3_000_000
 
-  var stepLimit: Int { isMixed ? Self.maxMixedSteps : Self.maxSteps }
+  var stepLimit: Int { combinesOptionalFeatures ? Self.maxMixedSteps : Self.maxSteps }
 
   /// Checks that every correct replica executes the requests submitted so far, and that all correct
   /// clients get their replies.
@@ -63,7 +63,7 @@ extension Trial {
       $0.timestamp.number > 0
     }
     let highestSequence: SequenceNumber =
-      isMixed ? correctReplicas.map(\.lastExecuted).max() ?? .zero : .zero
+      combinesOptionalFeatures ? correctReplicas.map(\.lastExecuted).max() ?? .zero : .zero
     let startTime = world.now
     let deadline = startTime + recoveryTimeLimit
     attempt(.load(every: .milliseconds(900)))

@@ -11,7 +11,7 @@ package struct Trial: Sendable {
   package private(set) var commands: [Command] = []
   /// The number of commands performed before the faults stopped; nil while faults are still being
   /// injected.
-  var faultCommandCount: Int?
+  var commandCountWhenFaultsStopped: Int?
   private var eventCounts = WalkStatistics()
   /// The trace events so far; empty unless `keepsTraceEvents` is true.
   package private(set) var traceEvents: [TraceEvent] = []
@@ -30,12 +30,12 @@ package struct Trial: Sendable {
   var isAbandoned = false
   /// Whether the run combines several optional protocol features (`soak --mixed`), and so gets
   /// additional checks.
-  let isMixed: Bool
+  let combinesOptionalFeatures: Bool
 
   package init(
     _ configuration: Configuration, mixed: Bool = false, keepingTraceEvents: Bool = false
   ) {
-    isMixed = mixed
+    combinesOptionalFeatures = mixed
     world = World(configuration)
     keepsTraceEvents = keepingTraceEvents
   }
@@ -59,7 +59,7 @@ package struct Trial: Sendable {
     record(command)
     for traceEvent in traceEvents {
       eventCounts.count(traceEvent)
-      if isMixed { recordLateProposal(traceEvent.kind) }
+      if combinesOptionalFeatures { recordLateProposal(traceEvent.kind) }
       if case .drop(_, _, let from, let to, .lossy) = traceEvent.kind { recordLoss(from, to) }
       if case .drop(_, _, let from, let to, .dropped) = traceEvent.kind { recordLoss(from, to) }
     }
@@ -91,7 +91,7 @@ package struct Trial: Sendable {
 
   /// Appends a command to `commands`, merging consecutive `run` commands into one.
   private mutating func record(_ command: Command) {
-    if case .run(let duration) = command, commands.count > faultCommandCount ?? 0,
+    if case .run(let duration) = command, commands.count > commandCountWhenFaultsStopped ?? 0,
       case .run(let previousDuration)? = commands.last
     {
       commands[commands.count - 1] = .run(

@@ -25,11 +25,11 @@ package struct WalkOutcome: Sendable {
 
   init(_ trial: Trial, seed: UInt64) {
     self.seed = seed
-    isMixed = trial.isMixed
+    isMixed = trial.combinesOptionalFeatures
     let world = trial.world
     configuration = world.configuration
     commands = trial.commands
-    faultCommandCount = trial.faultCommandCount ?? trial.commands.count
+    faultCommandCount = trial.commandCountWhenFaultsStopped ?? trial.commands.count
     statistics = trial.statistics
     violations = world.violations
     livenessFailure = trial.livenessFailure?.message

@@ -10,7 +10,7 @@ package struct WalkStatistics: Hashable, Sendable {
   /// The number of sequence numbers executed, summed over all replicas.
   package private(set) var executionCount = 0
   /// How often a replica entered a new view.
-  package private(set) var viewsEntered = 0
+  package private(set) var viewEntryCount = 0
   /// The highest view that any replica was active in.
   package private(set) var highestView = View(0)
   package internal(set) var violationCount = 0
@@ -43,7 +43,7 @@ package struct WalkStatistics: Hashable, Sendable {
       if result.verdict == .refused { rejectionCounts[Int(result.rule.rawValue)] += 1 }
     case .observed(_, .executedBatch): executionCount += 1
     case .observed(_, .view(let view, active: true, _)):
-      viewsEntered += 1
+      viewEntryCount += 1
       highestView = max(highestView, view)
     default: break
     }
@@ -55,7 +55,7 @@ package struct WalkStatistics: Hashable, Sendable {
     stepCount += other.stepCount
     deliveryCount += other.deliveryCount
     executionCount += other.executionCount
-    viewsEntered += other.viewsEntered
+    viewEntryCount += other.viewEntryCount
     highestView = max(highestView, other.highestView)
     violationCount += other.violationCount
     livenessFailureCount += other.livenessFailureCount

@@ -64,7 +64,9 @@ struct PBFTScope: ParsableCommand {
       let text = fullMessage(for: error)
       // `--help` and `--version` are thrown as errors with a success code. Failing to print their
       // text is a real error. Long lines are not shortened, because a shell may read the output.
-      if code.isSuccess, let problem = StandardStreams.send(text + "\n", on: STDOUT_FILENO) {
+      if code.isSuccess,
+        let problem = StandardStreams.writeUnescaped(text + "\n", on: STDOUT_FILENO)
+      {
         Platform.exit(fail("stdout: the output is incomplete: \(problem)").rawValue)
       }
       if !code.isSuccess { StandardStreams.writeMessage(text) }

@@ -9,12 +9,12 @@ import Testing
   /// Returns a random vote, which occasionally has a different digest, an older view or an invalid
   /// signature.
   private func randomVote(_ random: inout SplitMix64) -> Vote {
-    func isRare() -> Bool { Int.random(in: 0..<12, using: &random) == 0 }
+    func drawsRareCase() -> Bool { Int.random(in: 0..<12, using: &random) == 0 }
     let replica = ReplicaID(Int.random(in: 0..<13, using: &random))
     return Vote(
-      view: View(isRare() ? 1 : 2), sequence: SequenceNumber(7),
-      digest: Self.digests[isRare() ? 1 : 0], replica: replica,
-      signature: isRare() ? .invalid : Signature(signedBy: .replica(replica)))
+      view: View(drawsRareCase() ? 1 : 2), sequence: SequenceNumber(7),
+      digest: Self.digests[drawsRareCase() ? 1 : 0], replica: replica,
+      signature: drawsRareCase() ? .invalid : Signature(signedBy: .replica(replica)))
   }
 
   @Test func `a VoteSet behaves like an array of votes, whether or not the votes all match`() {

@@ -11,7 +11,9 @@ import TmuxSupport
 /// Tests the autosave journal under random key presses, clicks and commands.
 @Suite struct `The autosave journal under random input` {
   @Test(arguments: UInt64(1)...12)
-  func `replaying the autosave journal reproduces the history, even for a resumed session`(seed: UInt64) throws {
+  func `replaying the autosave journal reproduces the history, even for a resumed session`(
+    seed: UInt64
+  ) throws {
     var session = try JournalledModel(seed: seed)
     for round in 1...160 {
       session.performRandomAction()
@@ -86,8 +88,8 @@ private struct JournalledModel {
       for _ in 0..<randomInteger(below: 30) { _ = model.update(.tick) }
     case 6:
       let position = Position(x: randomInteger(below: 100), y: randomInteger(below: 30))
-      _ = model.update(.mouse(Mouse(.left, at: position)))
-      _ = model.update(.mouse(Mouse(.left, .release, at: position)))
+      _ = model.update(.mouse(MouseEvent(.left, at: position)))
+      _ = model.update(.mouse(MouseEvent(.left, .release, at: position)))
     case 7: enterCommand(randomCommandLine())
     case 8: enterSuggestedCommand()
     default: saveOrLoad()

@@ -99,22 +99,22 @@ struct MirroredTerminal {
   ///
   /// Button 0 is the left button; 64 and 65 scroll the wheel up and down.
   mutating func click(_ x: Int, _ y: Int, button: Int = 0) throws {
-    let buttons: [Int: Mouse.Button] = [
+    let buttons: [Int: MouseEvent.Button] = [
       0: .left, 1: .middle, 2: .right, 64: .wheelUp, 65: .wheelDown,
     ]
     guard let mouseButton = buttons[button] else { return }
     let position = Position(x: x, y: y)
     let mouseReport = "\(button);\(x + 1);\(y + 1)"
     try terminal.send("\u{1B}[<\(mouseReport)M" + (button < 64 ? "\u{1B}[<\(mouseReport)m" : ""))
-    _ = model.update(.mouse(Mouse(mouseButton, at: position)))
-    if button < 64 { _ = model.update(.mouse(Mouse(mouseButton, .release, at: position))) }
+    _ = model.update(.mouse(MouseEvent(mouseButton, at: position)))
+    if button < 64 { _ = model.update(.mouse(MouseEvent(mouseButton, .release, at: position))) }
   }
 
   /// Sends a press, drag or release of the left mouse button.
-  mutating func sendLeftButton(_ action: Mouse.Action, _ x: Int, _ y: Int) throws {
+  mutating func sendLeftButton(_ action: MouseEvent.Action, _ x: Int, _ y: Int) throws {
     let mouseReport = "\(action == .drag ? 32 : 0);\(x + 1);\(y + 1)"
     try terminal.send("\u{1B}[<\(mouseReport)" + (action == .release ? "m" : "M"))
-    _ = model.update(.mouse(Mouse(.left, action, at: Position(x: x, y: y))))
+    _ = model.update(.mouse(MouseEvent(.left, action, at: Position(x: x, y: y))))
   }
 
   mutating func resize(columns: Int, rows: Int) throws {

@@ -18,7 +18,7 @@ extension RealProgram {
 
       // Drag the timeline bar from right to left.
       for (action, x) in [
-        (Mouse.Action.press, 60), (.drag, 50), (.drag, 40), (.drag, 35), (.release, 35),
+        (MouseEvent.Action.press, 60), (.drag, 50), (.drag, 40), (.drag, 35), (.release, 35),
       ] {
         try mirror.sendLeftButton(action, x, 22)
         try await mirror.waitUntilScreenMatches()

@@ -72,17 +72,19 @@ struct ReferenceProtocolChecker {
   /// Faulty replicas must have been faulty from the start, and their events must not have been
   /// recorded.
   func violatedInvariants(in cluster: Cluster) -> [Invariant] {
-    var violated = serviceChecker.violatedInvariants
+    var brokenInvariants = serviceChecker.violatedInvariants
     // No two correct replicas prepare different requests for the same view and sequence number.
     for (_, records) in Dictionary(
       grouping: preparedSlots, by: { [$0.view.number, $0.sequence.number] })
-    where Set(records.map(\.digest)).count > 1 { violated.insert(.preparedUnique) }
+    where Set(records.map(\.digest)).count > 1 { brokenInvariants.insert(.preparedUnique) }
     let recordsByProposal = Dictionary(
       grouping: preparedSlots,
       by: {
         SlotRecord(replica: ReplicaID(0), view: $0.view, sequence: $0.sequence, digest: $0.digest)
       })
-    if minPreparedCountAtCommit < cluster.weakQuorum { violated.insert(.committedMeansPrepared) }
+    if minPreparedCountAtCommit < cluster.weakQuorum {
+      brokenInvariants.insert(.committedMeansPrepared)
+    }
     // A request prepared at f + 1 correct replicas keeps its sequence number in every later
     // NEW-VIEW, unless that number is at most min-s.
     for (proposal, records) in recordsByProposal where records.count >= cluster.weakQuorum {
@@ -91,13 +93,13 @@ struct ReferenceProtocolChecker {
           if selection.reproposals.first(where: { $0.sequence == proposal.sequence })?.digest
             != proposal.digest
           {
-            violated.insert(.committedSurvives)
+            brokenInvariants.insert(.committedSurvives)
           }
         }
       }
     }
     for (_, records) in Dictionary(grouping: executedSlots, by: \.sequence)
-    where Set(records.map(\.digest)).count > 1 { violated.insert(.agreement) }
-    return violated.sorted { $0.rawValue < $1.rawValue }
+    where Set(records.map(\.digest)).count > 1 { brokenInvariants.insert(.agreement) }
+    return brokenInvariants.sorted { $0.rawValue < $1.rawValue }
   }
 }

@@ -27,7 +27,8 @@ extension World {
   ) throws -> AttackSearch {
     var search = try AttackSearch(
       for: condition(goal), from: self,
-      limits: SearchLimits(maxByzantine: byzantine, moveLimit: moves, planLimit: plans, seed: seed))
+      limits: SearchLimits(
+        maxByzantine: byzantine, maxMovesPerPlan: moves, planLimit: plans, seed: seed))
     search.finish(shard: shard, jobs: jobs)
     return search
   }

@@ -151,8 +151,8 @@ import Testing
 
     decoder.feed(reports.joined().utf8)
 
-    let buttons: [Mouse.Button] = [.left, .middle, .right, .wheelUp, .wheelDown]
-    #expect(decoder.takeInputs() == positions.map { .mouse(Mouse(buttons[$0.x % 5], at: $0)) })
+    let buttons: [MouseEvent.Button] = [.left, .middle, .right, .wheelUp, .wheelDown]
+    #expect(decoder.takeInputs() == positions.map { .mouse(MouseEvent(buttons[$0.x % 5], at: $0)) })
   }
 
   @Test func `a bracketed paste decodes as text, even if split in two`() {

@@ -136,7 +136,7 @@ public final class Tmux: Sendable {
   public struct TimeoutError: Error, CustomStringConvertible {
     let expected: String
     let found: String
-    public var description: String { "waited in vain until \(expected); instead:\n\(found)" }
+    public var description: String { "timed out waiting until \(expected); instead:\n\(found)" }
 
     public init(expected: String, found: String) {
       self.expected = expected

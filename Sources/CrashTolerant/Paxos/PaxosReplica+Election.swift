@@ -10,7 +10,7 @@ extension PaxosReplica {
     // ballots on disk (Paxos Made Simple §2.5).
     highestRound += 1
     promisedBallot = View(id.index, in: highestRound)
-    electionsWithoutProgress += 1
+    electionCountSinceProgress += 1
     role = .candidate
     (votes, pendingCatchUp) = ([], nil)
     write(.view(promisedBallot, isNormal: true, lastNormal: promisedBallot), &effects)

@@ -5,7 +5,7 @@ extension PaxosReplica: Fingerprintable {
     fingerprint.combine(executor, promisedBallot, entries, role.rawValue, highestRound)
     fingerprint.combine(
       promises, votes, nextSequence, lastAnnouncedCommit, commitResendCount,
-      electionsWithoutProgress)
+      electionCountSinceProgress)
     fingerprint.combine(pendingCatchUp, replicaTimers)
   }
 }

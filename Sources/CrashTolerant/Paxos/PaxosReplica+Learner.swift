@@ -93,7 +93,7 @@ extension PaxosReplica {
   mutating func execute(_ effects: inout [Effect]) {
     while let entry = self[executed.next], entry.isChosen {
       executor.execute(entry.batch, in: promisedBallot, isLeader: isLeader, &effects)
-      electionsWithoutProgress = 0
+      electionCountSinceProgress = 0
       commitResendCount = 0
     }
   }

@@ -6,7 +6,7 @@ extension PaxosReplica {
 
   /// The election timeout: the view-change timeout, doubled for each election without progress.
   public var electionTimeout: Duration {
-    settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : electionsWithoutProgress)
+    settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : electionCountSinceProgress)
   }
 
   /// How long a follower waits for the leader before starting an election, or nil if it is not
@@ -43,8 +43,8 @@ extension PaxosReplica {
       &effects)
     reportRule(
       RuleResult(
-        .duelBackOff, electionsWithoutProgress > 0 ? .accepted : .notYet,
-        Values(.view, nextBallot.number, .have, electionsWithoutProgress)), &effects)
+        .duelBackOff, electionCountSinceProgress > 0 ? .accepted : .notYet,
+        Values(.view, nextBallot.number, .have, electionCountSinceProgress)), &effects)
     startElection(&effects)
   }
 

@@ -48,7 +48,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   /// executed an entry.
   var commitResendCount = 0
   /// The number of elections that this replica has started since it last executed an entry.
-  var electionsWithoutProgress = 0
+  var electionCountSinceProgress = 0
 
   /// The CATCH-UP request that has not been fully answered, if any.
   var pendingCatchUp: CatchUpRequest?

@@ -4,7 +4,8 @@ extension ViewstampedReplica: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(executor, view, status.rawValue, lastNormalView, entries)
     fingerprint.combine(highestAcknowledged, lastAnnouncedCommit, commitResendCount)
-    fingerprint.combine(viewChangeSenders, doViewChanges, hasSubmittedLog, consecutiveViewChanges)
+    fingerprint.combine(
+      viewChangeSenders, doViewChanges, hasIssuedDoViewChange, consecutiveViewChanges)
     fingerprint.combine(bufferedPrepares, stateRequest, recovery)
     fingerprint.combine(replicaTimers)
   }

@@ -44,7 +44,7 @@ extension ViewstampedReplica {
     case .recovering: broadcastRecovery(&effects)
     case .viewChange:
       effects.append(.broadcast(makeMessage(.startViewChange)))
-      if hasSubmittedLog, !isPrimary { sendDoViewChange(&effects) }
+      if hasIssuedDoViewChange, !isPrimary { sendDoViewChange(&effects) }
     case .normal where isLeader: resendAsPrimary(&effects)
     case .normal:
       if logEnd > executed { send(.prepareOk(logEnd), to: primary, &effects) }

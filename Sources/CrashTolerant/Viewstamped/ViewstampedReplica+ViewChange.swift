@@ -11,7 +11,7 @@ extension ViewstampedReplica {
     reportRule(.notYet(.lastNormalOnNormal, lastNormalViewValues), &effects)
     viewChangeSenders = ReplicaSet()
     doViewChanges = []
-    hasSubmittedLog = false
+    hasIssuedDoViewChange = false
     bufferedPrepares = []
     stateRequest = nil
     // Each consecutive view change doubles the timeout, until a new entry is executed (not in the
@@ -29,12 +29,12 @@ extension ViewstampedReplica {
   /// Waiting for a quorum ensures that the view is not forgotten in a crash (VR Revisited §4.2,
   /// §8.2).
   mutating func submitLogIfReady(_ effects: inout [Effect]) {
-    guard status == .viewChange, !hasSubmittedLog else { return }
+    guard status == .viewChange, !hasIssuedDoViewChange else { return }
     let tally = startViewChangeTally
     guard tally.verdict == .accepted || isOff(.twoExchanges) else {
       return reportRule(tally, &effects)
     }
-    hasSubmittedLog = true
+    hasIssuedDoViewChange = true
     if isPrimary {
       store(DoViewChange(replica: id, log: ownLog, lastNormalView: lastNormalView))
       startViewIfReady(&effects)
@@ -115,7 +115,7 @@ extension ViewstampedReplica {
   /// Starts the view once the new primary has the logs of a quorum, including its own (VR Revisited
   /// §4.2).
   private mutating func startViewIfReady(_ effects: inout [Effect]) {
-    guard status == .viewChange, hasSubmittedLog, doViewChangeTally.verdict == .accepted,
+    guard status == .viewChange, hasIssuedDoViewChange, doViewChangeTally.verdict == .accepted,
       let chosenDoViewChange = bestDoViewChange
     else {
       return

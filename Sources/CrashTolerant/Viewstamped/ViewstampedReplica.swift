@@ -47,7 +47,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   public internal(set) var doViewChanges: [DoViewChange] = []
   /// Whether the replica has sent its DO-VIEW-CHANGE for this view or, as the new primary, recorded
   /// its own.
-  var hasSubmittedLog = false
+  var hasIssuedDoViewChange = false
   /// The number of view changes since the replica last executed an entry.
   var consecutiveViewChanges = 0
 

@@ -106,7 +106,7 @@ extension History {
         : min(
           (nextStep - 1) / Self.snapshotInterval * Self.snapshotInterval + Self.snapshotInterval,
           step)
-      if isCached || mayAffectCopies(nextStep...lastStep, segments, tracker) {
+      if isCached || mayAffectTrackedMessage(nextStep...lastStep, segments, tracker) {
         guard isCached || replayedIntervalCount < Self.maxReplayedIntervals else { break }
         replayedIntervalCount += 1
         visit(nextStep...lastStep) { tracker.record($0) }
@@ -119,12 +119,14 @@ extension History {
   /// Whether `steps` may contain an event that concerns the tracked message.
   ///
   /// The range must end at a snapshot or at the current step.
-  private func mayAffectCopies(
+  private func mayAffectTrackedMessage(
     _ steps: ClosedRange<Int>, _ segments: [BranchSegment], _ tracker: DeliveryTracker
   ) -> Bool {
     let copies = tracker.sentMessage.copies
-    if tracker.awaitsView, marks(in: steps, along: segments).contains(.viewChange) { return true }
-    if copies.contains(where: \.awaitsSecondVerdict) { return true }
+    if tracker.isBufferedForLaterView, marks(in: steps, along: segments).contains(.viewChange) {
+      return true
+    }
+    if copies.contains(where: \.isBufferedForRecheck) { return true }
     let pendingCopies = copies.filter(\.status.isPending)
     if !pendingCopies.isEmpty {
       let lastStep = steps.upperBound
@@ -146,7 +148,7 @@ private struct DeliveryTracker {
   /// Maps the message ID of each recipient's copy to its index in `sentMessage.copies`.
   private var indexByID: [Int: Int] = [:]
   /// Whether some recipient has buffered the message for a view that it has not entered yet.
-  private(set) var awaitsView = false
+  private(set) var isBufferedForLaterView = false
   private var awaitedViews: [(index: Int, view: View)] = []
 
   /// Starts tracking the message with this ID, and the copies that the same multicast sent to other
@@ -166,7 +168,7 @@ private struct DeliveryTracker {
     var multicastRange = index...index
     func areInSameMulticast(_ earlierIndex: Int, _ laterIndex: Int) -> Bool {
       senderCopies.indices.contains(earlierIndex) && senderCopies.indices.contains(laterIndex)
-        && Self.belongTogether(
+        && Self.areInSameMulticast(
           (senderCopies[earlierIndex].message, senderCopies[earlierIndex].to),
           (senderCopies[laterIndex].message, senderCopies[laterIndex].to))
     }
@@ -190,7 +192,7 @@ private struct DeliveryTracker {
   ///
   /// A multicast addresses its recipients in ascending order. Two messages to the same recipient
   /// belong together only if they concern the same request or sequence number.
-  private static func belongTogether(
+  private static func areInSameMulticast(
     _ first: (message: Message, to: Principal), _ second: (message: Message, to: Principal)
   ) -> Bool {
     guard first.message.kind == second.message.kind, sortKey(first.to) <= sortKey(second.to) else {
@@ -220,7 +222,7 @@ private struct DeliveryTracker {
       guard let event = DeliveryEvent(traceEvent) else { continue }
       guard let id = event.idAndSender?.id else {
         let bufferedIndices: [Int] = sentMessage.copies.indices.filter {
-          sentMessage.copies[$0].awaitsSecondVerdict
+          sentMessage.copies[$0].isBufferedForRecheck
         }
         for index in awaitedViews.map(\.index) + bufferedIndices
         where sentMessage.copies[index].state.isDecided(by: event) {
@@ -239,7 +241,7 @@ private struct DeliveryTracker {
       if let view = sentMessage.copies[index].viewToWaitFor { awaitedViews.append((index, view)) }
     }
     if !awaitedViews.isEmpty { removeEnteredViews(traceEvents) }
-    awaitsView = !awaitedViews.isEmpty
+    isBufferedForLaterView = !awaitedViews.isEmpty
   }
 
   /// Removes from `awaitedViews` each view that the recipient has reached.

@@ -66,7 +66,7 @@ public struct SentCopy: Hashable, Sendable {
   /// Whether the recipient has buffered the message for a reason other than a higher view.
   ///
   /// Examples are a READ that must wait, and a PRE-PREPARE that cannot be verified yet.
-  var awaitsSecondVerdict: Bool {
+  var isBufferedForRecheck: Bool {
     state.bufferingReason.map { $0.rule != .higherViewKept } ?? false
   }
 }

@@ -44,7 +44,7 @@ package struct DiagramIndex: Sendable {
       guard !isHousekeeping, var subject = record.subject,
         kind != .decided || parentSubjects[subject] != nil
       else {
-        if log.isComplete {
+        if log.keepsAllMessages {
           add(
             index,
             to: isHousekeeping ? housekeepingBurst.subject(record) : catchUpBurst.subject(record))
@@ -72,7 +72,9 @@ package struct DiagramIndex: Sendable {
         // A request resent after its proposal did not cause that proposal, so it stays out of the
         // proposal's diagram.
         if case .request(let request) = state.message {
-          if log.isComplete { add(index, to: .retransmission(request.client, request.timestamp)) }
+          if log.keepsAllMessages {
+            add(index, to: .retransmission(request.client, request.timestamp))
+          }
           continue
         }
         subject = parentSubject

@@ -20,7 +20,7 @@ package struct DiagramSource: Sendable {
     }
   }
 
-  package private(set) var log: MessageLog = .complete
+  package private(set) var log: MessageLog = .keepingAllMessages
   package private(set) var sequenceDiagramRows: SequenceDiagramChunk
   /// The highest view in which a replica was active when recording began.
   package let firstView: View
@@ -46,7 +46,7 @@ package struct DiagramSource: Sendable {
   /// Records the events since the last call, and gives them all the step number `step`.
   ///
   /// This lets a second simulation, run for comparison, use the main simulation's step numbers.
-  package mutating func follow(_ history: History, at step: Int) {
+  package mutating func recordNewEvents(_ history: History, at step: Int) {
     guard lastRecordedStep < history.step else { return }
     let world: World = history.world
     history.visit(lastRecordedStep + 1...history.step) { originalEvents in

@@ -61,14 +61,14 @@ package struct MessageLog: Sendable {
 
   /// Whether the log keeps every message and its outcome, as exports require; the log for the
   /// screen keeps only a subset.
-  private(set) var isComplete: Bool = false
+  private(set) var keepsAllMessages: Bool = false
 
   package init() {}
 
   /// An empty log that keeps every message added with ``append(_:at:in:)``.
-  static var complete: MessageLog {
+  static var keepingAllMessages: MessageLog {
     var log: MessageLog = MessageLog()
-    log.isComplete = true
+    log.keepsAllMessages = true
     return log
   }
 
@@ -108,7 +108,7 @@ package struct MessageLog: Sendable {
       )
     } else if firstStep > coveredSteps.lowerBound {
       records.removeFirst(records.partitionPoint { $0.step >= firstStep })
-      costLedger.forget(before: firstStep)
+      costLedger.discardEntries(before: firstStep)
       violatedSequenceByStep = violatedSequenceByStep.filter { $0.key >= firstStep }
     }
     if coveredSteps.upperBound <= step {
@@ -131,10 +131,11 @@ package struct MessageLog: Sendable {
   package func violatedSequence(at step: Int) -> SequenceNumber? { violatedSequenceByStep[step] }
 
   private mutating func add(_ events: [TraceEvent], _ replicationProtocol: ReplicationProtocol) {
-    if replicationProtocol.hasCertificates, !isComplete { costLedger.add(events) }
+    if replicationProtocol.hasCertificates, !keepsAllMessages { costLedger.add(events) }
     let cause: ResendCause? = events.first.flatMap(ResendCause.init)
     let isResend: Bool =
-      cause == .idleTimer ? isComplete && replicationProtocol.toleratesOnlyCrashes : cause != nil
+      cause == .idleTimer
+      ? keepsAllMessages && replicationProtocol.toleratesOnlyCrashes : cause != nil
     for traceEvent in events {
       if case .violation(let violation) = traceEvent.kind, violation.sequence > .zero,
         violation.invariant == .agreement || violatedSequenceByStep[traceEvent.step] == nil
@@ -152,7 +153,7 @@ package struct MessageLog: Sendable {
   ) {
     let subject: MessageDiagram.Subject? = MessageDiagram.Subject(
       event.message, in: replicationProtocol)
-    guard isComplete || subject != nil && event.idAndSender != nil else { return }
+    guard keepsAllMessages || subject != nil && event.idAndSender != nil else { return }
     if case .sent = event.change, let (id, from) = event.idAndSender {
       return records.append(
         Record(

@@ -112,13 +112,13 @@ struct CostLedger: Sendable {
     }
   }
 
-  mutating func forget(after step: Int) {
+  mutating func discardEntries(after step: Int) {
     guard lastStep > step else { return }
     keep(0...step)
     lastStep = step
   }
 
-  mutating func forget(before step: Int) {
+  mutating func discardEntries(before step: Int) {
     keep(step...Int.max)
     batchesByRequest = batchesByRequest.filter { entriesByRequest[$0.key] != nil }
   }

@@ -125,9 +125,11 @@ public struct EventArchive: Sendable {
       case .receive(_, let message, _, _, let result),
         .observed(_, .judgedLater(let message, let result)):
         return message.kind == .reply
-          || (result.verdict != .accepted && (message.kind.isVote || message.kind == .checkpoint))
+          || (result.verdict != .accepted
+            && (message.kind.isProposalOrVote || message.kind == .checkpoint))
       case .drop(_, let message, _, _, _):
-        return message.kind.isVote || message.kind == .checkpoint || message.kind == .reply
+        return message.kind.isProposalOrVote || message.kind == .checkpoint
+          || message.kind == .reply
       default: return false
       }
     case .violations: if case .violation = kind { return true } else { return false }
@@ -137,7 +139,9 @@ public struct EventArchive: Sendable {
 
 extension Message.Kind {
   /// Whether this kind is a proposal or a vote of the normal case (§4.2).
-  fileprivate var isVote: Bool { self == .prePrepare || self == .prepare || self == .commit }
+  fileprivate var isProposalOrVote: Bool {
+    self == .prePrepare || self == .prepare || self == .commit
+  }
 }
 
 extension CrashTolerantMessage {

@@ -21,7 +21,7 @@ public struct MessageCostTracker: Sendable {
   /// as much as seeking to a step. `maxIntervals` limits the intervals per call, so that the
   /// interface can spread the work over several frames.
   public mutating func follow(_ history: History, atMost maxIntervals: Int? = nil) {
-    ledger.forget(after: cursor.lastCommonStep(with: history))
+    ledger.discardEntries(after: cursor.lastCommonStep(with: history))
     var cursor = cursor
     cursor.follow(history, atMost: maxIntervals) { ledger.add($0) }
     self.cursor = cursor

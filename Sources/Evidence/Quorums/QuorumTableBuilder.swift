@@ -75,13 +75,13 @@ struct QuorumTableBuilder {
     }
     var (votes, replies): ([UncountedVote], [UncountedVote]) = ([], [])
     for traceEvent in pastEvents {
-      guard let uncounted = Self.uncountedVote(traceEvent, of: twinID),
-        isRelevant(uncounted.message)
+      guard let uncountedMessage = Self.uncountedVote(traceEvent, of: twinID),
+        isRelevant(uncountedMessage.message)
       else { continue }
-      if uncounted.message.kind == .reply {
-        replies.append(uncounted)
+      if uncountedMessage.message.kind == .reply {
+        replies.append(uncountedMessage)
       } else {
-        votes.append(uncounted)
+        votes.append(uncountedMessage)
       }
     }
     (uncountedVotes, self.replies) = (votes, replies)
@@ -179,10 +179,10 @@ struct QuorumTableBuilder {
       voteStatus.markInFlight(inFlightVote)
       voteStatus.digest = inFlightVote.message.digest
       voteStatus.view = inFlightVote.message.view
-    } else if let uncounted = uncountedVotes.last {
-      (voteStatus.state, voteStatus.time) = (uncounted.state, uncounted.time)
-      voteStatus.digest = uncounted.message.digest
-      voteStatus.view = uncounted.message.view
+    } else if let lastUncountedVote = uncountedVotes.last {
+      (voteStatus.state, voteStatus.time) = (lastUncountedVote.state, lastUncountedVote.time)
+      voteStatus.digest = lastUncountedVote.message.digest
+      voteStatus.view = lastUncountedVote.message.view
     }
     return voteStatus
   }
@@ -321,8 +321,8 @@ struct QuorumTableBuilder {
     for replica in twinID.flatMap({ world.twin(of: $0) }).map({ [$0] }) ?? Array(world.pbftReplicas)
     {
       if let slot = replica.log[sequence] { result += slot.batches }
-      if let unverified = replica.unverifiedProposal(at: sequence) {
-        result.append(unverified.batch)
+      if let bufferedProposal = replica.unverifiedProposal(at: sequence) {
+        result.append(bufferedProposal.batch)
       }
     }
     for message in inFlight.map(\.message) + uncountedVotes.map(\.message) {

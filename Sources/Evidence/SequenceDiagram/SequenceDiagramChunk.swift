@@ -53,7 +53,7 @@ package struct SequenceDiagramChunk: Sendable {
       switch event.change {
       case .sent(_, let original?):
         add(.duplicate(event.message, of: original), from, traceEvent, after: firstRowIndex)
-        diagramRows[diagramRows.count - 1].copies.append(copy)
+        diagramRows[diagramRows.count - 1].recipientCopies.append(copy)
         continue
       case .sent:
         add(copy, of: event.message, from: from, traceEvent, after: firstRowIndex)
@@ -88,13 +88,13 @@ package struct SequenceDiagramChunk: Sendable {
       guard case .message(let other) = diagramRows[$0].content, diagramRows[$0].from == from else {
         return false
       }
-      return !diagramRows[$0].copies.contains { $0.to == copy.to } && other == message
+      return !diagramRows[$0].recipientCopies.contains { $0.to == copy.to } && other == message
     }
     if let index {
-      diagramRows[index].copies.append(copy)
+      diagramRows[index].recipientCopies.append(copy)
     } else {
       add(.message(message), from, traceEvent, after: firstRowIndex)
-      diagramRows[diagramRows.count - 1].copies.append(copy)
+      diagramRows[diagramRows.count - 1].recipientCopies.append(copy)
     }
   }
 

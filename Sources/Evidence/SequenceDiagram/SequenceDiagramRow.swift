@@ -9,7 +9,7 @@ package struct SequenceDiagramRow: Sendable {
     case duplicate(Message, of: Int)
     indirect case event(TraceEvent.Kind)
     /// Consecutive STATUS messages and their answers, collapsed into one row.
-    case folded(StatusGroup)
+    case collapsedStatusExchange(StatusGroup)
   }
 
   /// The copy of the row's message for one recipient.
@@ -24,7 +24,7 @@ package struct SequenceDiagramRow: Sendable {
   /// the whole cluster.
   package let from: Principal?
   package let content: Content
-  package var copies: [Copy] = []
+  package var recipientCopies: [Copy] = []
   /// The row's role in an exchange of STATUS messages and their answers; nil if it is not part of
   /// one.
   package var statusRole: StatusGroup.Role?
@@ -32,13 +32,13 @@ package struct SequenceDiagramRow: Sendable {
   package var message: Message? {
     switch content {
     case .message(let message), .duplicate(let message, _): message
-    case .event, .folded: nil
+    case .event, .collapsedStatusExchange: nil
     }
   }
 
   /// The last step that the row covers.
   package var lastStep: Int {
-    if case .folded(let group) = content { group.lastStep } else { position.step }
+    if case .collapsedStatusExchange(let group) = content { group.lastStep } else { position.step }
   }
 }
 

@@ -108,7 +108,8 @@ extension [SequenceDiagramRow] {
       }
       mergedGroup.add(group)
       var mergedRow = SequenceDiagramRow(
-        position: last.position, time: last.time, from: nil, content: .folded(mergedGroup))
+        position: last.position, time: last.time, from: nil,
+        content: .collapsedStatusExchange(mergedGroup))
       mergedRow.statusRole = last.statusRole
       foldedRows[foldedRows.count - 1] = mergedRow
     }
@@ -120,7 +121,7 @@ extension SequenceDiagramRow {
   /// A `StatusGroup` for this row alone, ready to merge with adjacent rows; nil if the row is not
   /// part of a STATUS exchange.
   fileprivate var statusGroup: StatusGroup? {
-    if case .folded(let group) = content { return group }
+    if case .collapsedStatusExchange(let group) = content { return group }
     guard let statusRole else { return nil }
     var group = StatusGroup()
     group.add(statusRole, of: from, at: position.step)

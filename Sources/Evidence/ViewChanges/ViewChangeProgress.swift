@@ -56,9 +56,9 @@ extension ViewChangeRecord {
     let viewChangeCount = replica.viewChanges.count { $0.view >= view }
     // Prefer a NEW-VIEW that was really sent to this replica over one that a faulty primary
     // withheld.
-    let arrivals = newViews.filter { !$0.isWithheld }.map { $0.deliveryRecord(at: id) }
+    let deliveryRecords = newViews.filter { !$0.isWithheld }.map { $0.deliveryRecord(at: id) }
     let newViewDelivery =
-      arrivals.last { $0.status != .unsent }
+      deliveryRecords.last { $0.status != .unsent }
       ?? newViews.map { $0.deliveryRecord(at: id) }.last { $0.status != .unsent }
     let requirement = settings.voteRequirement(for: .quorum)
     guard viewChangeCount >= requirement.effectiveCount || newViewDelivery != nil else {
@@ -80,9 +80,11 @@ extension ViewChangeRecord {
       // The new primary needs VIEW-CHANGEs for exactly this view; backups also count those for
       // higher views (§4.5.2).
       if let loggedView, isPrimary ? loggedView == view : loggedView >= view { return nil }
-      let arrivals = viewChanges.filter { $0.sender == sender }.map { $0.deliveryRecord(at: id) }
-      let inFlightDelivery = arrivals.first { $0.status.arrivalTime != nil }
-      return (sender, inFlightDelivery ?? arrivals.last { $0.status != .unsent })
+      let deliveryRecords = viewChanges.filter { $0.sender == sender }.map {
+        $0.deliveryRecord(at: id)
+      }
+      let inFlightDelivery = deliveryRecords.first { $0.status.arrivalTime != nil }
+      return (sender, inFlightDelivery ?? deliveryRecords.last { $0.status != .unsent })
     }
   }
 

@@ -93,8 +93,8 @@ extension ViewChangeTable {
   private mutating func markUnusedReports(before step: Int) {
     for index in reportRows.indices
     where reportRows[index].hasEntries && reportRows[index].sender != primary {
-      let arrival: DeliveryRecord? = reportRows[index].deliveries[deliveryColumns[0]]?.record
-      reportRows[index].isUnused = arrival.map { !$0.isCounted || $0.step > step } ?? true
+      let deliveryRecord: DeliveryRecord? = reportRows[index].deliveries[deliveryColumns[0]]?.record
+      reportRows[index].isUnused = deliveryRecord.map { !$0.isCounted || $0.step > step } ?? true
     }
   }
 }

@@ -230,7 +230,7 @@ extension World {
       return WaitingRequest(
         request: request,
         reason: supports(.certificates)
-          ? analyser.whyWaits(request, client) : analyser.whyUnanswered(request))
+          ? analyser.whyRequestIsPending(request, client) : analyser.whyUnanswered(request))
     }
   }
 
@@ -243,7 +243,7 @@ extension World {
   ) -> Reason? {
     guard n > .zero, replica.index < machines.count else { return nil }
     var analyser = WaitAnalyser(self)
-    if !supports(.certificates) { return analyser.whyBehind(milestone, n, replica) }
+    if !supports(.certificates) { return analyser.whyPhaseNotReached(milestone, n, replica) }
     guard let reason = analyser.whyNot(milestone, n, replica) else { return nil }
     let partitionReason = milestone == .prePrepared ? nil : analyser.attributedToPartition(reason)
     return analyser.withFallbackRemedy(partitionReason ?? reason)

@@ -41,7 +41,9 @@ extension WaitAnalyser {
 
   /// Explains why sequence number `n` has not reached the given phase at a VR or Multi-Paxos
   /// replica; nil if it has.
-  mutating func whyBehind(_ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID) -> Reason? {
+  mutating func whyPhaseNotReached(_ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID)
+    -> Reason?
+  {
     guard !world.hasReached(milestone, n, at: id) else { return nil }
     if world.isCrashed(id) { return crashReason(id) }
     guard let leader else {
@@ -49,11 +51,12 @@ extension WaitAnalyser {
     }
     if let reason = whyRecovering(id) { return reason }
     if n > world.lastExecuted(of: leader) { return whyUndecided(n, leader) }
-    return Reason(.notYet(id, milestone, n), [whyUninformed(id, of: n, by: leader)])
+    return Reason(.notYet(id, milestone, n), [whyDecisionNotLearned(id, of: n, by: leader)])
   }
 
   /// Explains why a follower has not learned the leader's decision for sequence number `n`.
-  private func whyUninformed(_ id: ReplicaID, of n: SequenceNumber, by leader: ReplicaID) -> Reason
+  private func whyDecisionNotLearned(_ id: ReplicaID, of n: SequenceNumber, by leader: ReplicaID)
+    -> Reason
   {
     let (from, to): (Principal, Principal) = (.replica(leader), .replica(id))
     let (fetchKind, responseKind): (Message.Kind, Message.Kind) =
@@ -88,7 +91,7 @@ extension WaitAnalyser {
         Reason(
           .notProposed(leader, view(of: leader), n),
           requests.isEmpty
-            ? [whyNothingRequested] : requests.flatMap { whyNotReceived($0, at: leader) }))
+            ? [noClientRequestReason] : requests.flatMap { whyNotReceived($0, at: leader) }))
     }
     guard
       case .tally(let voteCount, let requiredVoteCount)? = logRow.cells.first(where: {

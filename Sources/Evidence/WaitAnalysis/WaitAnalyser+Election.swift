@@ -40,7 +40,7 @@ extension WaitAnalyser {
           .primary(primary.id, view, problem),
           remedy: timerReasons.isEmpty ? backup.map { .fire(.replica($0), .viewChange) } : nil,
           obstacles + requestLinkFaults
-            + (timerReasons.isEmpty ? [whyNothingRequested] : timerReasons)))
+            + (timerReasons.isEmpty ? [noClientRequestReason] : timerReasons)))
     }
     // Ignore messages to crashed replicas, because they have no effect.
     let usefulMessages: [Envelope] = inFlight.filter { envelope in

@@ -8,7 +8,7 @@ internal import Simulation
 extension WaitAnalyser {
   /// Explains why sequence number `n` has not reached the given phase at a replica; nil if it has.
   mutating func whyNot(_ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID) -> Reason? {
-    guard let voteReason = whyNotByVotes(milestone, n, id) else { return nil }
+    guard let voteReason = blockingPhaseReason(milestone, n, id) else { return nil }
     guard world.settings.hasOptimisations, milestone == .executed, !world.isCrashed(id) else {
       return voteReason
     }
@@ -17,7 +17,7 @@ extension WaitAnalyser {
       return voteReason
     }
     let replica: Replica = pbftReplica(id)
-    let reason: Reason = addingDecisions(to: voteReason, n, replica)
+    let reason: Reason = addingMissingDecidedMessages(to: voteReason, n, replica)
     if replica.tentativeExecution?.sequence == n { return Reason(.tentative(id, n), [reason]) }
     guard let rollback = replica.rolledBack, rollback.sequence == n else { return reason }
     return Reason(.rolledBack(id, n, rollback.view), [reason])
@@ -28,7 +28,7 @@ extension WaitAnalyser {
   ///
   /// A DECIDED message reports a batch as committed. A replica that has f + 1 of them needs no
   /// votes for that batch.
-  private mutating func addingDecisions(
+  private mutating func addingMissingDecidedMessages(
     to voteReason: Reason, _ n: SequenceNumber, _ replica: Replica
   )
     -> Reason

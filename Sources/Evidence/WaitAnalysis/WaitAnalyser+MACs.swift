@@ -33,7 +33,7 @@ extension WaitAnalyser {
   }
 
   /// Whether two requests are the same, ignoring their MACs.
-  func isSame(_ lhs: Request, _ rhs: Request) -> Bool {
+  func isSameRequest(_ lhs: Request, _ rhs: Request) -> Bool {
     world.settings.requestsUseMACs ? lhs.digest == rhs.digest : lhs == rhs
   }
 

@@ -28,7 +28,7 @@ extension WaitAnalyser {
   mutating func whyNoResult(_ request: Request, _ client: Client, finalExecutors: [ReplicaID])
     -> Reason
   {
-    let bestReplies: Client.ReplyGroup? = bestGroup(of: client)
+    let bestReplies: Client.ReplyGroup? = replyGroupClosestToQuorum(of: client)
     if let bestReplies, bestReplies.isEnough { return whyNoFullResult(request, client) }
     let tentativeReplicas: [Replica] = tentativeExecutors(of: request)
     let pendingReply: Envelope? = replyInFlight(to: request) {
@@ -128,7 +128,7 @@ extension WaitAnalyser {
   // MARK: Counting
 
   /// Returns the client's group of matching replies that is closest to its quorum.
-  private func bestGroup(of client: Client) -> Client.ReplyGroup? {
+  private func replyGroupClosestToQuorum(of client: Client) -> Client.ReplyGroup? {
     func rank(_ group: Client.ReplyGroup) -> (Int, Int) {
       (group.replies.count - group.requirement.effectiveCount, group.replies.count)
     }
@@ -245,7 +245,7 @@ extension WaitAnalyser {
 
   /// Explains why a client has too few matching replies to its READ.
   mutating func whyReadWaits(_ request: Request, _ client: Client) -> Reason {
-    let bestReplies: Client.ReplyGroup? = bestGroup(of: client)
+    let bestReplies: Client.ReplyGroup? = replyGroupClosestToQuorum(of: client)
     if let bestReplies, bestReplies.isEnough { return whyNoFullResult(request, client) }
     let quorumSizes: Thresholds = client.settings.voteThresholds
     let requiredCount: Int =
@@ -296,7 +296,8 @@ extension WaitAnalyser {
     switch obstacle {
     case .uncommitted(let n): return whyNot(.committed, n, replica.id).map { [$0] } ?? []
     case .rolledBack:
-      return whyNotByVotes(.executed, replica.lastExecuted.next, replica.id).map { [$0] } ?? []
+      return blockingPhaseReason(.executed, replica.lastExecuted.next, replica.id).map { [$0] }
+        ?? []
     case .changingView: return [whyInOtherView(replica, from: quorumView)]
     case .missingState: return [whyTransferWaits(replica)]
     case .endOfEpoch(let n): return [whyEpochHasNotEnded(at: n, seenFrom: replica.id)]

@@ -3,27 +3,27 @@ internal import Simulation
 
 /// Explains why a client's request has not completed.
 extension WaitAnalyser {
-  mutating func whyWaits(_ request: Request, _ client: Client) -> Reason {
+  mutating func whyRequestIsPending(_ request: Request, _ client: Client) -> Reason {
     self.request = request
     // A read-only request needs no agreement, so view changes and the links between replicas cannot
     // be the cause.
     if client.isReading { return whyReadWaits(request, client) }
-    let executors = members.filter {
+    let replicasThatExecuted = members.filter {
       !world.isFaulty($0.id)
         && $0.state.replies[request.client]?.hasExecuted(request.timestamp) == true
     }
     let reason: Reason =
       world.settings.hasOptimisations
-      ? whyNoResult(request, client, finalExecutors: executors.map(\.id))
-      : executors.isEmpty
-        ? whyNotExecuted(request) : whyNotAnswered(request, client, executors.map(\.id))
+      ? whyNoResult(request, client, finalExecutors: replicasThatExecuted.map(\.id))
+      : replicasThatExecuted.isEmpty
+        ? whyNotExecuted(request) : whyNotAnswered(request, client, replicasThatExecuted.map(\.id))
     // Replicas that have executed the request can reply even if they are partitioned from each
     // other.
     let quorumSizes: Thresholds = world.settings.voteThresholds
     let canAnswer: Bool =
-      executors.count
+      replicasThatExecuted.count
       >= (world.settings.needsReplyQuorum ? quorumSizes.quorum : quorumSizes.weakQuorum)
-      || executors.count + tentativeExecutors(of: request).count >= quorumSizes.quorum
+      || replicasThatExecuted.count + tentativeExecutors(of: request).count >= quorumSizes.quorum
     if !canAnswer, let partitionReason = attributedToPartition(reason) { return partitionReason }
     // A view change cannot help if link faults prevent a membership change from completing.
     if reason.hasLinkFault, case .epochEnds = reason.fact { return reason }
@@ -160,8 +160,8 @@ extension WaitAnalyser {
         .primary(primary.id, view, problem), remedy: remedy,
         whyNoViewChangeStarts(in: view, request))
     }
-    guard primary.waitingRequests.contains(where: { isSame($0.request, request) }) else {
-      let deliveryCauses = whyPrimaryLacks(request, at: primary.id)
+    guard primary.waitingRequests.contains(where: { isSameRequest($0.request, request) }) else {
+      let deliveryCauses = whyPrimaryLacksRequest(request, at: primary.id)
       let isProgressing = deliveryCauses.contains(where: hasPendingEvent)
       return Reason(
         .requestMissing(RequestName(request), primary.id, view),
@@ -190,7 +190,7 @@ extension WaitAnalyser {
     for replica in runningMembers
     where replica.view == view && replica.isActive && !world.isFaulty(replica.id) {
       for slot in replica.log.slots
-      where slot.batch?.requests.contains(where: { isSame($0, request) }) == true
+      where slot.batch?.requests.contains(where: { isSameRequest($0, request) }) == true
         && slot.prePrepare != nil
         && slot.sequence > replica.lastExecuted
         && world.settings(at: slot.sequence).members.epoch == view.epoch
@@ -205,7 +205,7 @@ extension WaitAnalyser {
   }
 
   /// Explains why the primary has not received a request, from the client or relayed by a backup.
-  func whyPrimaryLacks(_ request: Request, at primary: ReplicaID) -> [Reason] {
+  func whyPrimaryLacksRequest(_ request: Request, at primary: ReplicaID) -> [Reason] {
     let to = Principal.replica(primary)
     if let envelope = inFlightMessage(of: request, to: primary) {
       return [inFlightReason(envelope)]
@@ -213,7 +213,7 @@ extension WaitAnalyser {
     var causes: [Reason] = invalidMACCauses(of: request, at: [primary])
     if let fault = linkFault(.request, .client(request.client), to) { causes.append(fault) }
     for replica in runningMembers where replica.id != primary {
-      guard replica.waitingRequests.contains(where: { isSame($0.request, request) }) else {
+      guard replica.waitingRequests.contains(where: { isSameRequest($0.request, request) }) else {
         continue
       }
       if let fault = linkFault(.request, .replica(replica.id), to) { causes.append(fault) }
@@ -236,7 +236,7 @@ extension WaitAnalyser {
       $0.id != world.settings(of: view).primary(of: view) && $0.view == view && $0.isActive
     }
     let backupsWithoutRequest = backups.filter {
-      !$0.waitingRequests.contains(where: { isSame($0.request, request) })
+      !$0.waitingRequests.contains(where: { isSameRequest($0.request, request) })
     }
     guard !backupsWithoutRequest.isEmpty else {
       guard let first = backups.first else { return [] }

@@ -5,7 +5,7 @@ internal import Simulation
 extension WaitAnalyser {
   /// Explains which of the three phases is holding up sequence number `n`; nil if `n` has reached
   /// `milestone`.
-  mutating func whyNotByVotes(
+  mutating func blockingPhaseReason(
     _ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID
   ) -> Reason? {
     let replica = pbftReplica(id)
@@ -72,7 +72,7 @@ extension WaitAnalyser {
       return hasRequest(for: n)
         ? viewReason
         : Reason(
-          viewReason.fact, remedy: viewReason.remedy, [whyNothingRequested] + viewReason.causes)
+          viewReason.fact, remedy: viewReason.remedy, [noClientRequestReason] + viewReason.causes)
     }
     switch phase {
     case .empty: return whyNotPrePrepared(n, replica)
@@ -148,13 +148,13 @@ extension WaitAnalyser {
     }
     if causes.isEmpty, primary.transfer != nil { causes = [whyTransferWaits(primary)] }
     if causes.isEmpty, let missedRequest = request(missedBy: primary) {
-      causes = whyPrimaryLacks(missedRequest, at: primary.id)
+      causes = whyPrimaryLacksRequest(missedRequest, at: primary.id)
     }
     return Reason(
-      .notProposed(primary.id, primary.view, n), causes.isEmpty ? [whyNothingRequested] : causes)
+      .notProposed(primary.id, primary.view, n), causes.isEmpty ? [noClientRequestReason] : causes)
   }
 
-  var whyNothingRequested: Reason {
+  var noClientRequestReason: Reason {
     // A client sends no new request until its previous request has been answered (§4.1).
     let idleClient = world.clients.first { $0.outstandingRequest == nil }?.id
     let runUntilAnswered = world.clients.first?.outstandingRequest.map {
@@ -175,7 +175,7 @@ extension WaitAnalyser {
   private func request(missedBy primary: Replica) -> Request? {
     world.clients.lazy.filter { !$0.isReading }.compactMap(\.outstandingRequest).first { request in
       primary.state.replies[request.client]?.timestamp ?? Timestamp(0) < request.timestamp
-        && !primary.waitingRequests.contains { isSame($0.request, request) }
+        && !primary.waitingRequests.contains { isSameRequest($0.request, request) }
     }
   }
 

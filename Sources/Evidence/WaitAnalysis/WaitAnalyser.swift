@@ -98,7 +98,7 @@ struct WaitAnalyser {
   func inFlightMessage(of request: Request, to id: ReplicaID) -> Envelope? {
     inFlight.first {
       guard $0.to == .replica(id), case .request(let sentRequest) = $0.message else { return false }
-      return isSame(sentRequest, request)
+      return isSameRequest(sentRequest, request)
         && (sentRequest.isAuthentic(for: id) || !world.settings.requestsUseMACs)
     }
   }
@@ -131,7 +131,7 @@ struct WaitAnalyser {
     let linkTreatment =
       message.map { world.links.faultEffects(for: $0, on: Link(from, to)) }
       ?? world.links.faultEffects(for: kind, on: Link(from, to))
-    if let separation = twinSeparation(from, to) { return separation }
+    if let separation = twinDisconnectionReason(from, to) { return separation }
     let linkState = world.links.state(of: Link(from, to))
     let problem: Reason.DeliveryProblem
     if linkTreatment.isCut {
@@ -151,7 +151,7 @@ struct WaitAnalyser {
   /// connected to the other node.
   ///
   /// The analyser examines only first copies, so it ignores connections to the second copy.
-  private func twinSeparation(_ first: Principal, _ second: Principal) -> Reason? {
+  private func twinDisconnectionReason(_ first: Principal, _ second: Principal) -> Reason? {
     for (endpoint, peer) in [(first, second), (second, first)] {
       guard case .replica(let replica) = endpoint,
         !world.isConnected(peer, to: replica, isTwin: false)

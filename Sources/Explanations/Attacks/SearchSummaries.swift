@@ -7,7 +7,8 @@ extension SearchLimits {
   /// Creates the limits from the options of a `search` command.
   package init(_ options: [SearchCommand.Option: Int]) {
     self.init(
-      maxByzantine: options[.byzantine], moveLimit: options[.moves], planLimit: options[.plans],
+      maxByzantine: options[.byzantine], maxMovesPerPlan: options[.moves],
+      planLimit: options[.plans],
       maxSeconds: options[.seconds], seed: options[.seed].map(UInt64.init))
   }
 }
@@ -27,7 +28,7 @@ extension AttackSearch {
       let byzantineCountText: String = pluralised(
         limits.maxByzantineCount(in: world), "Byzantine replica")
       return "none among \(planCountText) reaches `\(goal.text)` "
-        + "(at most \(pluralised(limits.moveLimit, "move")) and \(byzantineCountText))"
+        + "(at most \(pluralised(limits.maxMovesPerPlan, "move")) and \(byzantineCountText))"
     }
     return attack.moveCount == 0
       ? "`\(goal.text)` becomes true without any fault"

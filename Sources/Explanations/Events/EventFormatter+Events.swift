@@ -133,7 +133,7 @@ extension EventFormatter {
   }
 
   /// Returns the cause of a message loss in a word or two, without naming the sender or recipient.
-  package func brief(_ loss: TraceEvent.Loss) -> String {
+  package func briefLossReason(_ loss: TraceEvent.Loss) -> String {
     switch loss {
     case .dropped: "dropped"
     case .cut: "link cut"

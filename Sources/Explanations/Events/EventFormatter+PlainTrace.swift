@@ -150,8 +150,8 @@ extension EventFormatter {
     case .ownView: "own-view=\(View(number).name)"
     case .have: "have=\(number)"
     case .need: "need=\(number)"
-    case .replica: "replica=" + (RuleValueFormatter.replica(number) ?? "\(number)")
-    case .client: "client=" + (RuleValueFormatter.client(number) ?? "\(number)")
+    case .replica: "replica=" + (RuleValueFormatter.replicaName(number) ?? "\(number)")
+    case .client: "client=" + (RuleValueFormatter.clientName(number) ?? "\(number)")
     case .timestamp: "t=\(number)"
     case .lastTimestamp: "last-t=\(number)"
     case .held: "held=\(self.name(ofDigestWithPrefix: number))"

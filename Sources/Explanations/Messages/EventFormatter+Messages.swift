@@ -16,17 +16,18 @@ extension EventFormatter {
     case .checkpoint(let m): return "\(kind) \(label(m.sequence)) \(name(of: m.digest))"
     case .viewChange(let m):
       if let claims = m.claims { return "\(kind) \(m.view) \(shortLabel(claims))" }
-      let proofs = m.prepared.map { "\(label($0.sequence)) \($0.view) \(name(of: $0.digest))" }
-      return "\(kind) \(m.view) C \(label(m.stable.sequence)) P {\(proofs.joined(separator: ", "))}"
+      let proofLabels = m.prepared.map { "\(label($0.sequence)) \($0.view) \(name(of: $0.digest))" }
+      return
+        "\(kind) \(m.view) C \(label(m.stable.sequence)) P {\(proofLabels.joined(separator: ", "))}"
     case .newView(let m):
-      let senders = m.viewChanges.map(\.replica.description).joined(separator: " ")
-      return "\(kind) \(m.view) V {\(senders)} O {\(shortLabel(m.prePrepares))}"
+      let sendersText = m.viewChanges.map(\.replica.description).joined(separator: " ")
+      return "\(kind) \(m.view) V {\(sendersText)} O {\(shortLabel(m.prePrepares))}"
     case .status(let m):
       return "\(kind) \(m.view) h \(m.lowWatermark.number) executed \(m.lastExecuted.number)"
     case .fetch(let m): return "\(kind) \(shortLabel(m.item))"
     case .data(let m): return "\(kind) \(shortLabel(m.item))"
     case .epoch(let m):
-      let members = m.proofs.last.map { " {\(names($0.members.primaryOrder))}" } ?? ""
+      let members = m.proofs.last.map { " {\(replicaListText($0.members.primaryOrder))}" } ?? ""
       return "\(kind) \(m.number)\(members)"
     case .benign(let m): return shortLabel(m)
     case .read(let m):
@@ -51,7 +52,7 @@ extension EventFormatter {
 
   /// Returns every field of a message, named and ordered as in the paper.
   package func fields(_ message: Message) -> [MessageField] {
-    let signer =
+    let signerName =
       message.signedBy.map(\.description) ?? "nobody"
     let forgeryNote =
       message.isFromClaimedSender ? "" : ", but the message names \(message.author) as its sender"
@@ -60,7 +61,7 @@ extension EventFormatter {
     let omitsSigner: Bool = !`protocol`.signsMessages && message.isFromClaimedSender
     let authentication: MessageField =
       message.authenticator.isEmpty
-      ? MessageField(.signer, signer + forgeryNote) : authenticationField(of: message)
+      ? MessageField(.signer, signerName + forgeryNote) : authenticationField(of: message)
     return [MessageField(.type, message.kind.rawValue)] + contentFields(message)
       + [MessageField(.sender, message.author.description)] + (omitsSigner ? [] : [authentication])
   }
@@ -124,14 +125,15 @@ extension EventFormatter {
     let members = proof.members
     let digest = Snapshot.digest(of: proof.service, [members])
     return [
-      MessageField(.other(nil, "epoch \(members.epoch) members"), names(members.primaryOrder)),
+      MessageField(
+        .other(nil, "epoch \(members.epoch) members"), replicaListText(members.primaryOrder)),
       MessageField(.other(nil, "starts after"), members.since.label),
-      MessageField(.checkpoints, names(proof.checkpoints.map(\.replica))),
+      MessageField(.checkpoints, replicaListText(proof.checkpoints.map(\.replica))),
       field(.stateDigest, proof.checkpoints.first?.digest ?? digest),
     ]
   }
 
-  private func names(_ replicas: [ReplicaID]) -> String {
+  private func replicaListText(_ replicas: [ReplicaID]) -> String {
     replicas.map(\.description).joined(separator: " ")
   }
 
@@ -164,11 +166,12 @@ extension EventFormatter {
   /// Returns a field with a digest's short name and all its digits, in groups of sixteen.
   func field(_ kind: MessageField.Kind, _ digest: Digest) -> MessageField {
     let name: String = name(of: digest)
-    return MessageField(kind, "\(name) = \(Self.grouped(digest.description))", briefValue: name)
+    return MessageField(
+      kind, "\(name) = \(Self.groupedDigits(digest.description))", briefValue: name)
   }
 
   /// Separates the digits into groups of sixteen.
-  static func grouped(_ digits: String) -> String {
+  static func groupedDigits(_ digits: String) -> String {
     stride(from: 0, to: digits.count, by: 16).map { digits.dropFirst($0).prefix(16) }
       .joined(separator: " ")
   }

@@ -21,7 +21,7 @@ extension EventFormatter {
     let result: MessageField =
       reply.isDigest
       ? MessageField(
-        .resultDigest, Self.grouped(reply.result), briefValue: String(reply.result.prefix(4)))
+        .resultDigest, Self.groupedDigits(reply.result), briefValue: String(reply.result.prefix(4)))
       : MessageField(.result, reply.result)
     return switch reply.kind {
     case .committed: [result]

@@ -136,14 +136,14 @@ extension Narrator {
       guard let n = message.sequence, let digest = message.digest else {
         return formatter.shortLabel(message)
       }
-      fields += ["seq \(n.number)", formatter.name(of: digest)] + flaw(in: message)
+      fields += ["seq \(n.number)", formatter.name(of: digest)] + attachmentDefects(in: message)
     }
     return "\(message.kind.rawValue) (\(fields.joined(separator: ", ")))"
   }
 
   /// Names a defect in a message's attached requests or state, which the displayed digest would not
   /// reveal.
-  private func flaw(in message: Message) -> [String] {
+  private func attachmentDefects(in message: Message) -> [String] {
     switch message {
     case .prePrepare(let proposal, let batch?):
       if batch.digest != proposal.digest { return ["wrong digest"] }

@@ -52,13 +52,14 @@ extension Narrator {
         && receivedReplies.contains { candidate in
           receivedReplies.count(where: candidate.hasSameResult) > 1
         }
-      let ending: String = isOutlier ? "so this reply matches no other" : tallyClause
+      let closingClause: String = isOutlier ? "so this reply matches no other" : tallyClause
       if reply.isDigest || conflictingReply.isDigest || reply.result == conflictingReply.result {
-        return "the replies of \(conflictingReply.replica) and \(reply.replica) differ, \(ending)"
+        return
+          "the replies of \(conflictingReply.replica) and \(reply.replica) differ, \(closingClause)"
       }
       return
         "\(conflictingReply.replica) said \(quoted(conflictingReply.result)) and \(reply.replica) says "
-        + "\(quoted(reply.result)), \(ending)"
+        + "\(quoted(reply.result)), \(closingClause)"
     case (.checkpoint(let checkpoint), .replica(let id)):
       let conflictingCheckpoint: Checkpoint? = world.pbft(id)?.checkpoints.first {
         $0.sequence == checkpoint.sequence && $0.digest != checkpoint.digest

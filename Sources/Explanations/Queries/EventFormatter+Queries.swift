@@ -19,7 +19,7 @@ extension EventFormatter {
       guard replica.index < world.machines.count else { return ["there is no replica \(replica)"] }
       guard let reason = world.whyNot(milestone, n, at: replica) else {
         return [
-          world.pbft(replica).map { whyReached(milestone, n, $0) }
+          world.pbft(replica).map { explainReachedPhase(milestone, n, $0) }
             ?? "\(replica) has \(milestone.name) \(n.label)\(digestSuffix(n, at: replica, in: world))"
         ]
       }
@@ -68,7 +68,7 @@ extension EventFormatter {
 
   /// Explains how sequence number `n` reached the given phase at a replica, from the messages that
   /// are still in its log.
-  private func whyReached(
+  private func explainReachedPhase(
     _ milestone: Milestone, _ n: SequenceNumber, _ replica: Replica
   ) -> String {
     let statement = "\(replica.id) has \(milestone.name) \(n.label)"

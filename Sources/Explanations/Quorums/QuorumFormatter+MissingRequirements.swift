@@ -163,7 +163,7 @@ extension QuorumFormatter {
         ? formatter.rejectionLabel(by: result.rule) : "arrived too late"
     // A withheld message was never sent, so it is not described as lost.
     case .lost(.withheld): "withheld"
-    case .lost(let loss): "lost, \(formatter.brief(loss))"
+    case .lost(let loss): "lost, \(formatter.briefLossReason(loss))"
     case .unsent, .gone, .unknown: "not sent"
     }
   }

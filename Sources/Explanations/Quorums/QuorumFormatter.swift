@@ -101,7 +101,8 @@ package struct QuorumFormatter: Sendable {
           + formatter.sentence(ruleResult)
         : "\(id) received \(vote) too late, at \(time) s: " + formatter.sentence(ruleResult)
     case .lost(.withheld): return "\(vote) was withheld from \(id) at \(time) s"
-    case .lost(let loss): return "\(vote) to \(id) was lost at \(time) s: \(formatter.brief(loss))"
+    case .lost(let loss):
+      return "\(vote) to \(id) was lost at \(time) s: \(formatter.briefLossReason(loss))"
     case .unsent, .own, .gone, .unknown: return "\(id) does not have \(vote)"
     }
   }
@@ -133,7 +134,8 @@ package struct QuorumFormatter: Sendable {
       let verdict = ruleResult.verdict == .refused ? "was rejected" : "arrived too late"
       return "the \(replyText) \(verdict): \(formatter.sentence(ruleResult))"
     case .copy(.lost(.withheld)): return "the \(replyText) was withheld by \(voteStatus.sender)"
-    case .copy(.lost(let loss)): return "the \(replyText) was lost: \(formatter.brief(loss))"
+    case .copy(.lost(let loss)):
+      return "the \(replyText) was lost: \(formatter.briefLossReason(loss))"
     default:
       return "\(request.client) has no \(replyText): "
         + (table.columns[voteStatus.sender.index].isExecuted

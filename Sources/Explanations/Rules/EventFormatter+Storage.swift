@@ -6,22 +6,22 @@ extension EventFormatter {
   /// Describes a record that a replica writes to disk, as a noun phrase such as `its VIEW-CHANGE
   /// for view 1`.
   func contents(of record: StableRecord, at replica: ReplicaID) -> String {
-    let digest: String = record.digest.map(name(of:)) ?? ""
-    let view: String = record.view.map { label($0) } ?? ""
+    let digestLabel: String = record.digest.map(name(of:)) ?? ""
+    let viewLabel: String = record.view.map { label($0) } ?? ""
     let sequenceLabel: String = record.sequence.map { $0.label } ?? ""
-    let slotText: String = "\(digest) at \(sequenceLabel) in \(view)"
+    let slotText: String = "\(digestLabel) at \(sequenceLabel) in \(viewLabel)"
     switch record {
     case .prePrepared(let prePrepare, _):
       return "its \(prePrepare.replica == replica ? "PRE-PREPARE" : "PREPARE") for \(slotText)"
     case .prepared: return "its prepared certificate for \(slotText)"
     case .committed: return "the commit of \(slotText)"
-    case .viewChange: return "its VIEW-CHANGE for \(view)"
-    case .newView: return "the NEW-VIEW for \(view)"
+    case .viewChange: return "its VIEW-CHANGE for \(viewLabel)"
+    case .newView: return "the NEW-VIEW for \(viewLabel)"
     case .checkpoint: return "the state of its checkpoint at \(sequenceLabel)"
     case .stable: return "the stable checkpoint at \(sequenceLabel)"
     case .epoch(let proof): return "the proof of epoch \(proof.members.epoch)"
     case .benign(let record): return contents(of: record)
-    case .decided: return "the decision for \(digest) at \(sequenceLabel)"
+    case .decided: return "the decision for \(digestLabel) at \(sequenceLabel)"
     }
   }
 
@@ -43,22 +43,22 @@ extension EventFormatter {
   /// Labels a record that a replica writes to disk, in the trace's notation, as in `its PREPARE v0
   /// n1 A`.
   package func shortLabel(_ record: StableRecord, of replica: ReplicaID) -> String {
-    let digest = record.digest.map(name(of:)) ?? ""
-    let view = record.view.map(\.description) ?? ""
+    let digestLabel = record.digest.map(name(of:)) ?? ""
+    let viewLabel = record.view.map(\.description) ?? ""
     let sequenceLabel = record.sequence.map(\.description) ?? ""
     switch record {
     case .prePrepared(let prePrepare, _):
       return
-        "its \(prePrepare.replica == replica ? "PRE-PREPARE" : "PREPARE") \(view) \(sequenceLabel) \(digest)"
-    case .prepared: return "prepared \(view) \(sequenceLabel) \(digest)"
-    case .committed: return "committed \(view) \(sequenceLabel) \(digest)"
-    case .viewChange: return "its VIEW-CHANGE \(view)"
-    case .newView: return "the NEW-VIEW \(view)"
+        "its \(prePrepare.replica == replica ? "PRE-PREPARE" : "PREPARE") \(viewLabel) \(sequenceLabel) \(digestLabel)"
+    case .prepared: return "prepared \(viewLabel) \(sequenceLabel) \(digestLabel)"
+    case .committed: return "committed \(viewLabel) \(sequenceLabel) \(digestLabel)"
+    case .viewChange: return "its VIEW-CHANGE \(viewLabel)"
+    case .newView: return "the NEW-VIEW \(viewLabel)"
     case .checkpoint: return "the state of its CHECKPOINT \(sequenceLabel)"
     case .stable: return "the stable checkpoint \(sequenceLabel)"
     case .epoch(let proof): return "the proof of epoch \(proof.members.epoch)"
     case .benign(let record): return shortLabel(record)
-    case .decided: return "decided \(sequenceLabel) \(digest)"
+    case .decided: return "decided \(sequenceLabel) \(digestLabel)"
     }
   }
 

@@ -61,13 +61,13 @@ extension EventFormatter {
       return VerdictSentences(
         accepted: "the \(terms.primary) proposes the request as \(facts.sequenceText)",
         kept: "the \(terms.primary) cannot propose the request now, so the request waits",
-        refused: RuleValueFormatter.replica(facts[.replica]).map {
+        refused: RuleValueFormatter.replicaName(facts[.replica]).map {
           "only the \(terms.primary) \($0) assigns sequence numbers"
         }
           ?? "only the \(terms.primary) assigns sequence numbers")
     case .relayRequest:
       let primary =
-        RuleValueFormatter.replica(facts[.replica]).map { "the primary \($0)" } ?? "the primary"
+        RuleValueFormatter.replicaName(facts[.replica]).map { "the primary \($0)" } ?? "the primary"
       return VerdictSentences(
         accepted: "the backup forwards the request to \(primary)",
         kept: "the backup keeps the request and does not forward it to \(primary)",
@@ -79,7 +79,7 @@ extension EventFormatter {
         briefRejections: ["changing \(terms.view)"])
     case .flowControl:
       let waitingText =
-        "the request waits, as no sequence number is free within \(facts.flowControlWindow) and \(facts.highWatermarkText)"
+        "the request waits, as no sequence number is free within \(facts.flowControlWindowText) and \(facts.highWatermarkText)"
       return VerdictSentences(
         accepted:
           "\(facts.sequenceText) is within the window of requests in progress and not above \(facts.highWatermarkText)",
@@ -138,26 +138,27 @@ extension EventFormatter {
       )
     case .fromPrimary:
       let primaryText =
-        RuleValueFormatter.replica(facts[.need]).map { "\($0) is" } ?? "another replica is"
+        RuleValueFormatter.replicaName(facts[.need]).map { "\($0) is" } ?? "another replica is"
       return VerdictSentences(
         refused: "\(primaryText) the primary of \(facts.viewText), not \(facts.replicaText)",
         briefRejections: ["not from the primary", "wrong sender"])
     case .digestMatches:
       return VerdictSentences(
         refused:
-          "the PRE-PREPARE gives digest \(facts.digest(.offered)), but its requests have digest "
-          + "\(facts.digest(.held))", briefRejections: ["wrong digest"])
+          "the PRE-PREPARE gives digest \(facts.digestText(.offered)), but its requests have digest "
+          + "\(facts.digestText(.held))", briefRejections: ["wrong digest"])
     case .requestsAuthentic where settings.requestsUseMACs:
       return VerdictSentences(
-        refused: "a request in the message has no valid MAC from \(facts.client) for the receiver",
+        refused:
+          "a request in the message has no valid MAC from \(facts.clientText) for the receiver",
         briefRejections: ["request not authentic", "bad request"])
     case .requestsAuthentic:
       return VerdictSentences(
-        refused: "a request in the message is not signed by \(facts.client)",
+        refused: "a request in the message is not signed by \(facts.clientText)",
         briefRejections: ["request not authentic", "bad request"])
     case .onePrePrepare:
       let acceptedRequestText: String =
-        facts[.held] == nil ? "a different request" : facts.digest(.held)
+        facts[.held] == nil ? "a different request" : facts.digestText(.held)
       return VerdictSentences(
         accepted:
           "this is the first PRE-PREPARE for \(facts.sequenceText)\(watermarksSuffix(facts))",
@@ -187,8 +188,8 @@ extension EventFormatter {
     case .voteForOtherDigest:
       return VerdictSentences(
         kept:
-          "the vote for \(facts.digest(.offered)) is stored but not counted, because the accepted "
-          + "PRE-PREPARE is for \(facts.digest(.held))"
+          "the vote for \(facts.digestText(.offered)) is stored but not counted, because the accepted "
+          + "PRE-PREPARE is for \(facts.digestText(.held))"
       )
     case .prePrepared:
       return VerdictSentences(
@@ -231,7 +232,7 @@ extension EventFormatter {
         accepted: "\(facts.requestText) is executed for the first time",
         ignored:
           "the replica skips \(facts.requestText), because it has already executed that request or a "
-          + "later one from \(facts.client)")
+          + "later one from \(facts.clientText)")
     case .replyCurrent:
       let request = facts[.timestamp].map { "the request with timestamp \($0)" } ?? "this request"
       return VerdictSentences(
@@ -319,9 +320,9 @@ extension EventFormatter {
         ignored: "the receiver already has the data", briefRejections: ["not awaited"])
     case .dataDigest:
       return VerdictSentences(
-        accepted: "the data has the requested digest, \(facts.digest(.held))",
+        accepted: "the data has the requested digest, \(facts.digestText(.held))",
         refused:
-          "the data has digest \(facts.digest(.offered)), not the requested \(facts.digest(.held))",
+          "the data has digest \(facts.digestText(.offered)), not the requested \(facts.digestText(.held))",
         briefRejections: ["wrong digest"])
     case .dataHeld:
       return VerdictSentences(
@@ -545,7 +546,7 @@ extension EventFormatter {
     case .administratorAsks:
       return VerdictSentences(
         accepted: "the administrator requested the reconfiguration",
-        refused: "\(facts.client) is not the administrator")
+        refused: "\(facts.clientText) is not the administrator")
     case .changeForEpoch:
       let isForCurrentEpoch = facts[.have] == facts[.need]
       return VerdictSentences(
@@ -597,7 +598,9 @@ extension EventFormatter {
       )
     case .sameEpoch:
       let epochMismatch =
-        RuleValueFormatter.replica(facts[.replica]).map { "\($0) is not a member in this epoch" }
+        RuleValueFormatter.replicaName(facts[.replica]).map {
+          "\($0) is not a member in this epoch"
+        }
         ?? "the receiver is in \(facts.ownViewText), and \(facts.viewText) belongs to a different epoch"
       return VerdictSentences(
         accepted: "from \(facts.viewText) onwards, only votes from members of the new epoch count",
@@ -660,17 +663,19 @@ extension EventFormatter {
           + "check would also pass"
       )
     case .ownWords:
-      let forwarder: String = facts[.replica] == nil ? "a client" : facts.replicaText
+      let forwarderName: String = facts[.replica] == nil ? "a client" : facts.replicaText
       return VerdictSentences(
         accepted: "each VIEW-CHANGE in the NEW-VIEW is confirmed to come from its author",
         kept:
           "the receiver cannot verify \(facts.replicaText)'s VIEW-CHANGE in the NEW-VIEW, so it waits "
           + "for other replicas to acknowledge it",
         refused:
-          "\(forwarder) forwarded the message, but a message with MACs counts only if it comes "
+          "\(forwarderName) forwarded the message, but a message with MACs counts only if it comes "
           + "from its author", briefRejections: ["forwarded"])
     case .keyCurrent:
-      let (usedKeyLabel, currentKeyLabel): (String, String) = (facts.key(.have), facts.key(.need))
+      let (usedKeyLabel, currentKeyLabel): (String, String) = (
+        facts.macKeyText(.have), facts.macKeyText(.need)
+      )
       return VerdictSentences(
         accepted: facts[.replica] == nil
           ? "the replica changes to \(currentKeyLabel) and announces it in a signed NEW-KEY"
@@ -682,7 +687,7 @@ extension EventFormatter {
         briefRejections: ["old key"])
     case .requestVouched:
       let tallyText: String = facts.voteCountText(.vouching, "replicas")
-      let problem: String = "\(facts.client)'s MAC is invalid here"
+      let problem: String = "\(facts.clientText)'s MAC is invalid here"
       return VerdictSentences(
         accepted: "\(problem), but \(tallyText) vouch for the request at \(facts.sequenceText)",
         kept: "\(problem), and only \(tallyText) vouch for the request, so the PRE-PREPARE waits")
@@ -782,13 +787,14 @@ extension EventFormatter {
           "\(facts.sequenceText) has not committed here, so its tentative execution is undone",
         notYet: "\(facts.sequenceText) has committed, so its tentative execution is final")
     case .digestReply:
-      let replier: String = facts[.replica] == nil ? "the designated replica" : facts.replicaText
+      let replierName: String =
+        facts[.replica] == nil ? "the designated replica" : facts.replicaText
       return VerdictSentences(
         accepted: "the full result matches the digests from the other replicas",
         refused:
-          "\(replier) did not send the result that the digests agree on, so the client asks all "
+          "\(replierName) did not send the result that the digests agree on, so the client asks all "
           + "replicas for it",
-        notYet: "enough digests match, but the full result from \(replier) has not arrived",
+        notYet: "enough digests match, but the full result from \(replierName) has not arrived",
         briefRejections: ["wrong digest"])
     case .onlyReads:
       return VerdictSentences(
@@ -937,7 +943,7 @@ extension EventFormatter {
         refused: "the received entries would leave a gap in the replica's log",
         ignored: "the replica is no longer waiting for this response")
     case .ballotOwner:
-      let owner = RuleValueFormatter.replica(facts[.need]) ?? "another replica"
+      let owner = RuleValueFormatter.replicaName(facts[.need]) ?? "another replica"
       return VerdictSentences(
         accepted: "\(facts.ballotText) is new and belongs to the candidate",
         refused: "\(facts.ballotText) belongs to \(owner), not to \(facts.replicaText)",
@@ -1062,8 +1068,8 @@ extension EventFormatter {
       return "the \(kind) does not count, because its digest does not match the PRE-PREPARE"
     }
     return
-      "the \(kind) for \(facts.digest(.offered)) does not count, because the accepted PRE-PREPARE "
-      + "is for \(facts.digest(.held))"
+      "the \(kind) for \(facts.digestText(.offered)) does not count, because the accepted PRE-PREPARE "
+      + "is for \(facts.digestText(.held))"
   }
 
   /// Returns a suffix saying that the sequence number is within the watermarks h and H; empty if it

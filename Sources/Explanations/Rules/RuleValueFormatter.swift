@@ -20,7 +20,7 @@ struct RuleValueFormatter {
   /// The view of the message: `view 1`, or `that view`.
   var viewText: String { viewLabel(.view) ?? "that \(formatter.terms.view)" }
   var ownViewText: String { viewLabel(.ownView) ?? "the current \(formatter.terms.view)" }
-  var replicaText: String { Self.replica(values[.replica]) ?? "the sender" }
+  var replicaText: String { Self.replicaName(values[.replica]) ?? "the sender" }
   var timestampText: String { values[.timestamp].map { "timestamp \($0)" } ?? "the timestamp" }
 
   /// A phrase such as `the client's last executed timestamp, 2`.
@@ -35,7 +35,7 @@ struct RuleValueFormatter {
   }
 
   /// The primary's flow-control window, as in `the window (W = 5 past seq 4)`.
-  var flowControlWindow: String {
+  var flowControlWindowText: String {
     guard let lastExecutedSequence = values[.executed], let windowSize = values[.window] else {
       return "the window (W)"
     }
@@ -47,10 +47,10 @@ struct RuleValueFormatter {
     guard values[.client] != nil, let requestTimestamp = values[.timestamp] else {
       return "the request"
     }
-    return "\(client)/\(requestTimestamp)"
+    return "\(clientText)/\(requestTimestamp)"
   }
 
-  var client: String { Self.client(values[.client]) ?? "the client" }
+  var clientText: String { Self.clientName(values[.client]) ?? "the client" }
 
   /// The timer's duration, as in `2 s`.
   var durationText: String {
@@ -65,7 +65,7 @@ struct RuleValueFormatter {
     values[quantity].map { "\(name) = \($0)" } ?? name
   }
 
-  func digest(_ quantity: Quantity) -> String {
+  func digestText(_ quantity: Quantity) -> String {
     values[quantity].map { formatter.name(ofDigestWithPrefix: $0) } ?? "another digest"
   }
 
@@ -129,12 +129,12 @@ struct RuleValueFormatter {
     return actualCount >= requiredCount
   }
 
-  static func replica(_ number: Int?) -> String? {
+  static func replicaName(_ number: Int?) -> String? {
     guard let number, (0...255).contains(number) else { return nil }
     return ReplicaID(number).description
   }
 
-  static func client(_ number: Int?) -> String? {
+  static func clientName(_ number: Int?) -> String? {
     guard let number, (0...255).contains(number) else { return nil }
     return ClientID(number).description
   }
@@ -162,7 +162,7 @@ struct RuleValueFormatter {
   }
 
   /// Names a MAC key by its number, as in `key 2`, or returns `a key` if the value is missing.
-  func key(_ quantity: Quantity) -> String {
+  func macKeyText(_ quantity: Quantity) -> String {
     values[quantity].map { "key \($0)" } ?? "a key"
   }
 

@@ -128,7 +128,9 @@ extension ViewChangeFormatter {
 
   /// Explains how the VIEW-CHANGEs decide the proposal for a sequence number, in alternative texts
   /// from longest to shortest.
-  func claimReasons(_ row: NewViewRow, _ decision: ClaimDecision, _ derivation: NewViewDerivation)
+  func proposalExplanations(
+    _ row: NewViewRow, _ decision: ClaimDecision, _ derivation: NewViewDerivation
+  )
     -> [String]
   {
     guard let claims = row.claims else { return ["V does not justify this entry", "not in V"] }
@@ -172,7 +174,9 @@ extension ViewChangeFormatter {
   /// prepared.
   ///
   /// The result holds alternative texts, from longest to shortest.
-  package func objection(to candidate: ClaimDecision.Candidate, in derivation: NewViewDerivation)
+  package func rejectionExplanations(
+    to candidate: ClaimDecision.Candidate, in derivation: NewViewDerivation
+  )
     -> [String]
   {
     guard let decision = derivation.decision else { return [""] }

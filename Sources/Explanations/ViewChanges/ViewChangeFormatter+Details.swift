@@ -207,7 +207,7 @@ extension ViewChangeFormatter {
     return claims.candidates.filter { claims.outcome != .chosen($0.entry) }.map { candidate in
       let claim: String =
         "\(list(candidate.claimants))'s claim of \(formatter.phrase(for: candidate.entry.digest))"
-      return objection(to: candidate, in: derivation).map { "\(claim) fails: \($0)" }
+      return rejectionExplanations(to: candidate, in: derivation).map { "\(claim) fails: \($0)" }
     }
   }
 }

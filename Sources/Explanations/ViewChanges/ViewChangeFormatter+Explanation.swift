@@ -5,13 +5,14 @@ extension ViewChangeFormatter {
   /// The four steps of a view change, adjusted for any disabled rules.
   package var explanation: [String] {
     [
-      "1. A backup's timer expires. " + stepText(.timeout, "The backup does nothing.", firstStep),
+      "1. A backup's timer expires. "
+        + stepText(.timeout, "The backup does nothing.", firstStepText),
       "2. "
         + stepText(
           .join, "No replica joins, however many VIEW-CHANGEs it receives.",
           "A replica that receives \(voteRequirement(.join)) VIEW-CHANGEs sends its own, even if its timer has not expired."
         ),
-      "3. " + thirdStep,
+      "3. " + thirdStepText,
       "4. "
         + stepText(
           .newViewComputed,
@@ -22,7 +23,7 @@ extension ViewChangeFormatter {
   }
 
   /// The text of step 3, in which the new primary collects VIEW-CHANGEs and sends the NEW-VIEW.
-  private var thirdStep: String {
+  private var thirdStepText: String {
     let sentenceEnding: String =
       "O, the PRE-PREPAREs for \(viewName), and sends both in a NEW-VIEW."
     guard settings.usesMACs else {
@@ -38,7 +39,7 @@ extension ViewChangeFormatter {
   }
 
   /// The text of step 1, which describes what a backup does when its timer expires.
-  private var firstStep: String {
+  private var firstStepText: String {
     let acceptanceClause: String =
       isOff(.active)
       ? "keeps accepting PRE-PREPAREs, PREPAREs and COMMITs (rule active is disabled)"

@@ -54,10 +54,10 @@ extension ViewChangeFormatter {
     let texts: [String] = rejections.map(\.reason).uniqued().map { reason in
       "rejected by \(list(rejections.filter { $0.reason == reason }.map(\.replica))): \(reason)"
     }
-    let flaw: String =
+    let flawText: String =
       derivation.isDecided
       ? "O differs from the set that V requires" : "the claims in V do not decide O"
-    return texts.isEmpty && !derivation.isCorrect ? [flaw] : texts
+    return texts.isEmpty && !derivation.isCorrect ? [flawText] : texts
   }
 
   /// Explains why the NEW-VIEW proposes the request in `row`.
@@ -66,7 +66,7 @@ extension ViewChangeFormatter {
   /// primary must fetch the request or has already fetched it.
   package func reasons(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
     let reasons: [String] =
-      derivation.decision.flatMap { row.isWrong ? nil : claimReasons(row, $0, derivation) }
+      derivation.decision.flatMap { row.isWrong ? nil : proposalExplanations(row, $0, derivation) }
       ?? formatter.reasons(row, derivation.rulesOff)
     guard !row.isWrong, let digest = row.expectedProposal?.digest else { return reasons }
     let name = formatter.name(of: digest)
@@ -111,7 +111,7 @@ extension ViewChangeFormatter {
     case .own: "is the sender"
     case .onItsWay(let arrivalTime): "receives it at \(arrivalTime.roundedSecondsText) s"
     case .held: "is waiting for it (held back)"
-    case .lost(let loss): "never received it (\(formatter.brief(loss)))"
+    case .lost(let loss): "never received it (\(formatter.briefLossReason(loss)))"
     case .gone: "lost it in a crash"
     case .judged(let result):
       switch result.deliveryCategory {

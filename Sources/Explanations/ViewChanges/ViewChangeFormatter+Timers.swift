@@ -17,7 +17,8 @@ extension ViewChangeFormatter {
   package func timerText(_ id: ReplicaID) -> String {
     guard let replica = runningReplica(id) else { return "" }
     guard let deadline = timerDeadline(id) else {
-      return whyNoTimer(replica) + (hasOwnTimeout(replica) ? ", \(baseTimeoutText(replica))" : "")
+      return stoppedTimerText(replica)
+        + (hasOverriddenTimeout(replica) ? ", \(baseTimeoutText(replica))" : "")
     }
     let expiryText = "expires at \(deadline.roundedSecondsText) s"
     let baseTimeout = replica.settings.viewChangeTimeout
@@ -25,26 +26,26 @@ extension ViewChangeFormatter {
     let timeoutText =
       doublingCount == 0
       ? baseTimeoutText(replica)
-      : "\(hasOwnTimeout(replica) ? "its own " : "")timeout doubled "
-        + "\(doublingCount == 1 ? "once" : "\(doublingCount) times"), to \(seconds(replica.timeout))"
+      : "\(hasOverriddenTimeout(replica) ? "its own " : "")timeout doubled "
+        + "\(doublingCount == 1 ? "once" : "\(doublingCount) times"), to \(secondsText(replica.timeout))"
     guard !isOff(.timeout) else {
       return
         "\(timerName(replica)) \(expiryText) (\(timeoutText)), with no effect because rule timeout is disabled"
     }
     return
       "\(timerName(replica)) \(expiryText) (\(timeoutText)), then it requests view \(replica.view.next.name) "
-      + "with a timeout of \(seconds(replica.nextTimeout))"
+      + "with a timeout of \(secondsText(replica.nextTimeout))"
   }
 
   /// Returns whether a command has overridden this replica's view-change timeout.
-  private func hasOwnTimeout(_ replica: Replica) -> Bool {
+  private func hasOverriddenTimeout(_ replica: Replica) -> Bool {
     replica.settings.viewChangeTimeout != world.settings.viewChangeTimeout
   }
 
   /// Formats a replica's base timeout, as in `timeout T = 2 s`, prefixed with "its own" if the
   /// timeout is overridden.
   private func baseTimeoutText(_ replica: Replica) -> String {
-    "\(hasOwnTimeout(replica) ? "its own " : "")timeout T = \(seconds(replica.settings.viewChangeTimeout))"
+    "\(hasOverriddenTimeout(replica) ? "its own " : "")timeout T = \(secondsText(replica.settings.viewChangeTimeout))"
   }
 
   /// Names a replica's timer by what it is waiting for, as in `its timer for alice/1`.
@@ -57,7 +58,7 @@ extension ViewChangeFormatter {
       ? "its timer for \(request)" : "its timer for \(request) (already executed)"
   }
 
-  private func whyNoTimer(_ replica: Replica) -> String {
+  private func stoppedTimerText(_ replica: Replica) -> String {
     guard case .rests(let reason) = replica.timerState else { return "timer off" }
     // Omit the number of VIEW-CHANGEs received, because the sentence displayed before this text
     // already gives it.
@@ -74,10 +75,11 @@ extension ViewChangeFormatter {
       isOff(.backOff)
       ? "the timeout never grows, because rule back-off is disabled"
       : replica.settings.usesLegacy(.backOffByViews)
-        ? "each further view doubles the timeout: \(backOffSequence(replica))"
-        : "the timeout doubles each time a view change fails: \(backOffSequence(replica))"
+        ? "each further view doubles the timeout: \(backOffTimeoutsText(replica))"
+        : "the timeout doubles each time a view change fails: \(backOffTimeoutsText(replica))"
     var texts: [String] = [
-      "\(baseTimeoutText(replica)); its current timeout: \(seconds(replica.timeout))", backOffText,
+      "\(baseTimeoutText(replica)); its current timeout: \(secondsText(replica.timeout))",
+      backOffText,
     ]
     if !replica.waitingRequests.isEmpty {
       texts.append(
@@ -88,8 +90,9 @@ extension ViewChangeFormatter {
   }
 
   /// Lists the first four timeouts of a replica's exponential back-off.
-  private func backOffSequence(_ replica: Replica) -> String {
-    (0..<4).map { seconds(replica.settings.viewChangeTimeout.doubled($0)) }.joined(separator: ", ")
+  private func backOffTimeoutsText(_ replica: Replica) -> String {
+    (0..<4).map { secondsText(replica.settings.viewChangeTimeout.doubled($0)) }.joined(
+      separator: ", ")
       + " and so on"
   }
 }

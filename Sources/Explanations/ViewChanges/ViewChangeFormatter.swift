@@ -188,7 +188,7 @@ package struct ViewChangeFormatter: Sendable {
   }
 
   private var triggerExplanation: String {
-    let timeoutText = seconds(settings.viewChangeTimeout)
+    let timeoutText = secondsText(settings.viewChangeTimeout)
     let timeoutOverridesText = world.timeoutOverrides.map { ", or \($0.text) at \($0.replica)" }
       .joined()
     return
@@ -196,7 +196,7 @@ package struct ViewChangeFormatter: Sendable {
   }
 
   /// Formats a duration, as in `2 s` or `2.50 s`.
-  func seconds(_ duration: Duration) -> String {
+  func secondsText(_ duration: Duration) -> String {
     duration.microseconds % 1_000_000 == 0
       ? "\(duration.microseconds / 1_000_000) s"
       : "\(Instant(microseconds: duration.microseconds).roundedSecondsText) s"

@@ -19,15 +19,15 @@ struct JSONReader {
   init(_ bytes: [UInt8], valueLimit: Int) { (self.bytes, self.valueLimit) = (bytes, valueLimit) }
 
   /// Parses the whole input as one JSON value, and throws if anything but white space follows it.
-  mutating func document() throws(JSONError) -> JSON {
-    let result: JSON = try value(depth: 0)
+  mutating func parseDocument() throws(JSONError) -> JSON {
+    let result: JSON = try parseValue(depth: 0)
     skipWhiteSpace()
     guard next == nil else { throw failure("unexpected text after the value") }
     return result
   }
 
   /// Reads a value that lies inside `depth` arrays and objects.
-  private mutating func value(depth: Int) throws(JSONError) -> JSON {
+  private mutating func parseValue(depth: Int) throws(JSONError) -> JSON {
     skipWhiteSpace()
     valueCount += 1
     guard valueCount <= valueLimit else {
@@ -38,18 +38,18 @@ struct JSONReader {
       guard depth < JSON.depthLimit else {
         throw failure("the nesting exceeds the limit of \(JSON.depthLimit) levels")
       }
-      return next == "{" ? try object(depth: depth + 1) : try array(depth: depth + 1)
-    case "\"": return .string(try string())
-    case "t": return try literal("true", .bool(true))
-    case "f": return try literal("false", .bool(false))
-    case "n": return try literal("null", .null)
+      return next == "{" ? try parseObject(depth: depth + 1) : try parseArray(depth: depth + 1)
+    case "\"": return .string(try parseString())
+    case "t": return try parseLiteral("true", .bool(true))
+    case "f": return try parseLiteral("false", .bool(false))
+    case "n": return try parseLiteral("null", .null)
     default:
       guard next == "-" || isAtDigit else { throw failure("expected a value") }
-      return .decimal(try number())
+      return .decimal(try parseNumber())
     }
   }
 
-  private mutating func object(depth: Int) throws(JSONError) -> JSON {
+  private mutating func parseObject(depth: Int) throws(JSONError) -> JSON {
     offset += 1
     var members: [(String, JSON)] = []
     // Look up keys by their bytes, because `String` would treat differently encoded but equivalent
@@ -59,9 +59,9 @@ struct JSONReader {
     repeat {
       skipWhiteSpace()
       guard next == "\"" else { throw failure("expected a key in double quotes") }
-      let name: String = try string()
+      let name: String = try parseString()
       guard consumeToken(":") else { throw failure("expected a colon") }
-      let member: (String, JSON) = (name, try value(depth: depth))
+      let member: (String, JSON) = (name, try parseValue(depth: depth))
       let key: [UInt8] = Array(name.utf8)
       if let index: Int = memberIndexByKey[key] {
         members[index] = member
@@ -77,35 +77,35 @@ struct JSONReader {
     return .object(members)
   }
 
-  private mutating func array(depth: Int) throws(JSONError) -> JSON {
+  private mutating func parseArray(depth: Int) throws(JSONError) -> JSON {
     offset += 1
     var values: [JSON] = []
     if consumeToken("]") { return .array(values) }
-    repeat { values.append(try value(depth: depth)) } while consumeToken(",")
+    repeat { values.append(try parseValue(depth: depth)) } while consumeToken(",")
     guard consumeToken("]") else { throw failure("expected a comma or ]") }
     return .array(values)
   }
 
-  private mutating func literal(_ word: String, _ value: JSON) throws(JSONError) -> JSON {
+  private mutating func parseLiteral(_ word: String, _ value: JSON) throws(JSONError) -> JSON {
     guard bytes[offset...].starts(with: word.utf8) else { throw failure("expected a value") }
     offset += word.utf8.count
     return value
   }
 
-  private mutating func number() throws(JSONError) -> JSONNumber {
+  private mutating func parseNumber() throws(JSONError) -> JSONNumber {
     let isNegative: Bool = consumeIfNext("-")
-    let integerPart: ArraySlice<UInt8> = consumeIfNext("0") ? [] : try digits()
-    let fraction: ArraySlice<UInt8> = consumeIfNext(".") ? try digits() : []
-    let power: Int = consumeIfNext("e") || consumeIfNext("E") ? try exponent() : 0
+    let integerPart: ArraySlice<UInt8> = consumeIfNext("0") ? [] : try parseDigits()
+    let fraction: ArraySlice<UInt8> = consumeIfNext(".") ? try parseDigits() : []
+    let power: Int = consumeIfNext("e") || consumeIfNext("E") ? try parseExponent() : 0
     return JSONNumber(
       isNegative: isNegative, digits: Array(integerPart) + fraction,
       exponent: power - fraction.count)
   }
 
-  private mutating func exponent() throws(JSONError) -> Int {
+  private mutating func parseExponent() throws(JSONError) -> Int {
     let isNegative: Bool = !consumeIfNext("+") && consumeIfNext("-")
     let start: Int = offset
-    let significantDigits: ArraySlice<UInt8> = try digits().drop { $0 == UInt8(ascii: "0") }
+    let significantDigits: ArraySlice<UInt8> = try parseDigits().drop { $0 == UInt8(ascii: "0") }
     guard significantDigits.count <= Self.exponentDigitLimit else {
       throw JSONError(problem: "the exponent is too large", offset: start)
     }
@@ -113,21 +113,21 @@ struct JSONReader {
     return isNegative ? -magnitude : magnitude
   }
 
-  private mutating func digits() throws(JSONError) -> ArraySlice<UInt8> {
+  private mutating func parseDigits() throws(JSONError) -> ArraySlice<UInt8> {
     guard isAtDigit else { throw failure("expected a digit") }
     let start: Int = offset
     while isAtDigit { offset += 1 }
     return bytes[start..<offset]
   }
 
-  private mutating func string() throws(JSONError) -> String {
+  private mutating func parseString() throws(JSONError) -> String {
     let start: Int = offset
     offset += 1
     var content: [UInt8] = []
     while !consumeIfNext("\"") {
       guard offset < bytes.count else { throw failure("expected a closing quote") }
       if consumeIfNext("\\") {
-        content += String(try escape()).utf8
+        content += String(try parseEscape()).utf8
       } else {
         content.append(bytes[offset])
         offset += 1
@@ -140,8 +140,8 @@ struct JSONReader {
   }
 
   /// Reads what follows a backslash.
-  private mutating func escape() throws(JSONError) -> Unicode.Scalar {
-    if consumeIfNext("u") { return try unicodeEscape() }
+  private mutating func parseEscape() throws(JSONError) -> Unicode.Scalar {
+    if consumeIfNext("u") { return try parseUnicodeEscape() }
     let scalar: Unicode.Scalar =
       switch next {
       case "\"": "\""
@@ -159,11 +159,11 @@ struct JSONReader {
   }
 
   /// Reads what follows `\u`, including the second half of a surrogate pair.
-  private mutating func unicodeEscape() throws(JSONError) -> Unicode.Scalar {
+  private mutating func parseUnicodeEscape() throws(JSONError) -> Unicode.Scalar {
     let start: Int = offset - 2
-    var code: Int = try codeUnit()
+    var code: Int = try parseCodeUnit()
     if (0xd800..<0xdc00).contains(code), consumeIfNext("\\"), consumeIfNext("u") {
-      let lowSurrogate: Int = try codeUnit()
+      let lowSurrogate: Int = try parseCodeUnit()
       if (0xdc00..<0xe000).contains(lowSurrogate) {
         code = 0x10000 + (code - 0xd800) * 0x400 + lowSurrogate - 0xdc00
       }
@@ -174,7 +174,7 @@ struct JSONReader {
     return scalar
   }
 
-  private mutating func codeUnit() throws(JSONError) -> Int {
+  private mutating func parseCodeUnit() throws(JSONError) -> Int {
     var unit: Int = 0
     for _ in 0..<4 {
       guard let digit: Int = next.flatMap({ Character($0).hexDigitValue }) else {

@@ -13,7 +13,7 @@ struct BoxDrawingGlyph {
 
   let arms: Arms
   /// The line thickness in SVG units; it is even, so that half of it is an integer.
-  let weight: Int
+  let lineThickness: Int
   var isDashed = false
 
   /// The thin box-drawing characters, in the same order as `heavyGlyphs` and `armsByGlyphIndex`.
@@ -28,13 +28,13 @@ struct BoxDrawingGlyph {
   /// Looks up a box-drawing character, and returns nil for any other character.
   init?(_ glyph: Unicode.Scalar) {
     if let index = Self.lightGlyphs.firstIndex(of: glyph) {
-      (arms, weight) = (Self.armsByGlyphIndex[index], 2)
+      (arms, lineThickness) = (Self.armsByGlyphIndex[index], 2)
     } else if let index = Self.heavyGlyphs.firstIndex(of: glyph) {
-      (arms, weight) = (Self.armsByGlyphIndex[index], 4)
+      (arms, lineThickness) = (Self.armsByGlyphIndex[index], 4)
     } else if "╌┄┈".unicodeScalars.contains(glyph) {
-      (arms, weight, isDashed) = ([.left, .right], 2, true)
+      (arms, lineThickness, isDashed) = ([.left, .right], 2, true)
     } else if "╎┆┊".unicodeScalars.contains(glyph) {
-      (arms, weight, isDashed) = ([.up, .down], 2, true)
+      (arms, lineThickness, isDashed) = ([.up, .down], 2, true)
     } else {
       return nil
     }

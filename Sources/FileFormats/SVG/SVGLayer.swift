@@ -78,7 +78,8 @@ struct SVGLayer {
     func addStroke(_ isHorizontal: Bool, _ fixedCoordinate: Int, _ start: Int, _ end: Int) {
       strokes.append(
         Stroke(
-          isHorizontal: isHorizontal, weight: boxGlyph.weight, fixedCoordinate: fixedCoordinate,
+          isHorizontal: isHorizontal, weight: boxGlyph.lineThickness,
+          fixedCoordinate: fixedCoordinate,
           start: start, end: end))
     }
     let arms = boxGlyph.arms

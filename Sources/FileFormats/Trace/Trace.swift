@@ -59,7 +59,9 @@ package enum Trace {
     if configuration.voteWait > .seconds(0) {
       fields.append(("voteWait", .number(configuration.voteWait.microseconds)))
     }
-    if let bound = settings.clockBound { fields.append(("clock", .number(bound.microseconds))) }
+    if let clockBound = settings.clockBound {
+      fields.append(("clock", .number(clockBound.microseconds)))
+    }
     if configuration.skew > .seconds(0) {
       fields.append(("skew", .number(configuration.skew.microseconds)))
     }
@@ -70,8 +72,9 @@ package enum Trace {
       fields.append(("compat", .string(release.commitHash)))
     }
     if settings.spare > 0 { fields.append(("spare", .number(settings.spare))) }
-    if let idle = settings.idleInterval {
-      fields.append((settings.heartbeat == nil ? "idle" : "heartbeat", .number(idle.microseconds)))
+    if let idleInterval = settings.idleInterval {
+      fields.append(
+        (settings.heartbeat == nil ? "idle" : "heartbeat", .number(idleInterval.microseconds)))
     }
     return JSON.object(fields + optimisationFields(settings)).text
   }

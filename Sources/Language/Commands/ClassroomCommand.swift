@@ -52,7 +52,8 @@ package enum ClassroomCommand: Hashable, Sendable {
       repeat {
         let expectedInputText = "a number for each choice, such as hands 12 3 5"
         handCounts.append(
-          try parser.number(as: "a valid number of hands", expectedInputText, in: 0...Self.maxHands)
+          try parser.number(
+            as: "a valid number of hands", expectedInputText, in: 0...Self.maxRaisedHands)
         )
       } while !parser.isAtEnd
       self = .hands(handCounts)
@@ -66,5 +67,5 @@ package enum ClassroomCommand: Hashable, Sendable {
     try parser.expectEnd()
   }
 
-  private static let maxHands = 100_000
+  private static let maxRaisedHands = 100_000
 }

@@ -13,7 +13,7 @@ package enum Query: Hashable, Sendable {
   case milestone(ReplicaID, Milestone, SequenceNumber)
 
   /// Returns whether a line starts with `why`.
-  package static func isQuestion(_ text: String) -> Bool {
+  package static func isWhyQuery(_ text: String) -> Bool {
     let word = text.unicodeScalars.drop { $0 == " " }.prefix { $0 != " " }
     return String(word.prefix(8)).lowercased() == "why"
   }

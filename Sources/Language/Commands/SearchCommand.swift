@@ -98,7 +98,7 @@ extension Completer {
     }.filter { !arguments.contains($0.text) }
     if arguments.last?.hasPrefix("--") == true { return [] }
     if arguments.contains(where: { $0.hasPrefix("--") }) { return options }
-    let conditionCompletions: [Completion] = condition(arguments, isRunUntil: false)
+    let conditionCompletions: [Completion] = conditionCompletions(arguments, isRunUntil: false)
     return arguments.isEmpty || conditionCompletions.contains { $0.text == "and" }
       ? conditionCompletions + options : conditionCompletions
   }

@@ -6,7 +6,7 @@ extension Completer {
   ///
   /// `isRunUntil` is true in a `run until` command, where a `within` time limit may follow the
   /// condition.
-  func condition(_ words: [String], isRunUntil: Bool) -> [Completion] {
+  func conditionCompletions(_ words: [String], isRunUntil: Bool) -> [Completion] {
     if let last = words.last?.lowercased(), last == "within" { return durations }
     if words.contains(where: { $0.lowercased() == "within" }) { return [] }
     // The conditions `not yet` and `nothing new` take the same arguments as `refused`, so complete
@@ -22,8 +22,8 @@ extension Completer {
     }
     let lastOperatorIndex = words.lastIndex { ["and", "or", "not", "("].contains($0) }
     let clause = Array(words[(lastOperatorIndex.map { $0 + 1 } ?? 0)...])
-    guard let first = clause.first else { return conditionStarts }
-    let continuations = operators(isRunUntil)
+    guard let first = clause.first else { return firstWordCompletions }
+    let continuations = operatorCompletions(isRunUntil)
     if first.contains("/") {
       return clause.count == 1
         ? [Completion("accepted", "the client has accepted a result")] : continuations
@@ -31,7 +31,7 @@ extension Completer {
     let replicaNames = context.vocabulary.replicas.map { $0.description.lowercased() }
     if clients.contains(where: { $0.text == first }) {
       if clause.count > 1 {
-        return predicate(Array(clause.dropFirst()), ofReplica: true, continuations)
+        return predicateCompletions(Array(clause.dropFirst()), ofReplica: true, continuations)
       }
       return [
         Completion("sent", "has sent messages of this type: sent REQUEST"),
@@ -39,18 +39,18 @@ extension Completer {
       ]
     }
     guard replicaNames.contains(first) else {
-      return predicate(clause, ofReplica: false, continuations)
+      return predicateCompletions(clause, ofReplica: false, continuations)
     }
     if clause.count == 1 { return replicaStateKeywords + predicates }
-    return predicate(Array(clause.dropFirst()), ofReplica: true, continuations)
+    return predicateCompletions(Array(clause.dropFirst()), ofReplica: true, continuations)
   }
 
-  private func operators(_ isRunUntil: Bool) -> [Completion] {
+  private func operatorCompletions(_ isRunUntil: Bool) -> [Completion] {
     [Completion("and", "both conditions hold"), Completion("or", "at least one condition holds")]
       + (isRunUntil ? [Completion("within", "set a time limit: within 60s")] : [])
   }
 
-  private var conditionStarts: [Completion] {
+  private var firstWordCompletions: [Completion] {
     predicates
       + [
         Completion("violated", "an invariant has been violated"),
@@ -95,7 +95,7 @@ extension Completer {
 
   /// Returns the completions for a simple condition, given its words without any leading replica
   /// name.
-  private func predicate(
+  private func predicateCompletions(
     _ clause: [String], ofReplica: Bool, _ continuations: [Completion]
   ) -> [Completion] {
     let scopeCompletions =
@@ -131,15 +131,15 @@ extension Completer {
     case "timer": return count == 1 ? timers : continuations
     case "disk":
       guard count == 1 else {
-        return predicate(Array(clause.dropFirst()), ofReplica: ofReplica, continuations)
+        return predicateCompletions(Array(clause.dropFirst()), ofReplica: ofReplica, continuations)
       }
       let diskKeywords = ["pre-prepared", "prepared", "committed", "view", "changing", "stable"]
       return predicates.filter { diskKeywords.contains($0.text) }
     case "sent":
-      return sentCondition(Array(clause.dropFirst()), hasSender: ofReplica, continuations)
+      return sentArgumentCompletions(Array(clause.dropFirst()), hasSender: ofReplica, continuations)
     case "c", "p", "v", "o":
       guard let set = ViewChangeSet(rawValue: word.uppercased()) else { return [] }
-      if count == 1 { return entries(of: set) + [Completion("empty", "the set is empty")] }
+      if count == 1 { return entryCompletions(of: set) + [Completion("empty", "the set is empty")] }
       return (count == 2 && set.isKeyedBySequence && clause[1] != "empty" ? digests : [])
         + scopeCompletions
         + continuations
@@ -147,7 +147,9 @@ extension Completer {
     }
   }
   /// Returns the completions for the arguments of a `sent` condition.
-  private func sentCondition(_ rest: [String], hasSender: Bool, _ continuations: [Completion])
+  private func sentArgumentCompletions(
+    _ rest: [String], hasSender: Bool, _ continuations: [Completion]
+  )
     -> [Completion]
   {
     var rest = rest[...]
@@ -155,7 +157,7 @@ extension Completer {
     let isLink = rest.first.map { $0.contains(">") && !$0.contains("=") } ?? false
     let isAfterKind = rest.isEmpty
     if isLink { rest.removeFirst() }
-    let filters = filters(&rest)
+    let filters = filterCompletions(&rest)
     let comparisonCompletions = [
       Completion("<=", "at most: <= 9"), Completion("=", "exactly: = 9"),
     ]

@@ -6,7 +6,9 @@ extension Completer {
   /// 0`.
   func faultSpecification(_ rest: [String]) -> [Completion] {
     guard let nodeName = rest.first else { return principals }
-    if clients.contains(where: { $0.text == nodeName.lowercased() }) { return clientFault(rest) }
+    if clients.contains(where: { $0.text == nodeName.lowercased() }) {
+      return clientFaultCompletions(rest)
+    }
     guard rest.count > 1 else {
       return FaultKind.allCases.map { Completion($0.keyword, $0.title) }
     }

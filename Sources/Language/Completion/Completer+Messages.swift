@@ -20,13 +20,13 @@ extension Completer {
     let hasKind = rest.first.map(Self.isMessageKind) ?? false
     if hasKind { rest.removeFirst() }
     guard rest.popFirst() != nil else { return links + (hasKind ? [] : messageKinds) }
-    return filters(&rest) + (rest.isEmpty ? continuations : [])
+    return filterCompletions(&rest) + (rest.isEmpty ? continuations : [])
   }
 
   /// Consumes the view and sequence filters (such as `v0` and `n1`) at the start of `rest`.
   ///
   /// If no words remain, returns completions for the filters that have not been typed.
-  func filters(_ rest: inout ArraySlice<String>) -> [Completion] {
+  func filterCompletions(_ rest: inout ArraySlice<String>) -> [Completion] {
     var filters = [
       Completion("v0", "a view, or a range of views: v0..2"),
       Completion("n1", "a sequence number, or a range: n1..3"),
@@ -44,14 +44,16 @@ extension Completer {
   ///
   /// If the command also accepts another kind of argument, such as a link, `otherCompletions`
   /// supplies the completions for that argument.
-  func message(_ rest: [String], or otherCompletions: () -> [Completion] = { [] }) -> [Completion] {
+  func messageCompletions(_ rest: [String], or otherCompletions: () -> [Completion] = { [] })
+    -> [Completion]
+  {
     let ifAnyCompletion = Completion("if", "if any: do nothing if no message matches")
     if rest.last?.lowercased() == "if" {
       return [Completion("any", "do nothing if no message matches")]
     }
     if rest.contains(where: { $0.lowercased() == "if" }) { return [] }
     guard let first = rest.first else {
-      return context.messages.map { Completion("#\($0.number)", $0.description) } + messageKinds
+      return context.messages.map { Completion("#\($0.messageID)", $0.description) } + messageKinds
     }
     if first.hasPrefix("#") { return rest.count == 1 ? [ifAnyCompletion] : [] }
     guard Self.isMessageKind(first) else { return otherCompletions() }
@@ -67,10 +69,10 @@ extension Completer {
     guard rest.first?.lowercased() == "each" else {
       let eachCompletion: Completion = Completion(
         "each", "every matching copy in flight: each NEW-VIEW")
-      return message(rest, or: otherCompletions) + (rest.isEmpty ? [eachCompletion] : [])
+      return messageCompletions(rest, or: otherCompletions) + (rest.isEmpty ? [eachCompletion] : [])
     }
     guard rest.count > 1 else { return messageKinds }
-    return Self.isMessageKind(rest[1]) ? message(Array(rest.dropFirst())) : []
+    return Self.isMessageKind(rest[1]) ? messageCompletions(Array(rest.dropFirst())) : []
   }
 
   /// Returns the completions that select a message and then an alteration to it.
@@ -80,26 +82,27 @@ extension Completer {
     else {
       let hasSelectedMessage = rest.first?.hasPrefix("#") == true || rest.count > 1
       return hasSelectedMessage
-        ? alterations + message(rest).filter { $0.text != "if" } : message(rest)
+        ? alterations + messageCompletions(rest).filter { $0.text != "if" }
+        : messageCompletions(rest)
     }
     let arguments = Array(rest[(index + 1)...])
     guard let set = ViewChangeSet(rawValue: rest[index].uppercased()) else {
-      return arguments.isEmpty ? values(for: rest[index]) : []
+      return arguments.isEmpty ? valueCompletions(for: rest[index]) : []
     }
     switch arguments.count {
-    case 0: return entries(of: set)
+    case 0: return entryCompletions(of: set)
     case 1: return alterations.filter { Alteration.entryKeywords.contains($0.text) }
-    case 2: return values(for: arguments[1])
+    case 2: return valueCompletions(for: arguments[1])
     default: return []
     }
   }
 
   /// Returns the completions that select an entry of the set C, P, V or O of a view change.
-  func entries(of set: ViewChangeSet) -> [Completion] {
+  func entryCompletions(of set: ViewChangeSet) -> [Completion] {
     set.isKeyedBySequence ? [Completion("1", "the entry for this sequence number")] : replicas
   }
 
-  private func values(for word: String) -> [Completion] {
+  private func valueCompletions(for word: String) -> [Completion] {
     switch word.lowercased() {
     case "view": [Completion("1", "a view")]
     case "n": [Completion("1", "a sequence number")]

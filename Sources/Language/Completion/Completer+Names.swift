@@ -58,7 +58,7 @@ extension Completer {
 
   var messageKinds: [Completion] {
     let replicationProtocol = context.vocabulary.protocol
-    return (Message.Kind.all(in: replicationProtocol) + context.optionalKinds).map {
+    return (Message.Kind.all(in: replicationProtocol) + context.optionalMessageKinds).map {
       Completion($0.rawValue, Self.explanation(of: $0, in: replicationProtocol.terms))
     }
   }
@@ -111,7 +111,7 @@ extension Completer {
   /// Returns the completions for a `misbehave` command that makes a client faulty.
   ///
   /// Its arguments are the client, the fault and the fault's parameter.
-  func clientFault(_ rest: [String]) -> [Completion] {
+  func clientFaultCompletions(_ rest: [String]) -> [Completion] {
     switch rest.count {
     case 0: return clients
     case 1:

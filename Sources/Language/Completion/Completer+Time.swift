@@ -7,22 +7,22 @@ extension Completer {
     switch keyword {
     case "step": return rest.isEmpty ? [Completion("12", "a number of events")] : []
     case "back": return backCompletions(rest)
-    case "next": return navigationTarget(rest) ?? []
+    case "next": return navigationTargetCompletions(rest) ?? []
     case "goto": return gotoCompletions(rest)
     case "break":
       if rest.first?.lowercased() == "off" {
-        return condition(Array(rest.dropFirst()), isRunUntil: false)
+        return conditionCompletions(Array(rest.dropFirst()), isRunUntil: false)
       }
       let offCompletion = Completion(
         "off", "remove all breakpoints, or the one with this condition")
-      return (rest.isEmpty ? [offCompletion] : []) + condition(rest, isRunUntil: false)
+      return (rest.isEmpty ? [offCompletion] : []) + conditionCompletions(rest, isRunUntil: false)
     case "watch":
       let offCompletion = Completion("off", "stop watching all values, or one value")
       if rest.first?.lowercased() == "off" { return watchExpression(Array(rest.dropFirst())) }
       return (rest.isEmpty ? [offCompletion] : []) + watchExpression(rest)
     case "name": return []
     case "note": return rest.isEmpty ? [Completion("\"", "a sentence in quotation marks")] : []
-    case "forget": return rest.isEmpty ? branches : []
+    case "forget": return rest.isEmpty ? branchCompletions : []
     default: return nil
     }
   }
@@ -42,9 +42,9 @@ extension Completer {
 
   private func backCompletions(_ rest: [String]) -> [Completion] {
     if rest.first?.lowercased() == "until" {
-      return condition(Array(rest.dropFirst()), isRunUntil: false)
+      return conditionCompletions(Array(rest.dropFirst()), isRunUntil: false)
     }
-    guard let targets = navigationTarget(rest) else { return [] }
+    guard let targets = navigationTargetCompletions(rest) else { return [] }
     let untilAndStepCompletions = [
       Completion("until", "go back to the last step where a condition became true"),
       Completion("12", "a number of steps"),
@@ -54,7 +54,7 @@ extension Completer {
 
   /// Returns the completions for the kind of event that `next` or `back` jumps to, such as `view`
   /// or `at R1`; nil if no further word can follow.
-  private func navigationTarget(_ rest: [String]) -> [Completion]? {
+  private func navigationTargetCompletions(_ rest: [String]) -> [Completion]? {
     if rest.isEmpty {
       return NavigationTarget.withoutArguments.map {
         Completion($0.keyword, Self.explanation(of: $0))
@@ -90,13 +90,15 @@ extension Completer {
       return [
         Completion("start", "the start of the run"), Completion("end", "the end of this branch"),
         Completion("41", "a step number"),
-      ] + branches
-    case 1 where !branches.contains { $0.text.lowercased() == rest[0].lowercased() }:
+      ] + branchCompletions
+    case 1 where !branchCompletions.contains { $0.text.lowercased() == rest[0].lowercased() }:
       return [Completion("of", "on another branch")]
-    case 2 where rest[1].lowercased() == "of": return branches
+    case 2 where rest[1].lowercased() == "of": return branchCompletions
     default: return []
     }
   }
 
-  private var branches: [Completion] { context.branches.map { Completion($0, "a branch") } }
+  private var branchCompletions: [Completion] {
+    context.branchNames.map { Completion($0, "a branch") }
+  }
 }

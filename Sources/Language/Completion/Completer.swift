@@ -10,7 +10,7 @@ struct Completer {
   let partialWord: String
 
   func candidates() -> [Completion] {
-    guard let keyword = words.first?.lowercased() else { return commands }
+    guard let keyword = words.first?.lowercased() else { return commandCompletions }
     let argumentWords = Array(words.dropFirst())
     if let completions = timeCommand(keyword, argumentWords) ?? fileCommand(keyword, argumentWords)
     {
@@ -22,14 +22,15 @@ struct Completer {
         return [Completion("until", "run until a condition becomes true")] + durations
       }
       return firstArgument.lowercased() == "until"
-        ? condition(Array(argumentWords.dropFirst()), isRunUntil: true) : []
-    case "expect", "control", "needed": return condition(argumentWords, isRunUntil: false)
+        ? conditionCompletions(Array(argumentWords.dropFirst()), isRunUntil: true) : []
+    case "expect", "control", "needed":
+      return conditionCompletions(argumentWords, isRunUntil: false)
     case "search": return search(argumentWords)
     case "deliver", "drop", "release": return messageSelection(argumentWords)
     case "duplicate":
       return argumentWords.isEmpty
-        ? message(argumentWords) + links
-        : message(argumentWords) { self.trafficCompletions(argumentWords, percentages) }
+        ? messageCompletions(argumentWords) + links
+        : messageCompletions(argumentWords) { self.trafficCompletions(argumentWords, percentages) }
     case "hold":
       if argumentWords.first?.lowercased() == "every" {
         return trafficCompletions(Array(argumentWords.dropFirst()))
@@ -39,14 +40,14 @@ struct Completer {
         ? messageSelection(argumentWords) + links + [everyCompletion]
         : messageSelection(argumentWords) { self.trafficCompletions(argumentWords) }
     case "alter": return alterationCompletions(argumentWords)
-    case "request": return request(argumentWords)
+    case "request": return requestCompletions(argumentWords)
     case "load":
       let offCompletion = Completion("off", "stop the automatic requests")
       let fileNameCompletion = Completion("\"", "load a session from a file")
       return argumentWords.isEmpty ? durations + [offCompletion, fileNameCompletion] : []
     case "crash", "silence", "corrupt": return argumentWords.isEmpty ? replicas : []
     case "honest": return argumentWords.isEmpty ? principals : []
-    case "twin": return argumentWords.isEmpty ? replicas : partition(argumentWords)
+    case "twin": return argumentWords.isEmpty ? replicas : partitionCompletions(argumentWords)
     case "restart":
       let amnesiaCompletion = Completion(
         "amnesia", "restart with an empty disk; the replica stays faulty")
@@ -60,21 +61,21 @@ struct Completer {
     case "lose": return trafficCompletions(argumentWords, percentages)
     case "timeout":
       return argumentWords.isEmpty ? replicas : argumentWords.count == 1 ? durations : []
-    case "partition": return partition(argumentWords)
+    case "partition": return partitionCompletions(argumentWords)
     case "rule":
       if argumentWords.isEmpty { return rules }
       return argumentWords.count == 1
         ? [Completion("off", "disable the rule"), Completion("on", "enable the rule again")] : []
-    case "equivocate": return equivocation(argumentWords)
+    case "equivocate": return equivocationCompletions(argumentWords)
     case "misbehave": return faultSpecification(argumentWords)
     case "forge": return forgeryCompletions(argumentWords)
-    case "world": return settings
+    case "world": return settingCompletions
     case "why": return whyCompletions(argumentWords)
     default: return []
     }
   }
 
-  private var commands: [Completion] {
+  private var commandCompletions: [Completion] {
     commandWords.map { Completion($0, Self.explanation(ofCommand: $0)) }
       + timelineKeywords.map { Completion($0, Self.explanation(ofTimeWord: $0)) }
       + [
@@ -123,7 +124,7 @@ struct Completer {
     }
   }
 
-  private func request(_ rest: [String]) -> [Completion] {
+  private func requestCompletions(_ rest: [String]) -> [Completion] {
     switch rest.count {
     case 0: return clients
     case 1:
@@ -139,14 +140,14 @@ struct Completer {
     }
   }
 
-  private func partition(_ argumentWords: [String]) -> [Completion] {
+  private func partitionCompletions(_ argumentWords: [String]) -> [Completion] {
     let listedNames = Set(argumentWords.map { $0.lowercased() })
     let unlistedNodes = principals.filter { !listedNames.contains($0.text.lowercased()) }
     return argumentWords.isEmpty || argumentWords.last == "|"
       ? unlistedNodes : unlistedNodes + [Completion("|", "start the next group")]
   }
 
-  private func equivocation(_ argumentWords: [String]) -> [Completion] {
+  private func equivocationCompletions(_ argumentWords: [String]) -> [Completion] {
     if argumentWords.isEmpty { return replicas }
     if argumentWords.last?.lowercased() == "votes" { return [] }
     if argumentWords.dropFirst().first?.lowercased() == "with" {
@@ -162,7 +163,7 @@ struct Completer {
         ? [Completion("with", "collude with an equivocating primary")] : [])
   }
 
-  private var settings: [Completion] {
+  private var settingCompletions: [Completion] {
     if let equalsIndex = partialWord.firstIndex(of: "="),
       let setting = Setting(named: String(partialWord[..<equalsIndex]))
     {

@@ -19,12 +19,12 @@ package struct CompletionContext: Hashable, Sendable {
   /// A message in flight to one recipient.
   package struct InFlightMessage: Hashable, Sendable {
     /// The message's identifier, which the user writes as `#31`.
-    package let number: Int
+    package let messageID: Int
     /// A summary of the message, such as `PREPARE R2>R3 v0 n1 A`.
     package let description: String
 
-    package init(_ number: Int, _ description: String) {
-      self.number = number
+    package init(_ messageID: Int, _ description: String) {
+      self.messageID = messageID
       self.description = description
     }
   }
@@ -35,25 +35,25 @@ package struct CompletionContext: Hashable, Sendable {
   /// The number of digests that have been given a short name (A, B and so on).
   package var digestCount: Int
   /// The names of the timeline's branches.
-  package var branches: [String]
+  package var branchNames: [String]
   /// The scenarios that can be opened by name, each with its title.
   package var scenarios: [Completion]
   /// The extra message types that the cluster's settings enable, beyond those of the basic
   /// protocol.
-  package var optionalKinds: [Message.Kind]
+  package var optionalMessageKinds: [Message.Kind]
 
   package init(
     vocabulary: Vocabulary = Vocabulary(), messages: [InFlightMessage] = [],
-    requests: [RequestName] = [], digestCount: Int = 0, branches: [String] = [],
-    scenarios: [Completion] = [], optionalKinds: [Message.Kind] = []
+    requests: [RequestName] = [], digestCount: Int = 0, branchNames: [String] = [],
+    scenarios: [Completion] = [], optionalMessageKinds: [Message.Kind] = []
   ) {
     self.vocabulary = vocabulary
     self.messages = messages
     self.requests = requests
     self.digestCount = digestCount
-    self.branches = branches
+    self.branchNames = branchNames
     self.scenarios = scenarios
-    self.optionalKinds = optionalKinds
+    self.optionalMessageKinds = optionalMessageKinds
   }
 }
 

@@ -9,12 +9,12 @@ private func isPunctuation(_ scalar: Unicode.Scalar) -> Bool {
 /// Splits one line into tokens.
 struct Lexer {
   private let scalars: [Unicode.Scalar]
-  private let line: Int
+  private let lineNumber: Int
   /// The column of the first scalar, which is greater than one if the text is only part of a line.
   private let firstColumn: Int
   /// Whether curly quotation marks and non-ASCII spaces are read as ordinary characters, rather
   /// than as quotes and separators.
-  private let isLiteral: Bool
+  private let ignoresTypography: Bool
   private var index = 0
   /// Whether the line contains a comment.
   private(set) var hasComment: Bool
@@ -27,12 +27,13 @@ struct Lexer {
   /// fewer than ten.
   private static let maxCombiningMarks = 30
 
-  init(_ text: String, line: Int, firstColumn: Int = 1, isLiteral: Bool = false) {
+  init(_ text: String, lineNumber: Int, firstColumn: Int = 1, ignoresTypography: Bool = false) {
     let allScalars: Substring.UnicodeScalarView = text[...].unicodeScalars
-    let command: Substring.UnicodeScalarView = isLiteral ? allScalars : Typography.command(in: text)
+    let command: Substring.UnicodeScalarView =
+      ignoresTypography ? allScalars : Typography.command(in: text)
     scalars = Array(command)
-    self.line = line
-    self.isLiteral = isLiteral
+    self.lineNumber = lineNumber
+    self.ignoresTypography = ignoresTypography
     self.firstColumn = firstColumn + allScalars[..<command.startIndex].count
     // Treat a Markdown code fence as a comment, because both are lost when the file is saved again.
     hasComment = command.isEmpty && allScalars.contains { $0 == "`" || $0 == "~" }
@@ -50,7 +51,7 @@ struct Lexer {
     var tokens: [Token] = []
     while index < scalars.count {
       let scalar = scalars[index]
-      if isBlank(scalar) || (!isLiteral && Typography.isInvisible(scalar)) {
+      if isSeparatingSpace(scalar) || (!ignoresTypography && Typography.isInvisible(scalar)) {
         index += 1
       } else if isComment(isFirst: tokens.isEmpty) {
         hasComment = true
@@ -65,7 +66,7 @@ struct Lexer {
       } else if isPunctuation(scalar) {
         tokens.append(punctuationToken(scalar))
       } else {
-        tokens.append(try word())
+        tokens.append(try wordToken())
       }
     }
     return tokens
@@ -73,7 +74,9 @@ struct Lexer {
 
   private func isComment(isFirst: Bool) -> Bool {
     if isFirst, scalars[index] == "＃" { return true }
-    guard scalars[index] == "#", index == 0 || isBlank(scalars[index - 1]) else { return false }
+    guard scalars[index] == "#", index == 0 || isSeparatingSpace(scalars[index - 1]) else {
+      return false
+    }
     return index + 1 >= scalars.count || !("0"..."9").contains(scalars[index + 1])
   }
 
@@ -99,12 +102,14 @@ struct Lexer {
     return Token(kind: .punctuation, text: String(scalar), column: startColumn)
   }
 
-  private mutating func word() throws(LanguageError) -> Token {
+  private mutating func wordToken() throws(LanguageError) -> Token {
     let startColumn = column
     var bytes: [UInt8] = []
     while index < scalars.count {
       let scalar = scalars[index]
-      if isBlank(scalar) || Self.isControl(scalar) || isQuote(scalar) || isPunctuation(scalar) {
+      if isSeparatingSpace(scalar) || Self.isControl(scalar) || isQuote(scalar)
+        || isPunctuation(scalar)
+      {
         break
       }
       if scalar == "-" || scalar.value > 0x7f, arrowLength != nil { break }
@@ -112,7 +117,9 @@ struct Lexer {
       index += 1
     }
     var text: String.UnicodeScalarView = String(decoding: bytes, as: UTF8.self).unicodeScalars
-    while !isLiteral, let last = text.last, Typography.isInvisible(last) { text.removeLast() }
+    while !ignoresTypography, let last = text.last, Typography.isInvisible(last) {
+      text.removeLast()
+    }
     return Token(kind: .word, text: String(text), column: startColumn)
   }
 
@@ -125,7 +132,7 @@ struct Lexer {
     while index < scalars.count {
       var scalar = scalars[index]
       if Self.isControl(scalar) { throw unprintableCharacterError(scalar) }
-      if !opensWithStraightQuote, scalar != "\t", isBlank(scalar) { scalar = " " }
+      if !opensWithStraightQuote, scalar != "\t", isSeparatingSpace(scalar) { scalar = " " }
       let scalarColumn = column
       index += 1
       if index - 1 == closingIndex {
@@ -169,13 +176,14 @@ struct Lexer {
   ///
   /// A `’` inside a word is an apostrophe.
   private var closingSingleQuoteIndex: Int? {
-    guard !isLiteral else { return nil }
+    guard !ignoresTypography else { return nil }
     let end: Int = min(scalars.count, index + 2 * Scenario.maxTextLength)
     return (index + 1..<end).first { scalars[$0] == "’" && endsWord($0) }
   }
 
   private func endsWord(_ position: Int) -> Bool {
-    position + 1 == scalars.count || isBlank(scalars[position + 1]) || scalars[position + 1] == ")"
+    position + 1 == scalars.count || isSeparatingSpace(scalars[position + 1])
+      || scalars[position + 1] == ")"
   }
 
   private mutating func append(
@@ -234,15 +242,15 @@ struct Lexer {
   private static let validEscapesText = "\\\", \\\\, \\n, \\t or \\u{…}"
 
   private func parseError(_ problem: String, _ expected: String, at column: Int) -> LanguageError {
-    LanguageError(line: line, column: column, problem: problem, expected: expected)
+    LanguageError(line: lineNumber, column: column, problem: problem, expected: expected)
   }
 
-  private func isBlank(_ scalar: Unicode.Scalar) -> Bool {
-    Typography.isSpace(scalar) && (!isLiteral || scalar.isASCII)
+  private func isSeparatingSpace(_ scalar: Unicode.Scalar) -> Bool {
+    Typography.isSpace(scalar) && (!ignoresTypography || scalar.isASCII)
   }
 
   private func isQuote(_ scalar: Unicode.Scalar) -> Bool {
-    scalar == "\"" || (!isLiteral && Typography.isCurlyQuote(scalar))
+    scalar == "\"" || (!ignoresTypography && Typography.isCurlyQuote(scalar))
   }
 
   /// Returns whether the scalar is a control character other than a tab.
@@ -251,7 +259,7 @@ struct Lexer {
   }
 
   private func unprintableCharacterError(_ scalar: Unicode.Scalar) -> LanguageError {
-    scalar == TextEncoding.substitute
+    scalar == TextEncoding.replacementScalar
       ? parseError(
         "these bytes are not UTF-8, UTF-16 or Windows-1252", "a file in UTF-8", at: column)
       : parseError(

@@ -22,7 +22,7 @@ extension Parser {
     case "duplicate": return try duplicateCommand()
     case "hold": return try hold()
     case "release": return try messageCommand(.release)
-    case "alter": return try ifAny(try alterCommand())
+    case "alter": return try applyingIfAnySuffix(try alterCommand())
     case "request": return .request(try client(), try operation())
     case "load": return .load(every: consume("off") ? nil : try positiveDuration())
     case "crash": return .crash(try replica())

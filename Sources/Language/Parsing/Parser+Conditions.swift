@@ -33,7 +33,7 @@ extension Parser {
   /// A prefix such as `in vr` limits the condition to the named protocols.
   mutating func condition() throws(LanguageError) -> Condition {
     if nextIs("in") {
-      try countOperator()
+      try consumeOperator()
       let protocols = try protocols()
       return .among(
         protocols,
@@ -42,7 +42,7 @@ extension Parser {
     }
     var condition = try conjunction()
     while nextIs("or") {
-      try countOperator()
+      try consumeOperator()
       condition = .or(condition, try conjunction())
     }
     return condition
@@ -52,7 +52,7 @@ extension Parser {
   private mutating func conjunction() throws(LanguageError) -> Condition {
     var condition = try factor()
     while nextIs("and") {
-      try countOperator()
+      try consumeOperator()
       condition = .and(condition, try factor())
     }
     return condition
@@ -60,12 +60,12 @@ extension Parser {
 
   /// Parses `not A`, `(A)` or a condition without operators.
   private mutating func factor() throws(LanguageError) -> Condition {
-    if nextIs("not"), !nextIsNotYet {
-      try countOperator()
+    if nextIs("not"), !isAtNotYetVerdict {
+      try consumeOperator()
       return .not(try factor())
     }
     if nextIs(sign: "(") {
-      try countOperator()
+      try consumeOperator()
       let inner = try condition()
       try expect(sign: ")", "`and`, `or` or a closing )")
       return inner
@@ -74,7 +74,7 @@ extension Parser {
   }
 
   /// Consumes an operator, and throws if the condition has too many.
-  private mutating func countOperator() throws(LanguageError) {
+  private mutating func consumeOperator() throws(LanguageError) {
     operatorCount += 1
     if operatorCount > Self.maxOperators, let next {
       throw parseError(
@@ -98,7 +98,7 @@ extension Parser {
     if consume("crashed") { return .crashed(replica) }
     if consume("faulty") { return .faulty(replica) }
     if consume("timer") { return .timer(.replica(replica), try timer()) }
-    if let word = next, !nextIsNotYet, consume("not") {
+    if let word = next, !isAtNotYetVerdict, consume("not") {
       throw parseError(
         "`not` must come before the replica", at: word,
         "a condition such as not \(replica) prepared 1")
@@ -156,7 +156,7 @@ extension Parser {
     case "nothing":
       if !consume("new") { throw unexpected("new, as in nothing new one-vote", among: ["new"]) }
       return .nothingNew(try rule(), try scope(replica))
-    case "accepted" where nextIsNumber:
+    case "accepted" where nextIsSequenceNumber:
       return .phase(.accepted, try sequence(), try digestIfAny(), try scope(replica))
     case "accepted": return .acceptedRule(try rule(), try scope(replica))
     case "sent": return try sentCondition(replica.map { .replica($0) })
@@ -186,13 +186,13 @@ extension Parser {
   /// Whether the next words are `not yet`.
   ///
   /// These words name a protocol rule's verdict, so their `not` is not the negation operator.
-  private var nextIsNotYet: Bool { nextIs("not") && secondToken?.text.lowercased() == "yet" }
+  private var isAtNotYetVerdict: Bool { nextIs("not") && secondToken?.text.lowercased() == "yet" }
 
   /// Whether the next token is a sequence number.
   ///
   /// This distinguishes `accepted 1`, which names a Multi-Paxos phase, from `accepted back-off`,
   /// which names a rule.
-  private var nextIsNumber: Bool {
+  private var nextIsSequenceNumber: Bool {
     guard let next, next.kind == .word else { return false }
     let digits = next.text.first?.lowercased() == "n" ? next.text.dropFirst() : next.text[...]
     return naturalNumber(digits) != nil

@@ -143,7 +143,7 @@ extension ClientFault {
 
   /// Describes in a sentence how the client behaves under this fault.
   package func sentence(_ client: ClientID) -> String {
-    let behaviour =
+    let behaviourText =
       switch self {
       case .onlyTo(let replica): "sends its requests to \(replica) only"
       case .mute: "sends nothing"
@@ -159,6 +159,6 @@ extension ClientFault {
       case .badMACToBackups: "sends requests with a valid MAC for the current primary only"
       case .writeAsRead: "sends each write to all replicas as a READ"
       }
-    return "from now on \(client) \(behaviour); clients do not count against f"
+    return "from now on \(client) \(behaviourText); clients do not count against f"
   }
 }

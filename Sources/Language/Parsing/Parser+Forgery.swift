@@ -17,9 +17,9 @@ extension Parser {
     try expect(sign: ">", "> between sender and recipient, as in R0>R1")
     let recipient = try principal()
     let impersonatedReplica = consume("as") ? try claimedSender() : nil
-    let expected = "a message such as COMMIT v0 n1 A"
-    let token = try word(expected, among: Message.Kind.allCases.map(\.rawValue))
-    let kind = try messageKind(token, expected)
+    let expectedSyntaxText = "a message such as COMMIT v0 n1 A"
+    let token = try word(expectedSyntaxText, among: Message.Kind.allCases.map(\.rawValue))
+    let kind = try messageKind(token, expectedSyntaxText)
     return Forgery(
       from: sender, to: recipient, claim: impersonatedReplica, content: try content(of: kind))
   }

@@ -141,7 +141,9 @@ extension Parser {
   /// The argument selects one message in flight, or every match of a pattern such as `each COMMIT
   /// *>R2 v0`.
   mutating func messageCommand(_ action: CopyAction) throws(LanguageError) -> Command {
-    guard consume("each") else { return try ifAny(action.command(on: try messageReference())) }
+    guard consume("each") else {
+      return try applyingIfAnySuffix(action.command(on: try messageReference()))
+    }
     let expectedText: String = "a message type such as NEW-VIEW, optionally followed by a link"
     let token: Token = try word(expectedText, among: Message.Kind.allCases.map(\.rawValue))
     let kind: Message.Kind = try messageKind(token, expectedText)
@@ -150,7 +152,7 @@ extension Parser {
       hasLink
       ? try link(kind, compactFiltersOnly: false)
       : LinkPattern(from: nil, to: nil, only: try filter(of: kind))
-    return try ifAny(.each(action, pattern))
+    return try applyingIfAnySuffix(.each(action, pattern))
   }
 
   func messageKind(_ token: Token, _ expected: String) throws(LanguageError) -> Message.Kind {
@@ -163,7 +165,7 @@ extension Parser {
   }
 
   /// Parses an optional `if any`, which lets the command do nothing if no message matches.
-  mutating func ifAny(_ command: Command) throws(LanguageError) -> Command {
+  mutating func applyingIfAnySuffix(_ command: Command) throws(LanguageError) -> Command {
     guard consume("if") else { return command }
     guard consume("any") else { throw unexpected("`any` after `if`", among: ["any"]) }
     return .ifAny(command)
@@ -196,7 +198,7 @@ extension Parser {
       return .duplicateLink(try trafficPattern(), percent: percent)
     }
     if let token = next, token.kind == .word, token.text.hasPrefix("#") {
-      return try ifAny(.duplicate(try messageReference()))
+      return try applyingIfAnySuffix(.duplicate(try messageReference()))
     }
     let firstToken = next
     let traffic = try trafficPattern()
@@ -209,7 +211,7 @@ extension Parser {
       }
       throw unexpected("a percentage such as 20%")
     }
-    return try ifAny(.duplicate(.described(traffic)))
+    return try applyingIfAnySuffix(.duplicate(.described(traffic)))
   }
 
   private mutating func percent() throws(LanguageError) -> Int {

@@ -126,9 +126,11 @@ extension Parser {
       skip()
       return view
     }
-    let letter: Character = vocabulary.protocol.terms.viewLetter
+    let viewPrefixLetter: Character = vocabulary.protocol.terms.viewLetter
     return View(
-      try number(next?.text.lowercased().first == letter ? letter : "v", "a view such as v1"))
+      try number(
+        next?.text.lowercased().first == viewPrefixLetter ? viewPrefixLetter : "v",
+        "a view such as v1"))
   }
 
   /// Parses a view that is written with its epoch, such as `1.2` or `v1.2`; nil for any other text.

@@ -76,7 +76,8 @@ extension Parser {
         return Typography.asciiPunctuation(scalar) ?? String(letter ?? Character(scalar))
       }
       var lexer: Lexer = Lexer(
-        asciiPieces.joined(), line: line, firstColumn: tokens[tokenIndex].column, isLiteral: true)
+        asciiPieces.joined(), lineNumber: line, firstColumn: tokens[tokenIndex].column,
+        ignoresTypography: true)
       guard let convertedTokens = try? lexer.tokens() else { continue }
       parser.tokens[tokenIndex..<(lexer.hasComment ? parser.tokens.count : tokenIndex + 1)] =
         convertedTokens[...]

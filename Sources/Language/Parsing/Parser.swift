@@ -21,7 +21,8 @@ package struct Parser {
     _ text: String, in vocabulary: Vocabulary, line: Int = 1, firstColumn: Int = 1,
     isLiteral: Bool = false
   ) throws(LanguageError) {
-    var lexer = Lexer(text, line: line, firstColumn: firstColumn, isLiteral: isLiteral)
+    var lexer = Lexer(
+      text, lineNumber: line, firstColumn: firstColumn, ignoresTypography: isLiteral)
     self.vocabulary = vocabulary
     self.line = line
     endColumn = lexer.endColumn

@@ -57,8 +57,9 @@ extension Parser {
 
   /// Parses the value to watch, such as `view`, after the replica's name.
   mutating func watchExpression(of replica: ReplicaID) throws(LanguageError) -> WatchExpression {
-    let expected = watchExpressionWords.dropLast(2).joined(separator: ", ") + ", phase 3 or holds x"
-    let token = try word(expected, among: watchExpressionWords)
+    let expectedText =
+      watchExpressionWords.dropLast(2).joined(separator: ", ") + ", phase 3 or holds x"
+    let token = try word(expectedText, among: watchExpressionWords)
     let quantity: WatchExpression.Quantity
     switch token.text {
     case "h": quantity = .low
@@ -73,7 +74,7 @@ extension Parser {
         quantity = .value(key: try text("a key, such as x", maxBytes: Operation.maxTextLength))
       default:
         throw parseError(
-          "\(token.quotedExcerpt) cannot be watched", at: token, expected,
+          "\(token.quotedExcerpt) cannot be watched", at: token, expectedText,
           among: watchExpressionWords)
       }
     }

@@ -79,11 +79,11 @@ extension Condition {
   /// Prints a `sent` condition without its count, as in `R1 sent VIEW-CHANGE v2` or `sent COMMIT
   /// R1>R2`.
   private static func sentText(_ pattern: LinkPattern) -> String {
-    let kind = pattern.filter.kind.map { " \($0.rawValue)" } ?? ""
+    let kindText = pattern.filter.kind.map { " \($0.rawValue)" } ?? ""
     let isToAnyRecipient = pattern == LinkPattern(from: pattern.from, to: nil, only: pattern.filter)
-    if isToAnyRecipient, pattern.from != nil || !kind.isEmpty {
+    if isToAnyRecipient, pattern.from != nil || !kindText.isEmpty {
       let sender = pattern.from.map { "\($0) " } ?? ""
-      return "\(sender)sent\(kind)\(pattern.filter.suffix)"
+      return "\(sender)sent\(kindText)\(pattern.filter.suffix)"
     }
     return "sent \(pattern.text)"
   }

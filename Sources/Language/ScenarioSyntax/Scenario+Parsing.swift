@@ -29,7 +29,7 @@ extension Scenario.Statement {
 }
 
 /// The keywords that can start a line only in a scenario file.
-let scenarioWords =
+let scenarioOnlyKeywords =
   ["title", "world", "compare", "beside", "expect", "control", "say", "stop"] + metadataWords
   + lessonWords
 
@@ -56,7 +56,7 @@ extension Parser {
       if ["title", "world", "beside"].contains(word) || metadataWords.contains(word) {
         throw parseError("`\(word)` belongs at the top of a scenario file", at: next)
       }
-      try checkIsCommand(next, or: scenarioWords)
+      try checkIsCommand(next, or: scenarioOnlyKeywords)
     }
     return .command(try command())
   }

@@ -6,7 +6,7 @@ package struct ScenarioParser: Sendable {
   package private(set) var scenario = Scenario(lines: [])
   /// Whether the text contained comments, which the parsed scenario does not keep.
   package private(set) var hasComments = false
-  private var hasWorldLine = false
+  private var hasClusterSettingsLine = false
   private var commandCount: Int = 0
   private var checksum: TextChecksum = TextChecksum()
 
@@ -83,7 +83,8 @@ package struct ScenarioParser: Sendable {
     case .compare(let protocols):
       scenario.configuration = scenario.configuration.adapted(to: protocols[0])
       scenario.otherProtocols = Array(protocols.dropFirst())
-    case .world(let configuration): (scenario.configuration, hasWorldLine) = (configuration, true)
+    case .world(let configuration):
+      (scenario.configuration, hasClusterSettingsLine) = (configuration, true)
     case .statement(let statement):
       try countCommand(line: number)
       scenario.lines.append(Scenario.Line(number, statement))
@@ -120,7 +121,7 @@ package struct ScenarioParser: Sendable {
       return .compare(try comparedProtocols(&parser, firstToken))
     }
     guard parser.consume("world") else { return .statement(try parser.statement()) }
-    if hasWorldLine {
+    if hasClusterSettingsLine {
       throw parser.parseError("the scenario already has a `world` line", at: firstToken)
     }
     if !scenario.lines.allSatisfy(\.isNarration) {
@@ -139,7 +140,7 @@ package struct ScenarioParser: Sendable {
     if !scenario.otherProtocols.isEmpty {
       throw parser.parseError("the protocols to compare are already listed", at: firstToken)
     }
-    if hasWorldLine || !scenario.lines.isEmpty {
+    if hasClusterSettingsLine || !scenario.lines.isEmpty {
       throw parser.parseError(
         "the protocols to compare are listed too late", at: firstToken,
         "`compare` before `world` and before the first command")

@@ -6,16 +6,16 @@ extension Session {
   ///
   /// For example, `step 1` may be what remains of `step 12`.
   package struct IgnoredLine: Hashable, Sendable {
-    package let number: Int
+    package let lineNumber: Int
     private let excerpt: String
 
-    init(_ number: Int, _ line: String) {
-      self.number = number
+    init(_ lineNumber: Int, _ line: String) {
+      self.lineNumber = lineNumber
       excerpt = String(line.unicodeScalars.prefix { !$0.isLayoutControl }.prefix(60))
     }
 
     package var warning: String {
-      "line \(number): ignored the last line\(excerpt.isEmpty ? "" : ", `\(excerpt)`"), "
+      "line \(lineNumber): ignored the last line\(excerpt.isEmpty ? "" : ", `\(excerpt)`"), "
         + "because it may be cut off; if it is complete, add a line break after it"
     }
   }

@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// The keywords that are valid only in the part of a scenario file that holds a saved session.
-private let sessionWords = ["state", "reached", "check", "checksum", "skipped"]
+private let sessionOnlyKeywords = ["state", "reached", "check", "checksum", "skipped"]
 
 /// The maximum length of the program version in a `session` line, in bytes of UTF-8.
 private let maxVersionLength = 100
@@ -82,12 +82,12 @@ extension Parser {
     if nextIsTimeCommand { return .time(try timeCommand()) }
     if let next, next.kind == .word {
       let word = next.text.lowercased()
-      if scenarioWords.contains(word) {
+      if scenarioOnlyKeywords.contains(word) {
         throw parseError(
           "`\(word)` belongs in the scenario, not in the saved session", at: next,
           "this line before the `session` line")
       }
-      try checkIsCommand(next, or: sessionWords)
+      try checkIsCommand(next, or: sessionOnlyKeywords)
     }
     return .command(try command())
   }
@@ -109,7 +109,7 @@ extension Parser {
 
   /// Throws if the token is a keyword that is valid only in a saved session.
   func rejectSessionKeyword(_ token: Token) throws(LanguageError) {
-    if sessionWords.contains(token.text.lowercased()) {
+    if sessionOnlyKeywords.contains(token.text.lowercased()) {
       throw parseError(
         "`\(token.text.lowercased())` is only allowed in a saved session", at: token,
         "a `session` line before it")

@@ -11,21 +11,21 @@ package struct TextChecksum: Hashable, Sendable {
   /// The line number of the last `checksum` line read; 0 if there was none.
   package private(set) var lastChecksumLine: Int = 0
   /// Whether lines were added after the last `checksum` line.
-  package private(set) var hasUncoveredLines: Bool = false
+  package private(set) var hasLinesAfterLastChecksum: Bool = false
   /// The line numbers of the first block of lines that did not match its checksum; nil if all
   /// blocks matched.
   package private(set) var mismatchedLines: ClosedRange<Int>?
 
   package init() {}
 
-  package var isIntact: Bool { mismatchedLines == nil && !hasUncoveredLines }
+  package var isIntact: Bool { mismatchedLines == nil && !hasLinesAfterLastChecksum }
 
   package mutating func add(_ line: String) {
     let whitespaceBytes: [UInt8] = [UInt8(ascii: " "), UInt8(ascii: "\t")]
     var bytes: Substring.UTF8View = line.utf8.drop(while: whitespaceBytes.contains)
     while let last = bytes.last, whitespaceBytes.contains(last) { bytes.removeLast() }
     fingerprint.combine(String(decoding: bytes, as: UTF8.self))
-    hasUncoveredLines = true
+    hasLinesAfterLastChecksum = true
   }
 
   /// Returns the checksum of the lines added so far, and starts a new block of lines.
@@ -47,6 +47,6 @@ package struct TextChecksum: Hashable, Sendable {
   private mutating func restart(from previous: StateHash) {
     fingerprint = Fingerprint()
     fingerprint.combine(previous.bits)
-    hasUncoveredLines = false
+    hasLinesAfterLastChecksum = false
   }
 }

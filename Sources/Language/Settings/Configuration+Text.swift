@@ -44,7 +44,7 @@ extension Parser {
       // The `compat` setting exists only for old files, so menus and completion do not offer it.
       if consume("compat") {
         try expect(sign: "=", "= after compat")
-        configuration.settings.compatibility = try release(
+        configuration.settings.compatibility = try parseEmulatedRelease(
           supporting: configuration.settings.protocol)
         continue
       }
@@ -131,29 +131,29 @@ extension Parser {
     case .replicas:
       configuration.settings.cluster = try clusterFromReplicaCount(
         in: configuration.settings.protocol)
-    case .checkpointInterval: configuration.settings.checkpointInterval = try count("K")
-    case .logSize: configuration.settings.logSize = try count("L")
-    case .proposalWindow: configuration.settings.assignAhead = try count("W")
-    case .batch: configuration.settings.batchSize = try count("batch")
+    case .checkpointInterval: configuration.settings.checkpointInterval = try parseCount("K")
+    case .logSize: configuration.settings.logSize = try parseCount("L")
+    case .proposalWindow: configuration.settings.assignAhead = try parseCount("W")
+    case .batch: configuration.settings.batchSize = try parseCount("batch")
     case .timeout: configuration.settings.viewChangeTimeout = try duration()
     case .clientTimeout: configuration.settings.clientTimeout = try duration()
-    case .seed: configuration.seed = try seed()
-    case .clients: configuration.clientCount = try count("clients")
+    case .seed: configuration.seed = try parseSeed()
+    case .clients: configuration.clientCount = try parseCount("clients")
     case .latency:
-      (configuration.leastLatency, configuration.mostLatency) = try latency()
+      (configuration.leastLatency, configuration.mostLatency) = try parseLatencyRange()
     case .primaries:
-      configuration.settings.primaries = try primaries(seed: configuration.seed)
+      configuration.settings.primaries = try parsePrimaryRotation(seed: configuration.seed)
     case .idle, .heartbeat:
       configuration.settings.idleInterval = consume("off") ? nil : try duration()
-    case .spare: configuration.settings.spare = try count("spare")
-    case .outstanding: configuration.settings.maxOutstanding = try count("outstanding")
+    case .spare: configuration.settings.spare = try parseCount("spare")
+    case .outstanding: configuration.settings.maxOutstanding = try parseCount("outstanding")
     case .order:
       configuration.settings.keepsOrder = try consumeEither("kept", or: "any")
     case .voteWait: configuration.voteWait = try duration()
     case .clock: configuration.settings.clockBound = consume("off") ? nil : try duration()
     case .skew: configuration.skew = try duration()
     case .timerSpread:
-      configuration.timerSpread = try count("timer-spread")
+      configuration.timerSpread = try parseCount("timer-spread")
       _ = consume(sign: "%")
     case .auth: configuration.settings.usesMACs = try !consumeEither("signatures", or: "macs")
     case .requests: configuration.settings.signsRequests = try !consumeEither("macs", or: "signed")
@@ -165,8 +165,8 @@ extension Parser {
     case .digestReplies:
       configuration.settings.usesDigestReplies = try consumeEither("on", or: "off")
     case .without:
-      configuration.settings.rulesOff = try rulesOff(in: configuration.settings.protocol)
-    case .scheme: configuration.scheme = try scheme()
+      configuration.settings.rulesOff = try parseDisabledRules(in: configuration.settings.protocol)
+    case .scheme: configuration.scheme = try parseSignatureScheme()
     }
   }
 
@@ -182,7 +182,7 @@ extension Parser {
   /// Parses the value of `compat=`, which names an earlier release to emulate.
   ///
   /// Release 0.1 supported only PBFT, so it is rejected for the other protocols.
-  private mutating func release(supporting replicationProtocol: ReplicationProtocol)
+  private mutating func parseEmulatedRelease(supporting replicationProtocol: ReplicationProtocol)
     throws(LanguageError) -> Release?
   {
     let releases: [Release] = replicationProtocol == .pbft ? Release.allCases : [.second, .third]
@@ -194,7 +194,8 @@ extension Parser {
     throw unexpected(names.joined(separator: ", ") + " or off", among: names + ["off"])
   }
 
-  private mutating func primaries(seed: UInt64) throws(LanguageError) -> PrimaryRotation {
+  private mutating func parsePrimaryRotation(seed: UInt64) throws(LanguageError) -> PrimaryRotation
+  {
     if consume("in-turn") { return .inTurn }
     if consume("random") { return .permuted(seed: seed) }
     throw unexpected("in-turn or random", among: ["in-turn", "random"])
@@ -214,7 +215,7 @@ extension Parser {
   }
 
   /// Parses a list of rules to disable, such as `join,back-off`.
-  private mutating func rulesOff(
+  private mutating func parseDisabledRules(
     in protocol: ReplicationProtocol
   ) throws(LanguageError) -> RuleSet {
     var rules = Settings(of: `protocol`).rulesOff
@@ -277,7 +278,7 @@ extension Parser {
     return cluster
   }
 
-  private mutating func count(_ name: String) throws(LanguageError) -> Int {
+  private mutating func parseCount(_ name: String) throws(LanguageError) -> Int {
     let token = try word("a number")
     guard let number = naturalNumber(token.text) else {
       throw parseError(
@@ -286,11 +287,11 @@ extension Parser {
     return number
   }
 
-  private mutating func seed() throws(LanguageError) -> UInt64 {
+  private mutating func parseSeed() throws(LanguageError) -> UInt64 {
     try word(as: "a valid seed", "a number from 0 to \(UInt64.max)") { UInt64($0) }
   }
 
-  private mutating func scheme() throws(LanguageError) -> Scheme {
+  private mutating func parseSignatureScheme() throws(LanguageError) -> Scheme {
     let names = Scheme.allCases.map(\.rawValue)
     let validNamesText = names.joined(separator: " or ")
     return try word(as: "a signature scheme", validNamesText, among: names) {
@@ -299,7 +300,7 @@ extension Parser {
   }
 
   /// Parses a latency range such as `50ms..100ms`, or a fixed latency such as `50ms`.
-  private mutating func latency() throws(LanguageError) -> (Duration, Duration) {
+  private mutating func parseLatencyRange() throws(LanguageError) -> (Duration, Duration) {
     let expectedInputText = "times such as 50ms..100ms"
     let token = try word(expectedInputText)
     guard let (minimum, maximum) = Self.splitRange(token.text),

@@ -11,7 +11,7 @@ enum TextEncoding: Hashable, Sendable {
   /// The replacement for bytes that cannot be decoded.
   ///
   /// The lexer reports this scalar as an error, except in a comment.
-  static let substitute: Unicode.Scalar = "\u{1A}"
+  static let replacementScalar: Unicode.Scalar = "\u{1A}"
 
   private static let unsupportedFormats: [(signature: [UInt8], name: String)] = [
     ([0xFF, 0xFE, 0, 0], "UTF-32 text"),

@@ -60,7 +60,7 @@ package struct TextReader: Sendable {
       lineStart += Self.byteOrderMark.count
       scanner = LineScanner()
     }
-    let endingLength: Int? = scanToEnding()
+    let endingLength: Int? = scanToLineEnding()
     var line: ArraySlice<UInt8> = buffer[
       lineStart..<lineStart + scanner.scannedByteCount - (endingLength ?? 0)]
     // Zero bytes indicate a binary file. Check only the first line, because a power cut can leave
@@ -80,7 +80,7 @@ package struct TextReader: Sendable {
     return line
   }
 
-  private mutating func scanToEnding() -> Int? {
+  private mutating func scanToLineEnding() -> Int? {
     var scanner: LineScanner = scanner
     let endingLength: Int? = buffer.withUnsafeBufferPointer { bytes in
       bytes.baseAddress.flatMap { scanner.scan($0 + lineStart, count: bytes.count - lineStart) }

@@ -21,7 +21,7 @@ struct UTF16Transcoder: Sendable {
   /// Finishes the conversion, appending a substitute character if the input ended in the middle of
   /// a character.
   mutating func finish(_ output: inout [UInt8]) {
-    if pendingByte != nil || leadSurrogate != nil { output += TextEncoding.substitute.utf8 }
+    if pendingByte != nil || leadSurrogate != nil { output += TextEncoding.replacementScalar.utf8 }
     (pendingByte, leadSurrogate) = (nil, nil)
   }
 
@@ -32,7 +32,7 @@ struct UTF16Transcoder: Sendable {
       if UTF16.isTrailSurrogate(unit) {
         value = 0x10000 + (UInt32(lead & 0x3FF) << 10 | value & 0x3FF)
       } else {
-        output += TextEncoding.substitute.utf8
+        output += TextEncoding.replacementScalar.utf8
       }
     }
     if value < 0x80 {
@@ -40,7 +40,7 @@ struct UTF16Transcoder: Sendable {
     } else if UTF16.isLeadSurrogate(unit) {
       leadSurrogate = unit
     } else {
-      output += (Unicode.Scalar(value) ?? TextEncoding.substitute).utf8
+      output += (Unicode.Scalar(value) ?? TextEncoding.replacementScalar).utf8
     }
   }
 }

@@ -69,7 +69,7 @@ enum Windows1252 {
     while true {
       switch decoder.decode(&bytes) {
       case .scalarValue(let scalar): output += scalar.utf8
-      case .error: output += TextEncoding.substitute.utf8
+      case .error: output += TextEncoding.replacementScalar.utf8
       case .emptyInput: return output
       }
     }

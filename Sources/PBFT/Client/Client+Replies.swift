@@ -60,7 +60,7 @@ extension Client {
   @inline(__always)
   public func replyGroup(of reply: Reply, among receivedReplies: [Reply]) -> ReplyGroup {
     if settings.hasOptimisations {
-      return groupWithOptimisations(of: reply, among: receivedReplies)
+      return matchingReplyGroup(of: reply, among: receivedReplies)
     }
     let hasSameResult: (Reply) -> Bool = { $0.result == reply.result }
     // Nearly always all replies agree, and the array need not be copied.

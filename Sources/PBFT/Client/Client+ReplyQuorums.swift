@@ -5,7 +5,7 @@ extension Client {
   ///
   /// The quorum size depends on whether the replies are committed, tentative or for a read-only
   /// request.
-  func groupWithOptimisations(of reply: Reply, among receivedReplies: [Reply]) -> ReplyGroup {
+  func matchingReplyGroup(of reply: Reply, among receivedReplies: [Reply]) -> ReplyGroup {
     let matchingReplies: [Reply] = receivedReplies.filter { $0.hasSameResult(as: reply) }
     func makeGroup(_ rule: Rule, _ replies: [Reply]) -> ReplyGroup {
       let requiredCount: Int =
@@ -124,7 +124,7 @@ extension Client {
   ///
   /// If enough digests agree and only the full result is missing, the client first asks all
   /// replicas for that result.
-  mutating func abandonRead(_ request: Request, _ effects: inout [Effect]) -> Bool {
+  mutating func fallBackToOrderedRequest(_ request: Request, _ effects: inout [Effect]) -> Bool {
     if retryCount == 1, digestQuorum(among: replies) != nil {
       effects.append(.broadcast(retransmission(of: request)))
       return false

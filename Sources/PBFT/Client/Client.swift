@@ -128,7 +128,7 @@ public struct Client: Hashable, Sendable {
     }
     retryCount += 1
     requestedEpoch = 0
-    if isReading, !abandonRead(request, &effects) { return startRetryTimer(&effects) }
+    if isReading, !fallBackToOrderedRequest(request, &effects) { return startRetryTimer(&effects) }
     guard !isOff(.rebroadcast) else {
       // If retransmission to all replicas is disabled, the client resends only to the replica that
       // it believes to be the primary.

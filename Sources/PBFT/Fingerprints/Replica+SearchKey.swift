@@ -29,7 +29,7 @@ extension Replica {
       fingerprint.combine(deferredStableProof.sequence, deferredStableProof.digest)
     }
     if let transfer { fingerprint.combine(transfer) }
-    if let newView { fingerprint.combine(newView.searchKeyBits) }
+    if let newView { fingerprint.combine(newView.searchStateHash) }
     if !epochProofs.isEmpty { fingerprint.combine(epochProofs.count, newMembersWithState) }
     if hasRequestedCatchUp { fingerprint.combine(true, epochState.replicasAskedForProofs) }
     if !epochState.deferredProofs.isEmpty { fingerprint.combine(epochState.deferredProofs) }
@@ -43,7 +43,7 @@ extension Replica {
     if settings.hasOptimisations { fingerprint.combine(optimisationState.value) }
     var sum = fingerprint.bits
     for index in log.slots.indices {
-      sum &+= Slot.searchKeyBits(at: index, in: log.slots)
+      sum &+= Slot.searchStateHash(at: index, in: log.slots)
     }
     for checkpoint in ownCheckpoints {
       // The digest normally identifies the state. If fetched state is not checked against its
@@ -54,7 +54,7 @@ extension Replica {
       }
     }
     for checkpoint in checkpoints { sum &+= Fingerprint.bits { $0.combine(1, checkpoint) } }
-    for viewChange in viewChanges { sum &+= viewChange.searchKeyBits }
+    for viewChange in viewChanges { sum &+= viewChange.searchStateHash }
     for message in bufferedMessages { sum &+= message.searchKey }
     return sum
   }
@@ -65,16 +65,16 @@ extension Slot {
   ///
   /// The fields are read in place, because copying the slot would retain its arrays.
   @inline(__always)
-  fileprivate static func searchKeyBits(at index: Int, in slots: [Slot]) -> UInt64 {
+  fileprivate static func searchStateHash(at index: Int, in slots: [Slot]) -> UInt64 {
     var fingerprint = Fingerprint()
     fingerprint.combine(slots[index].sequence, slots[index].prePrepare)
     fingerprint.combine(
       Int(slots[index].handledPhase.rawValue), slots[index].hasBatch, slots[index].isExecutedEarly)
     fingerprint.combine(
-      slots[index].prepareVotes.searchKeyBits, slots[index].commitVotes.searchKeyBits,
+      slots[index].prepareVotes.searchStateHash, slots[index].commitVotes.searchStateHash,
       slots[index].batches.orderIndependentHash)
     if !slots[index].certificate.isNil, let certificate = slots[index].certificate {
-      fingerprint.combine(certificate.searchKeyBits)
+      fingerprint.combine(certificate.searchStateHash)
     }
     return fingerprint.bits
   }
@@ -83,7 +83,7 @@ extension Slot {
 extension VoteSet {
   /// An order-independent hash of the votes.
   @inline(__always)
-  fileprivate var searchKeyBits: UInt64 {
+  fileprivate var searchStateHash: UInt64 {
     guard let unanimousVote else {
       return reduce(0) { sum, vote in sum &+ Fingerprint.bits { $0.combine(vote) } }
     }
@@ -96,7 +96,7 @@ extension VoteSet {
 
 extension PreparedProof {
   /// A hash of the PRE-PREPARE and of the numbers of valid and total PREPAREs.
-  fileprivate var searchKeyBits: UInt64 {
+  fileprivate var searchStateHash: UInt64 {
     let validPrepareCount = prepares.count {
       $0.isFromClaimedSender && $0.view == view && $0.sequence == sequence && $0.digest == digest
     }
@@ -107,14 +107,14 @@ extension PreparedProof {
 extension ViewChange {
   /// A hash of the requested view, the sender, and the checkpoint and certificates that the message
   /// proves.
-  fileprivate var searchKeyBits: UInt64 {
+  fileprivate var searchStateHash: UInt64 {
     let validCheckpointCount = stable.checkpoints.count {
       $0.isFromClaimedSender && $0.sequence == stable.sequence && $0.digest == stable.digest
     }
     var fingerprint = Fingerprint()
     fingerprint.combine(view, replica, signature, stable.sequence, stable.digest)
     fingerprint.combine(validCheckpointCount, stable.checkpoints.count, prepared.count)
-    for proof in prepared { fingerprint.combine(proof.searchKeyBits) }
+    for proof in prepared { fingerprint.combine(proof.searchStateHash) }
     if case .claims = evidence { fingerprint.combine(digest) }
     return fingerprint.bits
   }
@@ -123,8 +123,8 @@ extension ViewChange {
 extension NewView {
   /// A hash of the NEW-VIEW that ignores the order of its VIEW-CHANGEs (V) but not the order of its
   /// PRE-PREPAREs (O).
-  fileprivate var searchKeyBits: UInt64 {
-    let viewChangesHash = viewChanges.reduce(0) { $0 &+ $1.searchKeyBits }
+  fileprivate var searchStateHash: UInt64 {
+    let viewChangesHash = viewChanges.reduce(0) { $0 &+ $1.searchStateHash }
     return Fingerprint.bits { $0.combine(view, replica, signature, viewChangesHash, prePrepares) }
   }
 }
@@ -133,8 +133,8 @@ extension Message {
   /// A hash of the message that ignores the order in which its sender received the embedded votes.
   public var searchKey: UInt64 {
     switch self {
-    case .viewChange(let message): message.searchKeyBits
-    case .newView(let message): message.searchKeyBits
+    case .viewChange(let message): message.searchStateHash
+    case .newView(let message): message.searchStateHash
     default: Fingerprint.bits { $0.combine(self) }
     }
   }

@@ -89,7 +89,8 @@ extension Replica {
   private func isVoteSignedByMember(_ message: Message) -> Bool {
     let (sender, signature): (ReplicaID, Signature)
     switch message {
-    case .prePrepare(let vote, _): (sender, signature) = (vote.replica, vote.signature)
+    case .prePrepare(let prePrepare, _):
+      (sender, signature) = (prePrepare.replica, prePrepare.signature)
     case .prepare(let vote): (sender, signature) = (vote.replica, vote.signature)
     case .commit(let vote): (sender, signature) = (vote.replica, vote.signature)
     default: return false

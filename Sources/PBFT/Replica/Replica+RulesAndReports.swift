@@ -50,7 +50,7 @@ extension Replica {
     if reporting.contains(.details) {
       let results: [RuleResult] =
         settings.usesMACs
-        ? decision(on: newView.viewChanges).ruleResults
+        ? newViewDecision(on: newView.viewChanges).ruleResults
         : Selection.ruleResults(on: newView.viewChanges, selection, settings.rulesOff)
       for result in results { effects.report(result) }
     }

@@ -7,7 +7,7 @@ extension RuleResult {
   public func forEachConclusion(of kind: Message.Kind? = nil, _ report: (RuleResult) -> Void) {
     let isAccepted = verdict == .accepted
     let actualCount = values[.have] ?? 0
-    let isEnough = actualCount >= values[.need] ?? 0
+    let hasRequiredCount = actualCount >= values[.need] ?? 0
     // The verdict for an implied rule that is not satisfied. It equals this result's verdict if
     // that is a rejection or `.nothingNew`, and is otherwise `.notYet`.
     let unsatisfiedVerdict = verdict == .refused || verdict == .nothingNew ? verdict : .notYet
@@ -18,7 +18,7 @@ extension RuleResult {
     // The verdict for a reply is "accepted" only once its quorum is complete. The verdict for a
     // STATUS is "accepted" only if it caused messages to be resent.
     case .replyQuorum, .tentativeQuorum, .readQuorum, .writeQuorum, .viewChangeAck:
-      reportImplied(rule, isAccepted && isEnough)
+      reportImplied(rule, isAccepted && hasRequiredCount)
     case .statusHelps: reportImplied(rule, isAccepted && actualCount > 0)
     default: report(self)
     }
@@ -38,11 +38,11 @@ extension RuleResult {
       // proposals.
       if let n = values[.n], let high = values[.high], n > high { reportImplied(.logSlack, false) }
     case .higherViewKept: reportImplied(.bufferBound, true)
-    case .prepareCounts where !isEnough:
+    case .prepareCounts where !hasRequiredCount:
       reportImplied(.prepared, false)
       reportImplied(.primaryVotes, false)
     case .prepared: reportImplied(.primaryVotes, isAccepted)
-    case .commitCounts where !isEnough:
+    case .commitCounts where !hasRequiredCount:
       reportImplied(.committed, false)
       reportImplied(.quorum, false)
     case .committed, .newViewQuorum: reportImplied(.quorum, isAccepted)
@@ -66,16 +66,16 @@ extension RuleResult {
       if isAccepted { reportImplied(.timerCurrent, true) }
     case .stableProof where kind == .viewChange, .preparedProofs where kind == .viewChange:
       reportImplied(.viewChangeCounts, false)
-    case .viewChangeCounts where !isEnough: reportImplied(.newViewQuorum, false)
+    case .viewChangeCounts where !hasRequiredCount: reportImplied(.newViewQuorum, false)
     case .join: reportImplied(.joinWeak, isAccepted)
     case .claimsInWindow where !isAccepted: reportImplied(.viewChangeCounts, false)
     // Viewstamped Replication and Multi-Paxos use majorities, since their quorums need to share
     // only one replica.
-    case .prepareOkCounts where !isEnough:
+    case .prepareOkCounts where !hasRequiredCount:
       reportImplied(.committedByMajority, false)
       reportImplied(.majority, false)
     case .committedByMajority, .doViewChangeQuorum, .acceptedByMajority, .majorityPromises:
-      reportImplied(.majority, isAccepted && isEnough)
+      reportImplied(.majority, isAccepted && hasRequiredCount)
     case .logInOrder: reportImplied(.viewChangingSilent, true)
     case .recoveryQuorum:
       reportImplied(.recoveryNonce, true)

@@ -1,7 +1,7 @@
 /// Factory methods for the results of the checks on PRE-PREPAREs, PREPAREs, COMMITs (§4.2) and
 /// CHECKPOINTs (§4.3).
 extension RuleResult {
-  static func otherView(_ v: View, ownView: View) -> Self {
+  static func viewMismatch(_ v: View, ownView: View) -> Self {
     .refused(.sameView, Values(.view, v.number, .ownView, ownView.number))
   }
 
@@ -9,7 +9,7 @@ extension RuleResult {
     .refused(.active, Values(.view, v.number, .ownView, ownView.number))
   }
 
-  static func otherEpoch(_ v: View, ownView: View, isRedundant: Bool = false) -> Self {
+  static func epochMismatch(_ v: View, ownView: View, isRedundant: Bool = false) -> Self {
     RuleResult(
       .sameEpoch, isRedundant ? .nothingNew : .refused,
       Values(.view, v.number, .ownView, ownView.number))
@@ -96,7 +96,7 @@ extension RuleResult {
     .kept(.voteBeforeProposal, Values(.n, n.number, .have, have))
   }
 
-  static func otherDigest(_ n: SequenceNumber, logged: Digest, received: Digest) -> Self {
+  static func voteDigestMismatch(_ n: SequenceNumber, logged: Digest, received: Digest) -> Self {
     .kept(
       .voteForOtherDigest,
       Values(.n, n.number, .held, logged.integerPrefix, .offered, received.integerPrefix))

@@ -7,7 +7,7 @@ internal import Simulation
 /// They are the placeholders in the patterns that match informally worded commands (see
 /// ``Phrasing``).
 enum Phrase {
-  static let all: [String: [CommandPattern]] = {
+  static let patternsByPlaceholder: [String: [CommandPattern]] = {
     var patternsByName: [String: [CommandPattern]] = generatedPhrases
     for table in [namePhrases, amountPhrases, linkPhrases, requestPhrases, settingPhrases] {
       for (name, forms) in table { patternsByName[name] = forms.map(CommandPattern.init) }

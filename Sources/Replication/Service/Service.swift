@@ -92,7 +92,7 @@ public struct KeyValueStore: Hashable, Sendable {
       set(key, text, at: index, keyExists)
       return text
     case .append(let key, let value):
-      let text = Self.clipped(keyExists ? oldValue + value : value)
+      let text = Self.truncatedToMaxLength(keyExists ? oldValue + value : value)
       set(key, text, at: index, keyExists)
       return text
     }
@@ -107,7 +107,7 @@ public struct KeyValueStore: Hashable, Sendable {
   }
 
   /// Keeps the last characters of a text that has grown too long.
-  private static func clipped(_ text: String) -> String {
+  private static func truncatedToMaxLength(_ text: String) -> String {
     var text = text
     while text.utf8.count > maxValueLength { text.removeFirst() }
     return text

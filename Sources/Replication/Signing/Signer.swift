@@ -5,7 +5,7 @@
 public struct Signer: Hashable, Sendable {
   public let owner: Principal
   /// Whether the signer produces only corrupted signatures.
-  private var isBroken: Bool = false
+  private var corruptsSignatures: Bool = false
   /// The receivers for which this signer's signatures fail verification.
   private var rejectingReplicas: ReplicaSet = ReplicaSet(mask: 0)
   /// The cryptographic keys, or nil under ``Scheme/ideal``, which uses none.
@@ -65,7 +65,7 @@ public struct Signer: Hashable, Sendable {
   /// The result is always false if the signer has real keys.
   @inline(__always)
   private func isValidUnderIdealScheme(as sender: Principal, in messageEpoch: Int?) -> Bool {
-    keys == nil && !isBroken && sender == owner && messageEpoch ?? epoch >= epoch
+    keys == nil && !corruptsSignatures && sender == owner && messageEpoch ?? epoch >= epoch
   }
 
   @inline(never)
@@ -91,8 +91,8 @@ public struct Signer: Hashable, Sendable {
         over: content(), by: signingKey, claiming: claimedKey, client: client,
         masters: keys.masterKeys
       ) { receiver in
-        guard case .replica(let replica) = receiver else { return isBroken }
-        return isBroken || rejectingReplicas.contains(replica)
+        guard case .replica(let replica) = receiver else { return corruptsSignatures }
+        return corruptsSignatures || rejectingReplicas.contains(replica)
       }
       var failedReceivers: ReplicaSet = rejectingReplicas
       for check in checks where !check.isValid {
@@ -101,12 +101,12 @@ public struct Signer: Hashable, Sendable {
       // A sender that deliberately corrupts every MAC still counts as the message's author.
       let isCorruptedBySender: Bool =
         client == nil && failedReceivers == rejectingReplicas && signingKey == claimedKey
-      if checks.contains(where: \.isValid) || (isCorruptedBySender && !isBroken) {
+      if checks.contains(where: \.isValid) || (isCorruptedBySender && !corruptsSignatures) {
         return Signature(signedBy: claimedKey.owner, exceptFor: failedReceivers)
       }
     } else if let keys {
       let check: SignatureCheck = SignatureCheck(
-        signing: content(), with: isBroken ? nil : keys.keyPair(signingKey),
+        signing: content(), with: corruptsSignatures ? nil : keys.keyPair(signingKey),
         against: keys.publicKey(claimedKey)
       )
       if check.isValid {
@@ -115,7 +115,7 @@ public struct Signer: Hashable, Sendable {
     }
     // Verification failed for the claimed sender. Record which key was really used, so that the
     // failure can be explained.
-    if isBroken || signingKey == claimedKey { return .invalid }
+    if corruptsSignatures || signingKey == claimedKey { return .invalid }
     return signingKey.epoch == claimedKey.epoch
       ? Signature(signedBy: owner, exceptFor: rejectingReplicas)
       : Signature(signedBy: owner, inWrongEpoch: epoch)
@@ -123,7 +123,9 @@ public struct Signer: Hashable, Sendable {
 
   /// A placeholder signature that only records the owner, for protocols whose messages are not
   /// signed.
-  public var placeholderSignature: Signature { isBroken ? .invalid : Signature(signedBy: owner) }
+  public var placeholderSignature: Signature {
+    corruptsSignatures ? .invalid : Signature(signedBy: owner)
+  }
 
   /// Returns a copy that has erased the keys of all epochs before `epoch`.
   package func advanced(toEpoch epoch: Int) -> Signer {
@@ -141,7 +143,7 @@ public struct Signer: Hashable, Sendable {
   /// A copy whose signatures are corrupted before they are verified.
   package var withCorruptSignatures: Signer {
     var signer: Signer = self
-    signer.isBroken = true
+    signer.corruptsSignatures = true
     return signer
   }
 
@@ -169,7 +171,7 @@ public struct Signer: Hashable, Sendable {
   }
 
   public static func == (lhs: Self, rhs: Self) -> Bool {
-    lhs.owner == rhs.owner && lhs.isBroken == rhs.isBroken
+    lhs.owner == rhs.owner && lhs.corruptsSignatures == rhs.corruptsSignatures
   }
 
   public func hash(into hasher: inout Hasher) { hasher.combine(owner) }

@@ -18,13 +18,13 @@ struct ArrowShape {
   private static let conflictDashPatterns: [String] = ["7 3", "9 3 2 3", "4 4"]
 
   func markup(_ writer: SVGWriter) -> String {
-    guard isAltered else { return line(writer) }
+    guard isAltered else { return lineMarkup(writer) }
     let centre: Point = start.moved(towards: end, by: min(0.35, progress))
-    return line(writer)
+    return lineMarkup(writer)
       + "<path d=\"M\(centre.text)m-6 0l6 -6l6 6l-6 6z\" \(writer.backgroundFillAttribute)/>"
   }
 
-  private func line(_ writer: SVGWriter) -> String {
+  private func lineMarkup(_ writer: SVGWriter) -> String {
     let dashes: String? =
       conflictIndex == 0
       ? nil : Self.conflictDashPatterns[(conflictIndex - 1) % Self.conflictDashPatterns.count]
@@ -33,12 +33,12 @@ struct ArrowShape {
     let symbolPosition: Point = start.moved(
       towards: end, by: max(min(1 - 24 / length, 0.74), 1 - 48 / max(abs(end.y - start.y), 1)))
     switch ending {
-    case .delivered: return arrow(dashes, writer)
+    case .delivered: return arrowMarkup(dashes, writer)
     case .voteForOtherRequest:
-      return arrow(dashes, writer) + writer.ring(at: symbolPosition, radius: 6)
+      return arrowMarkup(dashes, writer) + writer.ring(at: symbolPosition, radius: 6)
         + "<path d=\"M\(symbolPosition.text)m-3.5 -1.4h7m0 2.8h-7m1.8 2.4l3.4 -7.6\" fill=\"none\" stroke-width=\"1\"/>"
     case .rejected:
-      return arrow(dashes, writer) + writer.ring(at: symbolPosition, radius: 6)
+      return arrowMarkup(dashes, writer) + writer.ring(at: symbolPosition, radius: 6)
         + "<path d=\"M\(symbolPosition.text)m-4 0h8\" stroke-width=\"3\"/>"
     case .lost:
       return writer.line(from: start, to: symbolPosition, dashes: dashes ?? "1.5 3")
@@ -62,7 +62,7 @@ struct ArrowShape {
   ///
   /// The head is hollow if the message refers to a request that conflicts with the diagram's first
   /// request.
-  private func arrow(_ dashes: String?, _ writer: SVGWriter) -> String {
+  private func arrowMarkup(_ dashes: String?, _ writer: SVGWriter) -> String {
     let tip: Point = start.moved(towards: end, by: 1 - 2 / length)
     let base: Point = start.moved(towards: end, by: 1 - 10 / length)
     let (offsetX, offsetY): (Double, Double) = (

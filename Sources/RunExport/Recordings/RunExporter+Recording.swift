@@ -21,17 +21,17 @@ private enum ScreenDuration {
 
 /// Exports a run as a screen recording, paced for a lecture.
 extension RunExporter {
-  private static let castFrameLimit: Int = 5_000
+  private static let maxAsciicastFrames: Int = 5_000
   private static let animationFrameLimit: Int = 200
 
   func recording(_ plan: ExportPlan, isAnimation: Bool) throws(ExportError) -> Output {
     guard let size = Size(ofScreen: options.size ?? "100x30") else {
       throw ExportError("--size \(options.size ?? ""): \(Size.invalidScreenSizeMessage)")
     }
-    let lessonStops: [StopSummary] = lessonStops
+    let lessonStops: [StopSummary] = lessonPauseSummaries
     let frames: [Frame] = try frames(of: plan, hasStops: !lessonStops.isEmpty)
     let schedule: [(frame: Frame, milliseconds: Int)] = Self.schedule(frames, lessonStops)
-    let limit: Int = isAnimation ? Self.animationFrameLimit : Self.castFrameLimit
+    let limit: Int = isAnimation ? Self.animationFrameLimit : Self.maxAsciicastFrames
     guard schedule.count <= limit else {
       throw ExportError(
         tooLarge:

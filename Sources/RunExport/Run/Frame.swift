@@ -17,7 +17,7 @@ struct Frame {
 
 extension RunExporter {
   /// A summary of each pause in the lesson, or an empty array if all the summaries are empty.
-  var lessonStops: [StopSummary] {
+  var lessonPauseSummaries: [StopSummary] {
     let summaries: [StopSummary] = model.lesson?.stopSummaries(in: model.history) ?? []
     return summaries.allSatisfy(\.isEmpty) ? [] : summaries
   }

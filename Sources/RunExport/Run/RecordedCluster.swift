@@ -38,7 +38,7 @@ struct RecordedCluster {
     for step in stride(from: start + 1, through: part.steps.upperBound, by: 1) {
       model.seek(Moment(branch: part.branch, step: step))
       for (index, history) in model.comparedHistories.enumerated() {
-        sources[index].follow(history, at: step)
+        sources[index].recordNewEvents(history, at: step)
       }
     }
     return zip(sources, zip(model.comparedHistories, model.comparedFormatters)).map {

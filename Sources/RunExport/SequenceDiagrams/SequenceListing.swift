@@ -75,10 +75,10 @@ struct SequenceListing {
     }
     var items: [(step: Int, item: Item)] = []
     for row in cluster.source.sequenceDiagramRows.diagramRows {
-      let shownArrows: [(arrow: MessageDiagram.Arrow, isConflicting: Bool)] = row.copies.compactMap
-      {
-        arrows[$0.id]
-      }
+      let shownArrows: [(arrow: MessageDiagram.Arrow, isConflicting: Bool)] = row.recipientCopies
+        .compactMap {
+          arrows[$0.id]
+        }
       // Give each variant of a broadcast its own item, because the message may have been altered in
       // transit for some recipients.
       for message in shownArrows.map(\.arrow.message).uniqued() {

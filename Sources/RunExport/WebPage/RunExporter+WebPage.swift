@@ -12,19 +12,19 @@ extension RunExporter {
   /// The maximum number of animation frames in an exported web page.
   ///
   /// The limit keeps the file to about 15 MB.
-  private static let pageFrameLimit: Int = 20_000
+  private static let maxWebPageFrames: Int = 20_000
   private static let tabScreenshotSize: Size = Size(columns: 100, rows: 36)
 
   /// Builds the web page; `links` is the markup that links to the other pages of a course.
   func webPage(_ plan: ExportPlan, links: String = "") throws(ExportError) -> Output {
-    let lessonStops: [StopSummary] = lessonStops
-    if plan.parts.reduce(0, { $0 + $1.steps.count }) > Self.pageFrameLimit {
+    let lessonStops: [StopSummary] = lessonPauseSummaries
+    if plan.parts.reduce(0, { $0 + $1.steps.count }) > Self.maxWebPageFrames {
       let frames: [Frame] = try frames(of: plan, hasStops: !lessonStops.isEmpty)
-      guard frames.count <= Self.pageFrameLimit else {
+      guard frames.count <= Self.maxWebPageFrames else {
         throw ExportError(
           tooLarge:
-            "the page would have \(frames.count) steps, and it holds at most \(Self.pageFrameLimit)",
-          frames, limit: Self.pageFrameLimit)
+            "the page would have \(frames.count) steps, and it holds at most \(Self.maxWebPageFrames)",
+          frames, limit: Self.maxWebPageFrames)
       }
     }
     let clusters: [[RecordedCluster]] = try record(plan, keepingContext: true)

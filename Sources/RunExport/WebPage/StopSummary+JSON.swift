@@ -18,25 +18,25 @@ extension StopSummary {
       .object([
         ("text", .string(block.question.correctAnswerText(solution))),
         ("right", .array(solution.correctChoices.map(JSON.number))),
-        ("remarks", Self.strings(solution.choiceFeedback.map { $0 ?? "" })),
-        ("reasons", Self.strings(solution.reasons)),
+        ("remarks", Self.jsonArray(solution.choiceFeedback.map { $0 ?? "" })),
+        ("reasons", Self.jsonArray(solution.reasons)),
       ])
     }
     return .object([
       ("id", .number(block.askIndex)), ("text", .string(block.question.text)),
-      ("choices", Self.strings(block.question.choices)), ("answer", answer ?? .null),
+      ("choices", Self.jsonArray(block.question.choices)), ("answer", answer ?? .null),
     ])
   }
 
   private static func json(_ assignment: Assignment) -> JSON {
     .object([
-      ("goals", strings(assignment.goals.map { $0.text ?? $0.condition.text })),
-      ("hints", strings(assignment.hints)),
+      ("goals", jsonArray(assignment.goals.map { $0.text ?? $0.condition.text })),
+      ("hints", jsonArray(assignment.hints)),
       // Omit a task's solution, because the task may be graded. The app also hides the solution
       // until the task is solved.
-      ("solution", strings(assignment.isTask ? [] : assignment.solution.map(\.text))),
+      ("solution", jsonArray(assignment.isTask ? [] : assignment.solution.map(\.text))),
     ])
   }
 
-  private static func strings(_ texts: [String]) -> JSON { .array(texts.map(JSON.string)) }
+  private static func jsonArray(_ texts: [String]) -> JSON { .array(texts.map(JSON.string)) }
 }

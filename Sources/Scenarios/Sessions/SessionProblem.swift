@@ -71,7 +71,7 @@ extension SessionReplay.Failure {
       "the replay is at step \(replay.history.step), but the saved run was at step \(savedStep)"
     case .hashMismatch(let difference): difference.text
     case .missingStop(let stop):
-      "the scenario has no stop \(stop); its last is stop \(replay.stopCount)"
+      "the scenario has no stop \(stop); its last is stop \(replay.lessonPauseCount)"
     }
   }
 }

@@ -36,7 +36,7 @@ extension SessionWriter {
       }
     }
     branches.removeAll { !remainingBranchIDs.contains($0.id) }
-    stops.removeAll { !remainingBranchIDs.contains($0.cursor.branchID) }
+    writtenLessonStops.removeAll { !remainingBranchIDs.contains($0.cursor.branchID) }
   }
 
   /// Writes a `name` command for each branch that has been renamed since it was last written.
@@ -50,11 +50,11 @@ extension SessionWriter {
         rename(index, to: history.branches[index].name)
       } else {
         // The renames form a cycle, so give one branch a temporary name to break the cycle.
-        var number = 1
-        while !isNameAvailable("aside-\(number)", for: firstPendingIndex)
-          || history.index(named: "aside-\(number)") != nil
-        { number += 1 }
-        rename(firstPendingIndex, to: "aside-\(number)")
+        var suffixNumber = 1
+        while !isNameAvailable("aside-\(suffixNumber)", for: firstPendingIndex)
+          || history.index(named: "aside-\(suffixNumber)") != nil
+        { suffixNumber += 1 }
+        rename(firstPendingIndex, to: "aside-\(suffixNumber)")
       }
     }
   }
@@ -134,9 +134,9 @@ extension SessionWriter {
     branches[index].notes = newNotes
   }
 
-  mutating func writeStops(_ newStops: [Stop]) {
-    var writtenCount = stops.count
-    if !newStops.starts(with: stops) {
+  mutating func writeLessonPauses(_ newStops: [Stop]) {
+    var writtenCount = writtenLessonStops.count
+    if !newStops.starts(with: writtenLessonStops) {
       lines.append(Session.Entry.reachedLessonStop(0).text)
       writtenCount = 0
     }
@@ -144,7 +144,7 @@ extension SessionWriter {
       go(to: stop.cursor)
       lines.append(Session.Entry.reachedLessonStop(stop.number).text)
     }
-    stops = newStops
+    writtenLessonStops = newStops
   }
 
   /// Writes the commands that turn the previously written list of breakpoints or watch expressions

@@ -53,7 +53,7 @@ package struct SessionWriter: Sendable {
   var cursor = Cursor(branchID: 0, step: 0)
   var breakpoints: [Condition] = []
   var watchExpressions: [WatchExpression] = []
-  var stops: [Stop] = []
+  var writtenLessonStops: [Stop] = []
   /// The lines produced by the current call of `lines(_:reached:)`.
   var lines: [String] = []
   private var checksum: TextChecksum = TextChecksum()
@@ -81,7 +81,7 @@ package struct SessionWriter: Sendable {
     cursor = Self.currentCursor(history)
     breakpoints = history.breakpoints
     watchExpressions = history.watchExpressions
-    stops = Self.stops(reached, history)
+    writtenLessonStops = Self.stops(reached, history)
   }
 
   /// Returns the lines that record all changes to the history since the previous call.
@@ -91,7 +91,7 @@ package struct SessionWriter: Sendable {
     writeBranchNames(history)
     for index in history.branches.indices { writeActions(of: index, history) }
     for index in history.branches.indices { writeNotes(of: index, history) }
-    writeStops(Self.stops(reached, history))
+    writeLessonPauses(Self.stops(reached, history))
     writeListChanges(
       \.breakpoints, now: history.breakpoints, TimeCommand.breakAt, TimeCommand.breakOff)
     writeListChanges(

@@ -28,7 +28,7 @@ package enum Themes {
         prePrepare: 75, prepare: 178, commit: 49, viewChange: 225, fault: 167, client: 250,
         maintenance: 147, leader: 220, label: 110, key: 222, lesson: 230,
         requestColours: [51, 208, 135, 230])),
-    sixteen: sixteenOnDark, monochrome: monochrome)
+    sixteen: darkSixteenColourAttributes, monochrome: monochrome)
 
   package static let light = Theme(
     name: "light",
@@ -39,7 +39,7 @@ package enum Themes {
         prePrepare: 27, prepare: 130, commit: 23, viewChange: 54, fault: 88, client: 238,
         maintenance: 60, leader: 94, label: 24, key: 94, lesson: 18,
         requestColours: [26, 131, 52, 17])),
-    sixteen: sixteenOnLight, monochrome: monochrome)
+    sixteen: lightSixteenColourAttributes, monochrome: monochrome)
 
   package static let highContrast = Theme(
     name: "high-contrast",
@@ -50,7 +50,7 @@ package enum Themes {
         prePrepare: 75, prepare: 226, commit: 49, viewChange: 225, fault: 203, client: 231,
         maintenance: 189, leader: 220, label: 231, key: 228, lesson: 231,
         requestColours: [51, 178, 141, 230])),
-    sixteen: sixteenOnDark, monochrome: monochrome)
+    sixteen: darkSixteenColourAttributes, monochrome: monochrome)
 
   /// A theme without colour, even on a colour terminal.
   package static let mono = Theme(
@@ -91,7 +91,7 @@ package enum Themes {
   /// The text attributes of each role on dark terminals with 8 or 16 colours.
   ///
   /// The terminal's own background colour is kept.
-  private static let sixteenOnDark: [TextAttributes] = [
+  private static let darkSixteenColourAttributes: [TextAttributes] = [
     TextAttributes(), TextAttributes(), TextAttributes(emphasis: [.reverse, .bold]),
     TextAttributes(.index(1), emphasis: [.reverse, .bold]),
     TextAttributes(), TextAttributes(emphasis: .bold),
@@ -111,7 +111,7 @@ package enum Themes {
   ///
   /// Only red, blue and magenta are dark enough to read there. Coloured text is rarely bold,
   /// because many terminals brighten bold text.
-  private static let sixteenOnLight: [TextAttributes] = {
+  private static let lightSixteenColourAttributes: [TextAttributes] = {
     let (red, blue, magenta): (Colour, Colour, Colour) = (.index(1), .index(4), .index(5))
     let bold: TextAttributes = TextAttributes(emphasis: .bold)
     let attributesByRole: [Role: TextAttributes] = [

@@ -32,14 +32,14 @@ extension Model {
       return ["\(topic): \(binding.actionDescription)"]
         + (display.isPlainMode && binding.command == nil
           ? ["this works only in the full-screen display"]
-          : ["syntax: \(example)", "example: \(example)"]) + keyLines([binding])
+          : ["syntax: \(example)", "example: \(example)"]) + keyBindingHelpLines([binding])
     }
     guard let guide else { return nil }
     let bindings: [KeyBinding] = keys.table.filter {
       $0.group.tab == nil && ($0.command ?? $0.hint).split(separator: " ")[0] == guide.name
     }
     return (guide.name == firstWord ? [] : ["`\(topic)` is done with `\(guide.name)`"])
-      + guide.lines(in: promptContext) + keyLines(bindings.prefix(1))
+      + guide.lines(in: promptContext) + keyBindingHelpLines(bindings.prefix(1))
   }
 
   func noHelpMessage(on topic: String) -> String {
@@ -58,7 +58,7 @@ extension Model {
     }
   }
 
-  private func keyLines(_ bindings: some Sequence<KeyBinding>) -> [String] {
+  private func keyBindingHelpLines(_ bindings: some Sequence<KeyBinding>) -> [String] {
     display.isPlainMode ? [] : bindings.filter { !$0.keys.isEmpty }.map { "key: \($0.label)" }
   }
 

@@ -59,10 +59,10 @@ struct PromptDrawing: Drawing {
       max(choices.startIndex, minFirstIndex), max(choices.endIndex - region.rows, 0))
     let visibleChoices = choices.dropFirst(max(firstVisibleIndex - choices.startIndex, 0)).prefix(
       region.rows)
-    let wordWidth = min(visibleChoices.map { name($0).columns }.max() ?? 0, 30)
+    let wordWidth = min(visibleChoices.map { suggestionName($0).columns }.max() ?? 0, 30)
     for (row, index) in visibleChoices.indices.enumerated() {
       buffer.put(
-        line(visibleChoices[index], wordWidth, isFullWidth: isFullWidth),
+        suggestionLine(visibleChoices[index], wordWidth, isFullWidth: isFullWidth),
         at: Position(x: region.x, y: region.y + row), maxWidth: region.columns - 1,
         ellipsis: glyphs.ellipsis)
       if index == selectedIndex {
@@ -77,15 +77,15 @@ struct PromptDrawing: Drawing {
     }
   }
 
-  private func name(_ choice: PaletteItem) -> String {
+  private func suggestionName(_ choice: PaletteItem) -> String {
     switch choice {
     case .key(let binding): binding.hint
     case .completion(let word): word.text
     }
   }
 
-  private func line(_ choice: PaletteItem, _ width: Int, isFullWidth: Bool) -> [Span] {
-    let name = Span(name(choice).leftAligned(width), Style(.key))
+  private func suggestionLine(_ choice: PaletteItem, _ width: Int, isFullWidth: Bool) -> [Span] {
+    let name = Span(suggestionName(choice).leftAligned(width), Style(.key))
     switch choice {
     case .completion(let word): return [name, Span("  " + scene.asciiIfNeeded(word.explanation))]
     case .key(let binding):

@@ -78,9 +78,9 @@ extension Model {
         .init($0.id, "\(formatter.shortLabel($0.message)) \($0.from)>\($0.to)")
       },
       requests: world.clients.compactMap { $0.outstandingRequest.map { RequestName($0) } },
-      digestCount: world.requestLabels.count, branches: history.branches.map(\.name),
+      digestCount: world.requestLabels.count, branchNames: history.branches.map(\.name),
       scenarios: library.demos.map { Completion($0.name, $0.title) },
-      optionalKinds: Message.Kind.all(under: world.settings).filter(
+      optionalMessageKinds: Message.Kind.all(under: world.settings).filter(
         Message.Kind.optimisationKinds.contains))
     return completions(for: prompt.text, in: context)
   }
@@ -196,7 +196,7 @@ extension Model {
   }
 
   /// Returns the line with a missing closing quotation mark added.
-  private static func closingQuotation(_ line: String) -> String {
+  private static func addingMissingClosingQuote(_ line: String) -> String {
     let endsWithCurlyQuote: Bool = line.hasSuffix("”") && !line.contains("“")
     return isQuotationOpen(line) && !endsWithCurlyQuote ? line + "\"" : line
   }
@@ -213,16 +213,16 @@ extension Model {
   }
 
   mutating func submitPrompt() -> UpdateEffect {
-    if let choice = prompt.selectedIndex {
+    if let selectedItemIndex = prompt.selectedIndex {
       let choices = paletteItems
-      guard choice < choices.count else { return .none }
-      switch choices[choice] {
+      guard selectedItemIndex < choices.count else { return .none }
+      switch choices[selectedItemIndex] {
       case .completion(let word): complete(with: word)
       case .key(let binding): return performTyped(binding.action)
       }
       return .none
     }
-    let typedText = Self.closingQuotation(Typography.tidied(prompt.text))
+    let typedText = Self.addingMissingClosingQuote(Typography.tidied(prompt.text))
     guard typedText.contains(where: { $0 != " " }) else {
       overlay = nil
       return .none

@@ -37,9 +37,11 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
     filter: model.activeFilter,
     hasWindow: model.overlay != nil)
   let outerParts: [ScreenPart] = [
-    HeaderDrawing(scene: displayedScene, violatedProtocols: compareTab?.violatedProtocols ?? [])
-      .part(
-        screen.header),
+    HeaderDrawing(
+      scene: displayedScene, violatedProtocols: compareTab?.protocolsWithViolations ?? []
+    )
+    .part(
+      screen.header),
     TabBarDrawing(scene: scene).part(screen.tabBar, named: "pages"),
     TimelineRowDrawing(scene: scene).part(screen.timeline, named: "timeline"),
     footer.part(screen.footer, named: "footer"),

@@ -15,7 +15,7 @@ extension Scene {
   ///
   /// They cover its tentative and rolled-back executions, waiting read-only requests, proposals
   /// with an invalid client MAC, and current MAC key.
-  func optimisationFacts(_ replica: Replica) -> [(name: String, value: String)] {
+  func optimisationStateRows(_ replica: Replica) -> [(name: String, value: String)] {
     func text(_ execution: TentativeExecution) -> String {
       let results: [String] = execution.outcomes.compactMap { outcome in
         outcome.result.map { ", \(outcome.request) returned \"\($0)\"" }

@@ -181,16 +181,16 @@ extension Scene {
     let peers: [Principal] = nodes.filter((isOutgoing ? recipients : senders).contains)
     let affectsAllPeers: Bool = peers.count == nodes.count - 1
     let names: String = affectsAllPeers ? "all" : peers.map(\.description).joined(separator: " ")
-    let direction: String = "\(isOutgoing ? "to" : "from") \(names)"
+    let directionText: String = "\(isOutgoing ? "to" : "from") \(names)"
     let conditionName: String = condition.kind == .partitioned ? "cut off" : condition.kindName
     let messageKindsLabel: String? = conditions.filter { $0.kind == condition.kind }.messagesLabel
     let messageSpecificTexts: [String] =
-      messageKindsLabel.map { affectsAllPeers ? [$0] : ["\($0) \(direction)", $0] } ?? []
+      messageKindsLabel.map { affectsAllPeers ? [$0] : ["\($0) \(directionText)", $0] } ?? []
     let texts: [String] =
       condition.kind == .partitioned
-      ? ["\(conditionName) \(direction)", condition.kindName, conditionName]
-      : ["\(condition.text) \(direction)"] + messageSpecificTexts + [
-        "\(conditionName) link \(direction)", "\(conditionName) \(direction)",
+      ? ["\(conditionName) \(directionText)", condition.kindName, conditionName]
+      : ["\(condition.text) \(directionText)"] + messageSpecificTexts + [
+        "\(conditionName) link \(directionText)", "\(conditionName) \(directionText)",
         "\(conditionName) links", conditionName,
         "links",
       ]

@@ -75,11 +75,11 @@ struct TimelineMarkSelector {
     let eventCategories = history.marks(in: steps, along: segments)
     if eventCategories.contains(.violation) { return .violation }
     if eventCategories.contains(.fault) { return .fault }
-    if Self.isAny(of: noteSteps, in: steps) { return .note }
+    if Self.isAnyStep(of: noteSteps, in: steps) { return .note }
     if eventCategories.contains(.view), let view = history.viewEntered(in: steps, along: segments) {
       return .view(view.numberInEpoch)
     }
-    if Self.isAny(of: forkSteps, in: steps) { return .fork }
+    if Self.isAnyStep(of: forkSteps, in: steps) { return .fork }
     if eventCategories.contains(.viewChange) { return .viewChange }
     // Omit checkpoints if a cell covers over 100 steps, because nearly every cell would then have
     // the mark.
@@ -87,7 +87,7 @@ struct TimelineMarkSelector {
   }
 
   /// Whether any step in the sorted array lies within `steps`.
-  private static func isAny(of sortedSteps: [Int], in steps: ClosedRange<Int>) -> Bool {
+  private static func isAnyStep(of sortedSteps: [Int], in steps: ClosedRange<Int>) -> Bool {
     let firstIndex: Int = sortedSteps.partitionPoint { $0 >= steps.lowerBound }
     return firstIndex < sortedSteps.count && sortedSteps[firstIndex] <= steps.upperBound
   }

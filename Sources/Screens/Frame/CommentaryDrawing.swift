@@ -85,7 +85,7 @@ struct CommentaryDrawing: Drawing {
     }
     let errorPrefix: String = notice.isError ? "\(text(glyphs.rejected)) " : ""
     let noticeText: String =
-      notice.isQuoting ? notice.text : scene.keys.replacingKeyNames(notice.text)
+      notice.quotesUserInput ? notice.text : scene.keys.replacingKeyNames(notice.text)
     return [Span(errorPrefix + noticeText, notice.isError ? .fault : Style(.notice))]
   }
 

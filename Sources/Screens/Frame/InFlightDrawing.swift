@@ -39,7 +39,7 @@ struct InFlightDrawing: Drawing {
       heading, at: region.origin.moved(right: 1),
       style: isFocused ? Style(.focus) : Style(.label, .bold))
     let entries = messageLayout(region)
-    let previousMessages = earlierMessages
+    let previousMessages = previouslyInFlightByID
     for entry in entries where region.contains(entry.region.origin) {
       let item = markingChanges(entry.item, entry.envelope, previousMessages)
       buffer.put(
@@ -81,7 +81,7 @@ struct InFlightDrawing: Drawing {
   }
 
   /// The messages that were in flight one step earlier, by ID.
-  private var earlierMessages: [Int: Envelope] {
+  private var previouslyInFlightByID: [Int: Envelope] {
     Dictionary(scene.previousWorld.inFlight.map { ($0.id, $0) }) { first, _ in first }
   }
 

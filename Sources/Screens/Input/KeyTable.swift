@@ -62,7 +62,7 @@ package struct KeyBinding: Hashable, Sendable {
   /// An explicit name keeps existing settings files working when the hint is reworded.
   private(set) var explicitSettingsName: String?
 
-  func named(_ name: String) -> KeyBinding {
+  func withSettingsName(_ name: String) -> KeyBinding {
     var binding: KeyBinding = self
     binding.explicitSettingsName = name
     return binding

@@ -38,7 +38,7 @@ extension Model {
       hasMessageList && cursor.focus == .messages ? machineCount : replica.index
     let newIndex: Int = (currentIndex + distance + paneCount) % paneCount
     if newIndex == machineCount {
-      cursor.select(messageID: cursor.message)
+      cursor.select(messageID: cursor.selectedMessageID)
     } else {
       showReplica(ReplicaID(newIndex))
     }
@@ -49,7 +49,7 @@ extension Model {
     guard !inFlight.isEmpty else {
       return showError("no message is in flight; \(hint(.request))")
     }
-    let currentIndex = inFlight.firstIndex { $0.id == cursor.message }
+    let currentIndex = inFlight.firstIndex { $0.id == cursor.selectedMessageID }
     let newIndex = cursor.focus == .messages ? (currentIndex ?? 0) + distance : currentIndex ?? 0
     cursor.select(messageID: inFlight[min(max(newIndex, 0), inFlight.count - 1)].id)
   }

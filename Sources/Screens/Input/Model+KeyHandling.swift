@@ -7,8 +7,8 @@ extension Model {
   ///
   /// The model holds all state that is needed to draw the next frame.
   package mutating func update(_ input: Input) -> UpdateEffect {
-    let beforeInput = stateSnapshot
-    defer { refreshDerivedState(beforeInput) }
+    let stateBeforeInput = stateSnapshot
+    defer { refreshDerivedState(stateBeforeInput) }
     // Any input other than a timer tick ends the animation, so that animations never delay a key
     // press.
     if input != .tick { playback.stepAnimation = nil }
@@ -110,7 +110,7 @@ extension Model {
     case .next(let target): begin(PendingWork(.next(target), in: history))
     case .previous(let target): performTimeCommand(.previous(target))
     case .scrub(let distance): moveOnTimelineBar(by: distance)
-    case .goToStart: goHome()
+    case .goToStart: goToOpeningStep()
     case .goToEnd: goToEnd()
     case .advance where hasSolvedTask:
       if let next = nextExercise { return .open(next.path) }
@@ -192,7 +192,7 @@ extension Model {
     case .sendRequest: sendNewRequest()
     case .toggleLoad: toggleLoad()
     case .toggleDetails: display.wantsDetails = !display.showsDetails
-    case .nextTheme: nextTheme()
+    case .nextTheme: switchToNextTheme()
     case .toggleASCII: preferences.glyphs = preferences.glyphs.isASCII ? .unicode : .ascii
     case .palette: openPrompt("")
     case .help: toggle(HelpWindow())
@@ -237,7 +237,7 @@ extension Model {
     notice = Notice("speed \(speed.label)" + (isRunning ? "" : "; press . to run"))
   }
 
-  private mutating func nextTheme() {
+  private mutating func switchToNextTheme() {
     let index = Themes.all.firstIndex { $0.name == preferences.theme.name } ?? -1
     preferences.theme = Themes.all[(index + 1) % Themes.all.count]
     preferences.themeFollowsTerminal = false

@@ -4,7 +4,7 @@ internal import Simulation
 
 /// Handles mouse input.
 extension Model {
-  mutating func handle(_ mouse: Mouse) -> UpdateEffect {
+  mutating func handle(_ mouse: MouseEvent) -> UpdateEffect {
     if mouse.action == .press { playback.skippedEventCount = 0 }
     // The terminal might not report that a mouse button was released, so a new press also ends the
     // previous drag.

@@ -135,10 +135,11 @@ extension LessonDrawing {
         Style(.success, .bold))
     ]
     if let guess = response.guess, !solution.isRight(guess) {
-      let remark = solution.feedback(on: guess).map { ": \($0)" } ?? ""
+      let feedbackSuffix = solution.feedback(on: guess).map { ": \($0)" } ?? ""
       answerSpans.append(
         Span(
-          "  \(text(glyphs.rejected)) \(activeQuestion.question.text(of: guess))\(remark)", .fault))
+          "  \(text(glyphs.rejected)) \(activeQuestion.question.text(of: guess))\(feedbackSuffix)",
+          .fault))
     }
     lines += answerSpans.wrapped(width: width)
     lines += [Span(solution.reasons.joined(separator: "; "))].wrapped(width: width)

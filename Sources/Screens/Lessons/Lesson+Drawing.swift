@@ -38,7 +38,7 @@ struct LessonDrawing: Drawing {
         detailLines: stopDetailLines)
     }
     return scene.teachingAids.tour.map { tour in
-      let texts = Tour.texts.map {
+      let texts = Tour.instructionTexts.map {
         scene.asciiIfNeeded(scene.keys.replacingKeyNames($0)) + " Esc leaves the tour."
       }
       return Narration(

@@ -186,7 +186,7 @@ extension Model {
       showError("the lesson is over; \(hint(.afterLesson))")
     } else {
       returnToLesson()
-      playToStop()
+      playToNextPause()
     }
   }
 
@@ -207,7 +207,7 @@ extension Model {
     guard stop >= lesson.reachedStops.count else { return visitStop(stop) }
     returnToLesson()
     self.lesson?.targetStopIndex = stop
-    playToStop()
+    playToNextPause()
   }
 
   /// Moves back to the lesson's previous pause, or to the start if there is none.
@@ -295,7 +295,7 @@ extension Model {
     guard !lesson.isOver else { return false }
     let lastStopStep = lesson.reachedStops.last?.step ?? 0
     guard history.step == lastStopStep else { return false }
-    playToStop(running: true)
+    playToNextPause(running: true)
     return true
   }
 

@@ -32,7 +32,7 @@ struct LessonSegment: Sendable {
 
 extension Model {
   /// Starts playing the scenario up to the lesson's next pause.
-  mutating func playToStop(running isAnimated: Bool = false) {
+  mutating func playToNextPause(running isAnimated: Bool = false) {
     guard let lesson else { return }
     let scenarioBreakpoints = lesson.breakpoints(upTo: lesson.nextLineIndex)
     continueSegment(
@@ -143,7 +143,7 @@ extension Model {
     for condition in segment.userBreakpoints { _ = try? history.perform(.breakAt(condition)) }
     if let targetStop = lesson?.targetStopIndex {
       if let lesson, lesson.reachedStops.count <= targetStop, !lesson.isOver, notice == nil {
-        return playToStop()
+        return playToNextPause()
       }
       lesson?.targetStopIndex = nil
     }

@@ -5,8 +5,8 @@ internal import Teaching
 /// A running quiz: generated questions about the simulation's current state, and the user's score.
 struct QuizSession: Sendable {
   private var quiz: Quiz
-  private var item: QuizItem
-  private var guess: StudentAnswer?
+  private var currentQuestion: QuizItem
+  private var submittedAnswer: StudentAnswer?
   private(set) var correctCount = 0
   private(set) var answeredCount = 0
 
@@ -14,27 +14,28 @@ struct QuizSession: Sendable {
   init?(seed: UInt64, about world: World) {
     var quiz = Quiz(seed: seed)
     guard let item = quiz.next(about: world) else { return nil }
-    (self.quiz, self.item) = (quiz, item)
+    (self.quiz, self.currentQuestion) = (quiz, item)
   }
 
   /// Moves to the next question; returns false if there is none.
   mutating func moveToNextQuestion(about world: World) -> Bool {
     guard let next = quiz.next(about: world) else { return false }
-    (item, guess) = (next, nil)
+    (currentQuestion, submittedAnswer) = (next, nil)
     return true
   }
 
   mutating func recordAnswer(_ guess: StudentAnswer) {
-    guard self.guess == nil else { return }
-    self.guess = guess
+    guard self.submittedAnswer == nil else { return }
+    self.submittedAnswer = guess
     answeredCount += 1
-    if item.solution.isRight(guess) { correctCount += 1 }
+    if currentQuestion.solution.isRight(guess) { correctCount += 1 }
   }
 
   var activeQuestion: ActiveQuestion {
     ActiveQuestion(
-      question: item.question,
-      response: QuestionResponse(guess: guess, solution: guess == nil ? nil : item.solution))
+      question: currentQuestion.question,
+      response: QuestionResponse(
+        guess: submittedAnswer, solution: submittedAnswer == nil ? nil : currentQuestion.solution))
   }
 }
 

@@ -23,7 +23,7 @@ package struct Tour: Hashable, Sendable {
   }
 
   /// The instruction shown at each tour step.
-  static let texts = [
+  static let instructionTexts = [
     "Press → (the right arrow) to run the next event. The bold line describes it. Press ← to go back.",
     "Capital letters switch tabs. Press N for the Network tab, then → to watch the messages travel.",
     "Press D to see the run drawn as in the PBFT paper, then ] for the next phase.",
@@ -61,7 +61,7 @@ extension Model {
     guard step + distance >= 0 else {
       return showError("this is the first step of the tour; press Esc to leave")
     }
-    guard step + distance < Tour.texts.count else {
+    guard step + distance < Tour.instructionTexts.count else {
       endTour()
       return
     }

@@ -43,7 +43,7 @@ struct StepAnimation: Hashable, Sendable {
   let start: Instant
   /// The messages that were in flight before the step.
   let inFlight: [Envelope]
-  var frame: Int = 1
+  var frameNumber: Int = 1
 
   /// Creates an animation that starts at the simulated time currently on the screen.
   init(from model: Model) {
@@ -114,8 +114,10 @@ extension Model {
   }
 
   mutating func continueStepAnimation() {
-    playback.stepAnimation?.frame += 1
-    if playback.stepAnimation?.frame == StepAnimation.frameCount { playback.stepAnimation = nil }
+    playback.stepAnimation?.frameNumber += 1
+    if playback.stepAnimation?.frameNumber == StepAnimation.frameCount {
+      playback.stepAnimation = nil
+    }
   }
 }
 
@@ -125,7 +127,7 @@ extension SharedState {
   var shownInstant: Instant? {
     if let stepAnimation = playback.stepAnimation {
       return stepAnimation.start.interpolated(
-        to: world.now, by: Double(stepAnimation.frame) / Double(StepAnimation.frameCount))
+        to: world.now, by: Double(stepAnimation.frameNumber) / Double(StepAnimation.frameCount))
     }
     return isAnimated ? playback.animation?.currentTime : nil
   }

@@ -33,7 +33,7 @@ extension Model {
     if isPromptOpen {
       prompt.rejection = text
     } else {
-      notice = Notice(error: text, isQuoting: isQuoting)
+      notice = Notice(error: text, quotesUserInput: isQuoting)
     }
   }
 
@@ -43,7 +43,7 @@ extension Model {
     (model.preferences, model.display, model.library) = (
       preferences, display.persistentSettings, library
     )
-    model.library.openFile = nil
+    model.library.openFilePath = nil
     model.pending = WorkQueue(
       runsWorkInSlices: pending.runsWorkInSlices,
       isInterruptRequested: pending.isInterruptRequested,
@@ -55,9 +55,9 @@ extension Model {
   ///
   /// Setting it also selects the file on the Start tab.
   package var openFile: String? {
-    get { library.openFile }
+    get { library.openFilePath }
     set {
-      library.openFile = newValue
+      library.openFilePath = newValue
       update(StartTab.self) { $0.select(demoAt: newValue, in: $1.scene) }
     }
   }

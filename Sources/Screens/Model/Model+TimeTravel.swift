@@ -85,7 +85,7 @@ extension Model {
   /// Goes back to the step at which the simulation was opened or, if already there, to step 0.
   ///
   /// The user seldom wants to revisit the steps that a loaded scenario or session had already run.
-  mutating func goHome() {
+  mutating func goToOpeningStep() {
     let (branch, step) = playback.openedAt
     if history.step > step, history.branches[history.owner(of: step)].id == branch, step > 0 {
       performTimeCommand(.goTo(step: step, branch: nil))

@@ -47,7 +47,7 @@ extension Model {
     let menu: ActionsMenu = ActionsMenu(self)
     guard !menu.availableActions(in: world).isEmpty else {
       return showError(
-        selection.copies.first.map(whyNotInFlight)
+        selection.copies.first.map(notInFlightReason)
           ?? "\(selection.name) is selected, and has no actions")
     }
     (window, isRunning) = (menu, false)
@@ -112,10 +112,11 @@ extension Model {
         "there is only one branch; go back, do something different, then press v to compare")
     }
     let selectedBranch: Int = (tabs[tab] as? TimelineTab)?.selectedBranch ?? history.branch
-    let parent: Int = history.branches[history.branch].parent ?? history.branches.count - 1
+    let parentBranchIndex: Int =
+      history.branches[history.branch].parent ?? history.branches.count - 1
     (window, isRunning) = (
       BranchComparisonWindow(
-        otherBranch: selectedBranch == history.branch ? parent : selectedBranch), false
+        otherBranch: selectedBranch == history.branch ? parentBranchIndex : selectedBranch), false
     )
   }
 }

@@ -6,15 +6,15 @@ package struct Notice: Hashable, Sendable {
   /// Whether the text quotes the user's input.
   ///
   /// If so, any key names in the text are shown unchanged, even if the user has rebound those keys.
-  let isQuoting: Bool
+  let quotesUserInput: Bool
 
   init(_ text: String) {
     self.text = text
-    (isError, isQuoting) = (false, false)
+    (isError, quotesUserInput) = (false, false)
   }
 
-  init(error text: String, isQuoting: Bool = false) {
+  init(error text: String, quotesUserInput: Bool = false) {
     self.text = text
-    (isError, self.isQuoting) = (true, isQuoting)
+    (isError, self.quotesUserInput) = (true, quotesUserInput)
   }
 }

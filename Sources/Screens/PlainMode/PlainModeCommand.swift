@@ -129,7 +129,7 @@ extension Model {
       printLine(
         preferences.printsBriefly
           ? "printing one sentence per step" : "printing a line for every event within a step")
-    case .help: help(arguments).forEach(printLine)
+    case .help: plainModeHelpLines(arguments).forEach(printLine)
     case .quit: return .quit
     }
     return .none
@@ -217,7 +217,7 @@ extension Model {
     return commandEntries[..<insertionIndex] + queryEntries + commandEntries[insertionIndex...]
   }
 
-  private func help(_ words: [String]) -> [String] {
+  private func plainModeHelpLines(_ words: [String]) -> [String] {
     guard !words.isEmpty else {
       let width = plainModeHelpEntries.map(\.pattern.count).max() ?? 0
       return ["commands for navigation and display:"]

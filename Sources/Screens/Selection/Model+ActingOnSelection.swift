@@ -7,7 +7,7 @@ internal import Simulation
 extension Model {
   mutating func actOnSelection(_ action: Action) {
     guard let offer = offeredActions.first(where: { $0.action == action }) else {
-      return showError(whyNotOffered(action))
+      return showError(unavailableActionMessage(action))
     }
     let (selectedEnvelope, inFlightBefore): (Envelope?, [Envelope]) = (
       selectedInFlightMessage, world.inFlight
@@ -16,7 +16,7 @@ extension Model {
     else { return }
     // In the list of messages, the selection moves on to the next one that is still in flight.
     let remainingIDs: [Int] = world.inFlight.map(\.id)
-    cursor.message = inFlightBefore.map(\.id).drop { $0 != selectedEnvelope.id }.first(
+    cursor.selectedMessageID = inFlightBefore.map(\.id).drop { $0 != selectedEnvelope.id }.first(
       where: remainingIDs.contains)
   }
 
@@ -29,20 +29,21 @@ extension Model {
     cursor.replica = id
   }
 
-  private func whyNotOffered(_ action: Action) -> String {
+  private func unavailableActionMessage(_ action: Action) -> String {
     let selection: SelectedItem = selection
     switch selection {
     case .replica where action == .toggleMembership:
       return
         "this cluster cannot be reconfigured; `world spare=2` starts one with two spare replicas"
-    case .copy(let copy) where action.actsOnMessage: return whyNotInFlight(copy)
+    case .copy(let copy) where action.actsOnMessage: return notInFlightReason(copy)
     case .message where action.actsOnMessage:
       return "no copy of \(selection.name) is in flight; ← steps back"
     case _ where !action.actsOnMessage:
       return "\(selection.name) is selected, not a replica; "
         + (activeFilter == nil ? "a digit selects one" : "press C for the Cluster tab")
     case _ where world.inFlight.isEmpty: return "no message is in flight; \(hint(.request))"
-    default: return "\(selection.name) is selected, not a message; \(tab.definition.messageHint)"
+    default:
+      return "\(selection.name) is selected, not a message; \(tab.definition.messageSelectionHint)"
     }
   }
 }

@@ -18,7 +18,7 @@ struct OfferedAction: Hashable, Sendable {
   /// The notice that confirms the action shows this text after `commands`.
   var explanation: String?
 
-  static let inspection: OfferedAction = OfferedAction(
+  static let inspectMessageAction: OfferedAction = OfferedAction(
     action: .showTab(.message), title: "Inspect or alter")
 }
 
@@ -131,7 +131,7 @@ extension Model {
 
   private func inspectionActions(for selection: SelectedItem) -> [OfferedAction] {
     selection.copies.contains { $0.id != nil } && tab != .message
-      ? [.inspection] : []
+      ? [.inspectMessageAction] : []
   }
 
   private func actions(on selectedEnvelopes: [Envelope]) -> [OfferedAction] {

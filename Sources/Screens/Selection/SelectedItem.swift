@@ -81,7 +81,7 @@ extension SharedState {
   var selectedInFlightMessage: Envelope? {
     guard cursor.focus == .messages else { return nil }
     let inFlight: [Envelope] = world.inFlight
-    return inFlight.first { $0.id == cursor.message } ?? inFlight.first
+    return inFlight.first { $0.id == cursor.selectedMessageID } ?? inFlight.first
   }
 
   func envelopes(of selection: SelectedItem) -> [Envelope] {
@@ -89,7 +89,7 @@ extension SharedState {
     return ids.isEmpty ? [] : world.inFlight.filter { ids.contains($0.id) }
   }
 
-  func whyNotInFlight(_ copy: MessageCopy) -> String {
+  func notInFlightReason(_ copy: MessageCopy) -> String {
     guard let id = copy.id else { return "\(SelectedItem.copy(copy).name) is not in flight" }
     guard let sentCopy = history.sentMessage(of: id)?.copy(id) else {
       return "#\(id) has not been sent yet"

@@ -43,7 +43,7 @@ protocol TabDefinition: Sendable {
   static var listsMessages: Bool { get }
   /// The hint on how to select a message, shown when the user tries to act on a message without
   /// selecting one.
-  static var messageHint: String { get }
+  static var messageSelectionHint: String { get }
 
   /// The text typed to search the tab's list; nil if letters act as shortcuts on this tab.
   var search: TypedFilter? { get }
@@ -93,7 +93,7 @@ extension TabDefinition {
   mutating func clearSelection() {}
   func actions(in scene: Scene) -> [OfferedAction] { [] }
   static var listsMessages: Bool { false }
-  static var messageHint: String { "press N for the Network tab, then ↓" }
+  static var messageSelectionHint: String { "press N for the Network tab, then ↓" }
   var search: TypedFilter? { nil }
   mutating func setSearch(_ filter: TypedFilter, in scene: Scene) {}
   static func legend(_ scene: Scene) -> [LegendSection] { [] }

@@ -52,7 +52,8 @@ struct ActionsMenu: ListWindow {
       (choice, filter) = (0, newFilter)
     } else if keys.defaultKey(key) == .enter {
       click(line: choice, &context)
-    } else if !move(keys.defaultKey(key), among: availableActions(in: context.world).count) {
+    } else if !moveSelection(keys.defaultKey(key), among: availableActions(in: context.world).count)
+    {
       guard let action = keys.action(for: key, on: context.cursor.tab),
         offeredActions.contains(where: { $0.action == action })
       else { return false }
@@ -77,7 +78,7 @@ struct ActionsMenu: ListWindow {
       lines: menuActions.indices.map {
         Chooser.Line(
           spans: [Span(labels[$0].leftAligned(width), Style(.key)), Span(menuActions[$0].title)],
-          choice: $0)
+          itemIndex: $0)
       }, selectedIndex: choice, detail: commands.isEmpty ? [] : [commandLine(commands)],
       keyHints: "Enter: apply  /: search  Esc: close", maxDetailRows: 1, minimumWidth: 44)
   }

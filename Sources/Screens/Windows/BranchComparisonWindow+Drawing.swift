@@ -115,7 +115,7 @@ struct BranchComparisonDrawing: Drawing {
         (pair.left.id.description, stateFacts(pair)), sideWidth, isHeading: true,
         pair.left != pair.right)
         + line(("log", sequenceFacts(pair, comparison)), sideWidth)
-        + line(("keys", valueFacts(pair)), sideWidth)
+        + line(("keys", storeValueFacts(pair)), sideWidth)
     }
     let clients = comparison.clients.flatMap { pair in
       line(
@@ -123,7 +123,8 @@ struct BranchComparisonDrawing: Drawing {
           pair.left.id.description,
           [
             ComparedFact(
-              comparedLabel(pair.left), comparedLabel(pair.right), differs: pair.left != pair.right)
+              clientStatusLabel(pair.left), clientStatusLabel(pair.right),
+              differs: pair.left != pair.right)
           ]
         ),
         sideWidth, isHeading: true, pair.left != pair.right)
@@ -201,8 +202,8 @@ struct BranchComparisonDrawing: Drawing {
       flushIdenticalRun()
       facts.append(
         ComparedFact(
-          comparedLabel(n, left, comparison.requestLabels.left),
-          comparedLabel(n, right, comparison.requestLabels.right),
+          slotLabel(n, left, comparison.requestLabels.left),
+          slotLabel(n, right, comparison.requestLabels.right),
           differs: left != right))
     }
     flushIdenticalRun()
@@ -213,7 +214,7 @@ struct BranchComparisonDrawing: Drawing {
   ///
   /// It consists of the sequence number (12), the request's label (B), and flags for prepared,
   /// committed and executed.
-  private func comparedLabel(
+  private func slotLabel(
     _ n: SequenceNumber, _ slot: ReplicaFacts.LogSlot?, _ requestLabels: DigestList
   ) -> String {
     guard let slot else { return "\(n.number) -" }
@@ -230,7 +231,7 @@ struct BranchComparisonDrawing: Drawing {
       + (slot.isExecuted ? "X" : notReachedSymbol)
   }
 
-  private func valueFacts(_ pair: Comparison.Pair<ReplicaFacts>) -> [ComparedFact] {
+  private func storeValueFacts(_ pair: Comparison.Pair<ReplicaFacts>) -> [ComparedFact] {
     func value(_ key: String, _ facts: ReplicaFacts) -> String? {
       facts.storeEntries.first { $0.key == key }?.value
     }
@@ -244,7 +245,7 @@ struct BranchComparisonDrawing: Drawing {
     }
   }
 
-  private func comparedLabel(_ client: ClientFacts) -> String {
+  private func clientStatusLabel(_ client: ClientFacts) -> String {
     if let request = client.outstandingRequest {
       let retrySuffix = client.retryCount > 0 ? ", sent \(client.retryCount + 1)x" : ""
       return "\(request) waiting\(retrySuffix)"

@@ -6,7 +6,7 @@ struct Chooser {
   struct Line {
     let spans: [Span]
     /// The line's index among the selectable items; nil for a heading.
-    let choice: Int?
+    let itemIndex: Int?
   }
 
   let title: String
@@ -24,7 +24,7 @@ struct Chooser {
   var fillsHeight: Bool = false
 
   /// The index in `lines` of the chosen item.
-  var selectedLine: Int? { lines.firstIndex { $0.choice == selectedIndex } }
+  var selectedLine: Int? { lines.firstIndex { $0.itemIndex == selectedIndex } }
 }
 
 /// The regions of a `Chooser`, shared by drawing and hit testing.
@@ -78,7 +78,7 @@ extension ListWindow {
   mutating func click(at position: Position, _ context: inout ActionContext) {
     let chooser: Chooser = chooser(in: context.scene)
     let row: Int? = ChooserLayout(chooser, in: context.layout.tabArea).list.index(at: position)
-    if let row, let line = chooser.lines[row].choice { click(line: line, &context) }
+    if let row, let line = chooser.lines[row].itemIndex { click(line: line, &context) }
   }
 
   /// Selects the clicked line or, if it is already selected, acts as if Enter was pressed.
@@ -88,7 +88,7 @@ extension ListWindow {
 
   /// Moves the selection in a list of `count` lines; returns false if `key` is not a navigation
   /// key.
-  mutating func move(_ key: Key, among count: Int) -> Bool {
+  mutating func moveSelection(_ key: Key, among count: Int) -> Bool {
     switch key {
     case .up: choice -= 1
     case .down, .character("j"): choice += 1

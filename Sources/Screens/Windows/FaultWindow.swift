@@ -29,7 +29,7 @@ struct FaultWindow: ListWindow {
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let items: [FaultMenuItem] = items(in: context.scene)
     guard [.enter, .tab, .character(":")].contains(key) else {
-      return move(key, among: items.count)
+      return moveSelection(key, among: items.count)
     }
     if !items.indices.contains(choice) {
       context.showError("no fault matches")
@@ -54,9 +54,9 @@ struct FaultWindow: ListWindow {
     for (index, item) in items.enumerated() {
       if item.group != group {
         group = item.group
-        lines.append(.init(spans: [Span(item.group, Style(.label, .bold))], choice: nil))
+        lines.append(.init(spans: [Span(item.group, Style(.label, .bold))], itemIndex: nil))
       }
-      lines.append(.init(spans: line(item, nameWidth, in: scene), choice: index))
+      lines.append(.init(spans: line(item, nameWidth, in: scene), itemIndex: index))
     }
     return Chooser(
       title: "Faults for \(scene.replica)"

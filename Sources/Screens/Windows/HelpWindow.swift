@@ -23,7 +23,7 @@ struct HelpWindow: ScrollingWindow {
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     guard filter.isEmpty, key == .tab || key == .backTab else { return scroll(with: key, context) }
-    let startRows: [Int] = HelpDrawing(scene: context.scene).chapterStartRows
+    let startRows: [Int] = HelpDrawing(scene: context.scene).helpSectionStartRows
     scroll = (key == .tab ? startRows.first { $0 > scroll } : startRows.last { $0 < scroll }) ?? 0
     return true
   }
@@ -40,17 +40,17 @@ struct HelpDrawing: Drawing {
 
   /// Returns the help lines that match the filter, starting with the current tab's keys.
   func helpLines(width: Int, _ filter: TypedFilter = TypedFilter()) -> [[Span]] {
-    let helpSections: [[[Span]]] = helpChapters(width: width, filter)
+    let helpSections: [[[Span]]] = matchingHelpSections(width: width, filter)
     return helpSections.isEmpty
       ? [[Span(filter.noMatchMessage)]] : Array(helpSections.joined(separator: [[]]))
   }
 
   /// The row at which each section of the help text begins.
-  var chapterStartRows: [Int] {
+  var helpSectionStartRows: [Int] {
     let width: Int = Self.helpWidth(
       Region(size: display.size.isEmpty ? Size(columns: 80, rows: 24) : display.size))
     var (row, starts) = (0, [Int]())
-    for chapter in helpChapters(width: width) {
+    for chapter in matchingHelpSections(width: width) {
       starts.append(row)
       row += chapter.count + 1
     }
@@ -59,16 +59,17 @@ struct HelpDrawing: Drawing {
 
   /// The row at which the legend begins.
   var legendStartRow: Int {
-    let sectionStartRows = chapterStartRows
+    let sectionStartRows = helpSectionStartRows
     return sectionStartRows[sectionStartRows.count - legend.count - 2]
   }
 
-  private func helpChapters(width: Int, _ filter: TypedFilter = TypedFilter()) -> [[[Span]]] {
+  private func matchingHelpSections(width: Int, _ filter: TypedFilter = TypedFilter()) -> [[[Span]]]
+  {
     let labelWidths = scene.keys.table.map { scene.asciiIfNeeded($0.label).columns }
     let keyWidth = (labelWidths.max() ?? 0) + 2
     let currentTabGroups = KeyBinding.Group.allCases.filter { $0.tab == scene.tab }
     let groups = currentTabGroups + KeyBinding.Group.allCases.filter { $0.tab != scene.tab }
-    var helpSections = groups.compactMap { keyChapter($0, width: width, keyWidth, filter) }
+    var helpSections = groups.compactMap { keyBindingSection($0, width: width, keyWidth, filter) }
     let columnHeadings: [Span] = [Span("Key".leftAligned(keyWidth) + "Action", .muted)]
     if !helpSections.isEmpty {
       helpSections[0].insert(
@@ -91,7 +92,7 @@ struct HelpDrawing: Drawing {
     return helpSections
   }
 
-  private func keyChapter(
+  private func keyBindingSection(
     _ group: KeyBinding.Group, width: Int, _ keyWidth: Int, _ filter: TypedFilter
   ) -> [[Span]]? {
     let entries = scene.keys.table.filter {
@@ -123,11 +124,11 @@ struct HelpDrawing: Drawing {
 
   /// Lays out a key or symbol next to its description, wrapping the description as needed.
   private func entryRows(
-    _ mark: Span, _ meaning: [Span], _ width: Int, _ keyWidth: Int
+    _ keyOrSymbol: Span, _ meaning: [Span], _ width: Int, _ keyWidth: Int
   ) -> [[Span]] {
     meaning.wrapped(width: max(width - keyWidth, 10)).enumerated().map { row, text in
       row == 0
-        ? [mark, Span("".leftAligned(keyWidth - mark.columns))] + text
+        ? [keyOrSymbol, Span("".leftAligned(keyWidth - keyOrSymbol.columns))] + text
         : [Span("".leftAligned(keyWidth))] + text
     }
   }

@@ -13,7 +13,7 @@ struct InvariantsWindow: ListWindow {
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let invariants: [Invariant] = context.world.invariants
-    guard key == .left || key == .enter else { return move(key, among: invariants.count) }
+    guard key == .left || key == .enter else { return moveSelection(key, among: invariants.count) }
     let invariant: Invariant = invariants[min(choice, invariants.count - 1)]
     if let first = firstViolation(invariant, in: context.scene) {
       context.request(.time(.goTo(step: first.step, branch: nil)))
@@ -36,7 +36,7 @@ struct InvariantsWindow: ListWindow {
             invariantStatus.isViolated ? .fault : .success),
           Span(invariant.name.leftAligned(width), Style(.key)),
           Span(invariantStatus.text, invariantStatus.isViolated ? .fault : .plain),
-        ], choice: index)
+        ], itemIndex: index)
     }
     return Chooser(
       title: "Invariants", lines: lines,

@@ -5,9 +5,9 @@ internal import Simulation
 /// One entry of the "Jump to" window, which names a kind of step that the user can jump to.
 enum JumpWindowItem: Hashable {
   /// A point at which the lesson pauses, by zero-based index.
-  case stop(Int)
+  case lessonPause(Int)
   /// A kind of event, such as a timeout or a new view.
-  case target(NavigationTarget)
+  case eventKind(NavigationTarget)
   /// A step at which a breakpoint's condition becomes true.
   case breakpoint(Condition)
 }
@@ -22,8 +22,8 @@ struct JumpWindow: ListWindow {
   /// the selected replica, and breakpoints.
   private func items(in scene: Scene) -> [JumpWindowItem] {
     let targets = NavigationTarget.withoutArguments + [.at(scene.replica)]
-    let lessonPauseItems = (0..<(scene.lesson?.stopCount ?? 0)).map(JumpWindowItem.stop)
-    return lessonPauseItems + targets.map(JumpWindowItem.target)
+    let lessonPauseItems = (0..<(scene.lesson?.stopCount ?? 0)).map(JumpWindowItem.lessonPause)
+    return lessonPauseItems + targets.map(JumpWindowItem.eventKind)
       + scene.history.breakpoints.map(JumpWindowItem.breakpoint)
   }
 
@@ -34,11 +34,13 @@ struct JumpWindow: ListWindow {
       items(in: context.scene), context.history
     )
     choice = min(choice, items.count - 1)
-    guard [.left, .right, .enter].contains(key) else { return move(key, among: items.count) }
+    guard [.left, .right, .enter].contains(key) else {
+      return moveSelection(key, among: items.count)
+    }
     switch items[choice] {
-    case .stop where key == .left: context.request(.previousStop)
-    case .stop(let stop): context.request(.closeWindow, .goToStop(stop))
-    case .target(let target):
+    case .lessonPause where key == .left: context.request(.previousStop)
+    case .lessonPause(let stop): context.request(.closeWindow, .goToStop(stop))
+    case .eventKind(let target):
       context.request(.action(key == .left ? .previous(target) : .next(target)))
     case .breakpoint(let condition) where key == .left:
       context.request(.beginWork(PendingWork(.backUntil(condition), in: history)))
@@ -55,7 +57,7 @@ struct JumpWindow: ListWindow {
     let stopCount = scene.lesson?.stopCount ?? 0
     let selectedIndex = min(max(choice, 0), items.count - 1)
     let counts = scene.history.count(
-      items.compactMap { if case .target(let target) = $0 { target } else { nil } })
+      items.compactMap { if case .eventKind(let target) = $0 { target } else { nil } })
     let width = (items.dropFirst(stopCount).map { title($0).columns }.max() ?? 0) + 2
     var lines: [Chooser.Line] = []
     if let lesson = scene.lesson {
@@ -67,15 +69,15 @@ struct JumpWindow: ListWindow {
             spans: [
               Span("\(currentPauseMarker) \(stop + 1) ".leftAligned(5), Style(.key)),
               Span(lesson.narrations[stop].prefix(columns: 58)),
-            ], choice: stop))
+            ], itemIndex: stop))
       }
     }
     lines.append(
       Chooser.Line(
-        spans: [Span("".leftAligned(width) + "before  after", .label)], choice: nil))
+        spans: [Span("".leftAligned(width) + "before  after", .label)], itemIndex: nil))
     for (item, index) in zip(items, items.indices).dropFirst(stopCount) {
       var spans = [Span(title(item).leftAligned(width), Style(.key))]
-      if case .target = item {
+      if case .eventKind = item {
         let (earlierCount, laterCount) = counts[index - stopCount]
         spans += [
           countLabel(earlierCount, 6, in: scene), Span(" "), countLabel(laterCount, 6, in: scene),
@@ -83,7 +85,7 @@ struct JumpWindow: ListWindow {
       } else {
         spans.append(Span("breakpoint", .muted))
       }
-      lines.append(.init(spans: spans, choice: index))
+      lines.append(.init(spans: spans, itemIndex: index))
     }
     return Chooser(
       title: "Jump to", lines: lines, selectedIndex: selectedIndex,
@@ -99,8 +101,8 @@ struct JumpWindow: ListWindow {
 
   private func title(_ item: JumpWindowItem) -> String {
     switch item {
-    case .stop(let stop): "stop \(stop + 1)"
-    case .target(let target): target.text
+    case .lessonPause(let stop): "stop \(stop + 1)"
+    case .eventKind(let target): target.text
     case .breakpoint(let condition): condition.text
     }
   }
@@ -108,19 +110,19 @@ struct JumpWindow: ListWindow {
   private func detail(_ item: JumpWindowItem, in scene: Scene) -> [[Span]] {
     let command: String
     switch item {
-    case .stop(let stop):
+    case .lessonPause(let stop):
       return [
         [Span("Press Enter to go to this stop of the lesson.", .label)],
         [Span(scene.lesson?.narrations[stop] ?? "")],
       ]
-    case .target(let target): command = ":next \(target.text) or :back \(target.text)"
+    case .eventKind(let target): command = ":next \(target.text) or :back \(target.text)"
     case .breakpoint(let condition): command = ":back until \(condition.text)"
     }
     return [[Span(command, .label)], [Span(explanation(item))]]
   }
 
   private func explanation(_ item: JumpWindowItem) -> String {
-    guard case .target(let target) = item else {
+    guard case .eventKind(let target) = item else {
       return "The condition becomes true. Runs also stop there, in either direction."
     }
     return switch target {

@@ -19,7 +19,7 @@ struct RecipientsWindow: ListWindow {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    if move(key, among: candidates.count + 1) { return true }
+    if moveSelection(key, among: candidates.count + 1) { return true }
     if case .selectReplica(let index)? = context.scene.keys.action(for: key),
       index < candidates.count
     {
@@ -87,7 +87,7 @@ struct RecipientsWindow: ListWindow {
       } + [[Span("Apply", .plain.bold)]]
     return Chooser(
       title: "Which replicas get \(kind.pluralName)?",
-      lines: lines.indices.map { Chooser.Line(spans: lines[$0], choice: $0) },
+      lines: lines.indices.map { Chooser.Line(spans: lines[$0], itemIndex: $0) },
       selectedIndex: choice, detail: [commandLine(commands(in: scene.world))],
       keyHints:
         "0-9: switch a replica  Enter: \(choice < candidates.count ? "switch" : "apply")  Esc: close",

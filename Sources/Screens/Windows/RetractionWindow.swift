@@ -22,7 +22,7 @@ struct RetractionWindow: ListWindow {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    if move(key, among: matchingFaults.count) { return true }
+    if moveSelection(key, among: matchingFaults.count) { return true }
     guard key == .enter || context.scene.keys.action(for: key) == .retract else { return false }
     if matchingFaults.indices.contains(choice) {
       context.request(.search(.retract(step: matchingFaults[choice].step)))
@@ -54,7 +54,7 @@ struct RetractionWindow: ListWindow {
             Span("step \($1.step)".leftAligned(width), .label),
             Span($1.commands.summary, Style(.key)),
           ],
-          choice: $0)
+          itemIndex: $0)
       }, selectedIndex: choice, detail: detail,
       keyHints: "type to search  Enter: take back  Esc: close",
       maxDetailRows: 3)

@@ -10,7 +10,7 @@ extension Scene {
     _ buffer: inout CellBuffer, _ area: Region, _ title: String, keys: String
   ) -> Region {
     buffer.fill(area)
-    let inside = buffer.drawBox(
+    let innerRegion = buffer.drawBox(
       area, title: [Span(" \(title) ", Style(.focus))], lines: glyphs.heavyLines,
       style: Style(.focus),
       ellipsis: glyphs.ellipsis)
@@ -23,15 +23,15 @@ extension Scene {
       endingAt: area.endX - 2,
       y: area.endY - 1,
       maxWidth: area.columns - 4, ellipsis: glyphs.ellipsis)
-    return inside
+    return innerRegion
   }
 
   /// Alternative texts, from longest to shortest, that warn that protocol rules are disabled; empty
   /// if all are enabled.
   var disabledRulesWarnings: [String] {
     let disabledRules = settings.rulesDisabledByUser
-    guard let first = disabledRules.first else { return [] }
+    guard let firstRule = disabledRules.first else { return [] }
     return disabledRules.count == 1
-      ? [" RULE OFF: \(first.name) ", " RULE OFF "] : [" \(disabledRules.count) RULES OFF "]
+      ? [" RULE OFF: \(firstRule.name) ", " RULE OFF "] : [" \(disabledRules.count) RULES OFF "]
   }
 }

@@ -33,10 +33,10 @@ extension ScrollingWindow {
   /// A window about the current simulation step ignores Page Up and Page Down, so that those keys
   /// still move through the history.
   mutating func scroll(with key: Key, _ context: ActionContext) -> Bool {
-    let distances: [Key: Int] = [
+    let scrollRowsByKey: [Key: Int] = [
       .up: -1, .down: 1, .character("j"): 1, .pageUp: -10, .pageDown: 10, .home: -10_000,
     ]
-    guard let rows = distances[key], abs(rows) == 1 || !isAboutStep else { return false }
+    guard let rows = scrollRowsByKey[key], abs(rows) == 1 || !isAboutStep else { return false }
     let region: Region = context.layout.tabArea
     let maxScroll: Int = windowLayout(region, lines(for: region, context.scene)).maxScroll
     scroll = min(max(min(scroll, maxScroll) + rows, 0), maxScroll)

@@ -124,15 +124,15 @@ struct StateDrawing: Drawing {
           replica.waitingRequests.map { line("\($0.request)", $0.request.operation.text) },
           placeholder: "none"),
         StateSection("Disk", diskLines(world)),
-        StateSection("Messages per request", costLines(world)),
+        StateSection("Messages per request", messageCountLines(world)),
       ]
   }
 
   /// Returns lines that compare the message count of each client's latest request with the
   /// normal-case count.
-  private func costLines(_ world: World) -> [[Span]] {
+  private func messageCountLines(_ world: World) -> [[Span]] {
     world.latestRequests.flatMap { request -> [[Span]] in
-      let cost: RequestCost = scene.lookups.costs.fullCost(of: request, upTo: world.step)
+      let cost: RequestCost = scene.lookups.messageCosts.fullCost(of: request, upTo: world.step)
       let details: [String] = cost.isAccepted ? [cost.delayText] + cost.operationTexts : []
       return [line("\(request)", cost.messages.label)] + details.map { line("", $0) }
     } + [line("normal case", Cost(ofOneRequestIn: scene.cluster).label)]
@@ -140,7 +140,7 @@ struct StateDrawing: Drawing {
 
   /// Returns the replica's additional state for MACs and the optimisations of section 5.
   private func optimisationLines(_ replica: Replica) -> [[Span]] {
-    scene.optimisationFacts(replica).map { line($0.name, $0.value) }
+    scene.optimisationStateRows(replica).map { line($0.name, $0.value) }
   }
 
   /// Returns a one-line summary of the replica's twin (a second instance with the same identity),

@@ -33,7 +33,9 @@ struct ValuesWindow: ListWindow {
   mutating func click(line: Int, _ context: inout ActionContext) { choice = line }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    let (expressions, history) = (context.scene.lookups.values.watchExpressions, context.history)
+    let (expressions, history) = (
+      context.scene.lookups.valuesWindowHistory.watchExpressions, context.history
+    )
     guard !expressions.isEmpty else { return false }
     let selectedExpression: WatchExpression = expressions[min(choice, expressions.count - 1)]
     switch key {
@@ -48,13 +50,13 @@ struct ValuesWindow: ListWindow {
             ? .watchOff(selectedExpression) : .watch(selectedExpression)))
     default:
       choice = min(choice, expressions.count - 1)
-      return move(key, among: expressions.count)
+      return moveSelection(key, among: expressions.count)
     }
     return true
   }
 
   func chooser(in scene: Scene) -> Chooser {
-    let watchHistory = scene.lookups.values
+    let watchHistory = scene.lookups.valuesWindowHistory
     let selectedIndex = min(choice, max(watchHistory.watchExpressions.count - 1, 0))
     let width = (watchHistory.watchExpressions.map(\.quantity.text.columns).max() ?? 0) + 2
     let valueHistories = watchHistory.watchExpressions.indices.map {
@@ -70,7 +72,7 @@ struct ValuesWindow: ListWindow {
           Span(values[index].leftAligned(valueWidth), Style(.plain, .bold)),
           Span(lastChangeText(valueHistories[index]), .muted),
           Span(isWatched ? "  watched" : "", .success),
-        ], choice: index)
+        ], itemIndex: index)
     }
     return Chooser(
       title: "Values of \(scene.replica)", lines: lines, selectedIndex: selectedIndex,

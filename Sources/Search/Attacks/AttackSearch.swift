@@ -11,7 +11,7 @@ package struct AttackSearch: SearchTotals {
 
   private let space: SearchSpace
   private let planLimit: Int
-  private var finishedCounts: (plans: Int, steps: Int) = (0, 0)
+  private var finishedBatchTotals: (plans: Int, steps: Int) = (0, 0)
   /// The batch of plans that ``proceed()`` is working through, if any.
   private var batch: PlanBatch?
   /// The attack plans that reached the goal and have yet to be shortened.
@@ -36,12 +36,12 @@ package struct AttackSearch: SearchTotals {
   package static let batchSize: Int = PlanBatch.size
 
   package var goal: Condition { space.goal }
-  package var planCount: Int { finishedCounts.plans + (batch?.planCount ?? 0) }
+  package var planCount: Int { finishedBatchTotals.plans + (batch?.planCount ?? 0) }
   /// The number of events and commands simulated in all attack plans so far.
-  package var stepCount: Int { finishedCounts.steps + (batch?.stepCount ?? 0) }
+  package var stepCount: Int { finishedBatchTotals.steps + (batch?.stepCount ?? 0) }
   package var isMinimising: Bool { minimiser != nil || !successfulPlans.isEmpty }
   package var isOver: Bool {
-    !isMinimising && (attack != nil || finishedCounts.plans >= planLimit || isOutOfTime)
+    !isMinimising && (attack != nil || finishedBatchTotals.plans >= planLimit || isOutOfTime)
   }
 
   /// Runs the next attack plan or, once a plan has reached the goal, tests one shortened version of
@@ -50,7 +50,8 @@ package struct AttackSearch: SearchTotals {
     guard !isOver else { return }
     guard !isMinimising else { return minimise() }
     var currentBatch: PlanBatch =
-      batch ?? PlanBatch(finishedCounts.plans / PlanBatch.size, of: planLimit, seed: space.seed)
+      batch
+      ?? PlanBatch(finishedBatchTotals.plans / PlanBatch.size, of: planLimit, seed: space.seed)
     currentBatch.tryNextPlan(in: space)
     batch = currentBatch.isOver ? nil : currentBatch
     if currentBatch.isOver { record(currentBatch) }
@@ -86,8 +87,8 @@ package struct AttackSearch: SearchTotals {
   static func endsSearch(_ batch: PlanBatch) -> Bool { !batch.successfulPlans.isEmpty }
 
   mutating func record(_ batch: PlanBatch) {
-    finishedCounts = (
-      finishedCounts.plans + batch.planCount, finishedCounts.steps + batch.stepCount
+    finishedBatchTotals = (
+      finishedBatchTotals.plans + batch.planCount, finishedBatchTotals.steps + batch.stepCount
     )
     successfulPlans += batch.successfulPlans
   }

@@ -21,15 +21,15 @@ struct PlanBatch: Sendable {
   private var random: RandomSource
   /// The seeds and score of the plan that came closest to violating agreement; the later plan wins
   /// a tie.
-  private var nearMiss: (seeds: PlanSeeds, score: Int)?
+  private var closestPlan: (seeds: PlanSeeds, score: Int)?
 
   /// Creates batch number `index` of a search that tries `totalPlanCount` plans.
   init(_ index: Int, of totalPlanCount: Int, seed: UInt64) {
     planNumbers =
       index * Self.size..<index * Self.size + min(Self.size, totalPlanCount - index * Self.size)
-    var mixer: RandomSource = RandomSource(seed)
-    mixer = RandomSource(mixer.nextSeed() &+ UInt64(index))
-    random = RandomSource(mixer.nextSeed())
+    var seedMixer: RandomSource = RandomSource(seed)
+    seedMixer = RandomSource(seedMixer.nextSeed() &+ UInt64(index))
+    random = RandomSource(seedMixer.nextSeed())
   }
 
   var isOver: Bool { planCount == planNumbers.count || successfulPlans.count == Self.maxSuccesses }
@@ -49,12 +49,13 @@ struct PlanBatch: Sendable {
     }
     let seeds: PlanSeeds =
       random.chance(50)
-      ? nearMiss?.seeds.mutated(&random) ?? PlanSeeds(&random) : PlanSeeds(&random)
+      ? closestPlan?.seeds.mutated(&random) ?? PlanSeeds(&random) : PlanSeeds(&random)
     let (plan, run): (Plan, PlanRun) = space.play(seeds)
     let violations: ArraySlice<Violation> = run.world.violations.dropFirst(
       space.initialRun.world.violations.count)
-    if let score = violations.map(\.invariant.nearMissScore).max(), score >= nearMiss?.score ?? 0 {
-      nearMiss = (seeds, score)
+    if let score = violations.map(\.invariant.nearMissScore).max(), score >= closestPlan?.score ?? 0
+    {
+      closestPlan = (seeds, score)
     }
     return (plan, run)
   }

@@ -11,7 +11,7 @@ extension PlanGenerator {
     let clientView: View = startingState.run.world.clients[firstRequest.name.client.index].view
     let clientKnowsWrongPrimary: Bool =
       settings.primary(of: clientView) != startingState.primary(at: 0)
-    let commands: [Command] = sendCommands(
+    let commands: [Command] = commandsSendingRequest(
       0, toAll: clientKnowsWrongPrimary || (firstRequest.isSent && random.chance(20)))
     addMove(commands.map { (0, Plan.Action.timeoutsTick, $0) }, isCounted: false)
     for index in startingState.competingRequests.indices.dropFirst()
@@ -40,7 +40,7 @@ extension PlanGenerator {
     -> [TimedCommand]
   {
     let precedingViewChangeCount: Int = min(index, viewChangeCount)
-    var commands: [Command] = sendCommands(index, toAll: true)
+    var commands: [Command] = commandsSendingRequest(index, toAll: true)
     let randomPercent: Int = random.integerBelow(100)
     if precedingViewChangeCount > 0, randomPercent < 25 || index > 1 {
       let tick: Int =
@@ -66,7 +66,7 @@ extension PlanGenerator {
   ///
   /// If `toAll` is true, the commands also fire the client's retry timer, so that the client sends
   /// the request to all replicas (§4.1).
-  private func sendCommands(_ index: Int, toAll: Bool) -> [Command] {
+  private func commandsSendingRequest(_ index: Int, toAll: Bool) -> [Command] {
     let request: StartingState.CompetingRequest = startingState.competingRequests[index]
     // The result of `append` shows the order of execution.
     let operation: Operation = .append(key: "x", value: ["a", "b", "c"][index])

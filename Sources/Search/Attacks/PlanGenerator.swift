@@ -36,10 +36,12 @@ struct PlanGenerator {
     generator.byzantineReplicas = generator.drawByzantineReplicas(atMost: maxByzantine)
     generator.addRequests()
     generator.addByzantineFaults()
-    var unblockedReplicas: [ReplicaID] = []
+    var replicasReceivingAllVotes: [ReplicaID] = []
     for stage in 0...generator.viewChangeCount {
-      if stage > 0 { generator.addViewChange(to: stage, unblockedReplicas: unblockedReplicas) }
-      unblockedReplicas = generator.addLinkFaults(in: stage)
+      if stage > 0 {
+        generator.addViewChange(to: stage, replicasReceivingAllVotes: replicasReceivingAllVotes)
+      }
+      replicasReceivingAllVotes = generator.addLinkFaults(in: stage)
       generator.addRestarts(in: stage)
       generator.addConflictingMessages(in: stage)
     }
@@ -113,14 +115,14 @@ struct PlanGenerator {
   ///   - stage: The stage of the new view.
   ///   - unblockedReplicas: The only replicas that received all votes of the old view. The view
   ///     change is most likely to go wrong if one of them is cut off.
-  private mutating func addViewChange(to stage: Int, unblockedReplicas: [ReplicaID]) {
+  private mutating func addViewChange(to stage: Int, replicasReceivingAllVotes: [ReplicaID]) {
     let (view, primary): (View, ReplicaID) = (
       startingState.view(at: stage), startingState.primary(at: stage)
     )
     var candidates: [ReplicaID] = startingState.members.filter { $0 != primary }
     var random: RandomSource = seeds[.excludedReplica, stage]
     if random.chance(75), !candidates.isEmpty {
-      let preferredCandidates: [ReplicaID] = unblockedReplicas.filter(candidates.contains)
+      let preferredCandidates: [ReplicaID] = replicasReceivingAllVotes.filter(candidates.contains)
       let excludedReplica: ReplicaID = random.element(
         of: preferredCandidates.isEmpty || random.chance(40) ? candidates : preferredCandidates)
       let isIsolated: Bool = random.chance(70)

@@ -59,15 +59,15 @@ struct PlanRun: Sendable {
       tick = max(tick, action.tick)
       perform(action)
     }
-    let timeout: Int = world.settings.viewChangeTimeout.microseconds
+    let timeoutMicroseconds: Int = world.settings.viewChangeTimeout.microseconds
     switch stage.end {
     case .whenQuiet: runUntilQuiet()
     case .atTick(let lastTick): run(microseconds: (lastTick - tick) * tickMicroseconds)
-    case .afterTimeouts(let count): run(microseconds: count * timeout)
+    case .afterTimeouts(let count): run(microseconds: count * timeoutMicroseconds)
     case .whenAnswered:
       runUntilQuiet()
       for _ in 0..<16 where world.clients.contains(where: { $0.outstandingRequest != nil }) {
-        run(microseconds: timeout / 2)
+        run(microseconds: timeoutMicroseconds / 2)
         runUntilQuiet()
       }
     }

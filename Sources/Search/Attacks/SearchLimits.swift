@@ -7,7 +7,7 @@ package struct SearchLimits: Hashable, Sendable {
   /// The maximum number of Byzantine replicas, including existing ones; nil selects the default.
   package var maxByzantine: Int?
   /// The maximum number of faults and view changes in one attack plan.
-  package var moveLimit: Int
+  package var maxMovesPerPlan: Int
   /// The maximum number of attack plans to try, or nil if only the time limit ends the search.
   package var planLimit: Int?
   /// The time limit, which the caller enforces with its own clock; nil if only the number of plans
@@ -15,17 +15,18 @@ package struct SearchLimits: Hashable, Sendable {
   package var maxSeconds: Int?
   package var seed: UInt64
 
-  package static let defaultMoveLimit: Int = 6
-  package static let defaultSeconds: Int = 10
+  package static let defaultMaxMovesPerPlan: Int = 6
+  package static let defaultMaxSeconds: Int = 10
   package static let maxMoves: Int = 30
 
   package init(
-    maxByzantine: Int? = nil, moveLimit: Int? = nil, planLimit: Int? = nil, maxSeconds: Int? = nil,
+    maxByzantine: Int? = nil, maxMovesPerPlan: Int? = nil, planLimit: Int? = nil,
+    maxSeconds: Int? = nil,
     seed: UInt64? = nil
   ) {
-    self.maxSeconds = maxSeconds ?? (planLimit == nil ? Self.defaultSeconds : nil)
+    self.maxSeconds = maxSeconds ?? (planLimit == nil ? Self.defaultMaxSeconds : nil)
     (self.maxByzantine, self.planLimit) = (maxByzantine, planLimit)
-    (self.moveLimit, self.seed) = (moveLimit ?? Self.defaultMoveLimit, seed ?? 1)
+    (self.maxMovesPerPlan, self.seed) = (maxMovesPerPlan ?? Self.defaultMaxMovesPerPlan, seed ?? 1)
   }
 
   /// Returns the maximum number of Byzantine replicas.
@@ -47,9 +48,9 @@ package struct SearchLimits: Hashable, Sendable {
       throw CommandError(
         "a search of \(planLimit) plans cannot find anything", help: "allow at least 1")
     }
-    guard (1...Self.maxMoves).contains(moveLimit) else {
+    guard (1...Self.maxMoves).contains(maxMovesPerPlan) else {
       throw CommandError(
-        "a plan cannot have \(moveLimit) moves", help: "allow 1 to \(Self.maxMoves)")
+        "a plan cannot have \(maxMovesPerPlan) moves", help: "allow 1 to \(Self.maxMoves)")
     }
     let replicaCount: Int = world.cluster.replicaCount
     if let maxByzantine, !(0...replicaCount).contains(maxByzantine) {

@@ -12,7 +12,7 @@ struct SearchSpace: Sendable {
   private let startingStates: [RandomSource.WeightedChoice<StartingState>]
 
   init(for goal: Condition, from world: World, limits: SearchLimits) {
-    (self.goal, seed, maxMoves) = (goal, limits.seed, limits.moveLimit)
+    (self.goal, seed, maxMoves) = (goal, limits.seed, limits.maxMovesPerPlan)
     maxByzantine = limits.maxByzantineCount(in: world)
     initialRun = PlanRun(from: world, goal: goal, maxFaulty: maxByzantine)
     startingStates = StartingState.all(after: initialRun, maxMoves: maxMoves)
@@ -41,7 +41,7 @@ struct SearchSpace: Sendable {
       from: seeds, after: startingState, maxMoves: maxMoves, maxByzantine: maxByzantine)
     var run: PlanRun = startingState.run
     run.play(plan)
-    return (Plan(stages: startingState.preparations.stages + plan.stages), run)
+    return (Plan(stages: startingState.preparatoryPlan.stages + plan.stages), run)
   }
 
   func play(_ plan: Plan) -> PlanRun {

@@ -8,7 +8,7 @@ internal import Simulation
 /// pending requests or executing new ones, because some attacks need an unused sequence number, an
 /// earlier reply or a checkpoint.
 struct StartingState: Sendable {
-  let preparations: Plan
+  let preparatoryPlan: Plan
   /// The simulation as it is after the preparatory commands; each attack plan runs in a copy of it.
   let run: PlanRun
   /// The number of faults, repairs and view changes needed to reach this state.
@@ -28,11 +28,11 @@ struct StartingState: Sendable {
     let isSent: Bool
   }
 
-  private init(_ preparations: Plan, after initialRun: PlanRun) {
+  private init(_ preparatoryPlan: Plan, after initialRun: PlanRun) {
     var run: PlanRun = initialRun
-    run.play(preparations)
+    run.play(preparatoryPlan)
     let world: World = run.world
-    (self.preparations, self.run, members) = (preparations, run, world.members.replicas)
+    (self.preparatoryPlan, self.run, members) = (preparatoryPlan, run, world.members.replicas)
     moveCount = run.performedActions.moves.count(where: \.isCounted)
     view = world.highestViews.entered ?? world.highestViews.requested
     competingRequests = Self.competingRequests(in: world)

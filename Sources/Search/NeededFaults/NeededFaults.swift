@@ -30,7 +30,7 @@ package struct NeededFaults: Sendable {
   /// has met the condition.
   ///
   /// Each fault is an index into `recordedRun.entries`.
-  private var debugger: DeltaDebugger<Int>?
+  private var faultMinimiser: DeltaDebugger<Int>?
 
   /// Prepares to examine the current branch: up to the current step if the condition holds there,
   /// otherwise to its end.
@@ -47,7 +47,7 @@ package struct NeededFaults: Sendable {
 
   /// All faults of the branch, in order.
   package var faults: [Fault] {
-    let neededIndices: Set<Int> = Set(debugger?.shortestPassing ?? faultIndices)
+    let neededIndices: Set<Int> = Set(faultMinimiser?.shortestPassing ?? faultIndices)
     return faultIndices.compactMap { index in
       let entry: RecordedRun.Entry = recordedRun.entries[index]
       return entry.command.map {
@@ -66,26 +66,28 @@ package struct NeededFaults: Sendable {
   package mutating func proceed(for steps: Int) throws(CommandError) {
     guard !isOver else { return }
     guard replay != nil else {
-      if recordedRun.proceed(for: steps) { beginReplay(keeping: faultIndices, grace: .seconds(0)) }
+      if recordedRun.continueRecording(for: steps) {
+        beginReplay(keeping: faultIndices, grace: .seconds(0))
+      }
       return
     }
     replay?.proceed(for: steps)
     guard let replay, let isMet = replay.wasConditionMet else { return }
     replayCount += 1
-    guard isMet || debugger != nil else {
+    guard isMet || faultMinimiser != nil else {
       throw CommandError(
         "the condition does not become true on this branch",
         help: "run until it does, or use `search` to find faults that make it true")
     }
     if isMet { commands = replay.commands }
-    if debugger == nil {
-      debugger = DeltaDebugger(replay.usedFaultIndices)
+    if faultMinimiser == nil {
+      faultMinimiser = DeltaDebugger(replay.usedFaultIndices)
     } else if isMet {
-      debugger?.accept(replay.usedFaultIndices)
+      faultMinimiser?.accept(replay.usedFaultIndices)
     } else {
-      debugger?.reject()
+      faultMinimiser?.reject()
     }
-    guard let candidate = debugger?.candidate else {
+    guard let candidate = faultMinimiser?.candidate else {
       isOver = true
       return
     }

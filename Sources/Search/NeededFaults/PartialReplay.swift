@@ -67,7 +67,9 @@ struct PartialReplay: Sendable {
   }
 
   private mutating func perform(_ entry: RecordedRun.Entry) {
-    guard let command = hasLeftOutFault ? entry.describedCommand : entry.command else { return }
+    guard let command = hasLeftOutFault ? entry.commandWithoutMessageIDs : entry.command else {
+      return
+    }
     guard !omittedIndices.contains(entryIndex) else {
       hasLeftOutFault = true
       return

@@ -27,7 +27,7 @@ struct RecordedRun: Sendable {
     let command: Command?
     /// A form of `command` that refers to messages by content instead of ID, because the IDs change
     /// when a fault is left out.
-    let describedCommand: Command?
+    let commandWithoutMessageIDs: Command?
     /// The in-flight message that the command referred to, if any.
     let envelope: Envelope?
   }
@@ -37,7 +37,7 @@ struct RecordedRun: Sendable {
   }
 
   /// Replays about `steps` steps, and returns whether the whole branch is recorded.
-  mutating func proceed(for steps: Int) -> Bool {
+  mutating func continueRecording(for steps: Int) -> Bool {
     for _ in 0..<steps {
       switch remainingActions.popLast() {
       case .steps(let count):
@@ -67,7 +67,7 @@ struct RecordedRun: Sendable {
       Entry(
         time: world.now, precedingEventCount: eventCountAtCurrentTime,
         step: world.step + emptyStepCount + 1,
-        command: command, describedCommand: command?.withMessageDescriptions(in: world),
+        command: command, commandWithoutMessageIDs: command?.withMessageDescriptions(in: world),
         envelope: command?.reference.flatMap { try? world.envelope($0) }))
     eventCountAtCurrentTime = 0
   }

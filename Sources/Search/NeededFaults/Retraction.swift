@@ -57,7 +57,7 @@ package struct Retraction: Sendable {
   /// Continues for about `steps` steps, and returns whether the replay is over.
   package mutating func proceed(for steps: Int) -> Bool {
     if replay == nil {
-      guard recordedRun.proceed(for: steps) else { return false }
+      guard recordedRun.continueRecording(for: steps) else { return false }
       replay = PartialReplay(
         recordedRun.entries, leavingOut: Set(omittedCommands.indices), from: worldAtFork)
     }

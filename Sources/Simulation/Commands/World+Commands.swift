@@ -88,8 +88,8 @@ extension World {
   private mutating func applyCommand(_ command: Command, _ traceEvents: inout [TraceEvent]) {
     switch command {
     case .step, .run, .runUntil: break
-    case .among(let protocols, let inner):
-      if protocols.contains(settings.protocol) { applyCommand(inner, &traceEvents) }
+    case .among(let protocols, let wrappedCommand):
+      if protocols.contains(settings.protocol) { applyCommand(wrappedCommand, &traceEvents) }
     case .deliver, .drop, .duplicate, .hold, .release, .alter, .each, .ifAny:
       performOnMessage(command, &traceEvents)
     case .request(let client, let operation): submit(operation, by: client, &traceEvents)
@@ -101,7 +101,7 @@ extension World {
     case .fire(let owner, let name): fireNow(owner, name, &traceEvents)
     case .spreadTimers(let gap): spreadTimers(by: gap, &traceEvents)
     case .delay, .jitter, .holdLink, .cut, .lose, .duplicateLink, .heal, .partition, .timeout:
-      performOnLinks(command, &traceEvents)
+      performNetworkCommand(command, &traceEvents)
     case .rule(let rule, let isOn): setRule(rule, isOn: isOn, command, &traceEvents)
     case .silence(let replica):
       misbehave(replica, .silence, command, &traceEvents)

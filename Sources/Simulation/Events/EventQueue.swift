@@ -69,7 +69,7 @@ struct EventQueue: Sendable {
 
   /// Returns a hash of the in-flight messages, which a state-space search uses to recognise
   /// repeated states.
-  mutating func searchKeyBitsOfMessages() -> UInt64 { messages.searchKeyBits() }
+  mutating func inFlightMessagesHash() -> UInt64 { messages.orderIndependentHash() }
 
   // MARK: Timers
 
@@ -132,7 +132,7 @@ struct EventQueue: Sendable {
   }
 
   /// Whether the slot is for a message rather than a timer.
-  func isMessage(_ slot: Int) -> Bool { slot >= timers.count }
+  func isMessageSlot(_ slot: Int) -> Bool { slot >= timers.count }
 
   /// Whether any in-flight message is due to arrive at or before the instant.
   func hasMessage(dueBy instant: Instant) -> Bool { messages.hasMessage(dueBy: instant) }
@@ -176,7 +176,7 @@ struct EventQueue: Sendable {
 
   /// Returns the event in a slot, or nil if the slot is empty.
   func pendingEvent(at slot: Int) -> PendingEvent? {
-    isMessage(slot)
+    isMessageSlot(slot)
       ? messages[slot - timers.count].map { .delivery($0) } : timers[slot].pendingEvent
   }
 
@@ -213,7 +213,7 @@ extension EventQueue: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(count)
     for key in keys {
-      if isMessage(key.slot) {
+      if isMessageSlot(key.slot) {
         fingerprint.combine(messages[key.slot - timers.count])
       } else {
         fingerprint.combine(timers[key.slot].pendingEvent)

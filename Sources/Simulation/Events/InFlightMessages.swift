@@ -14,7 +14,7 @@ struct InFlightMessages: Sendable {
     var envelope: Envelope?
     /// The cached hash of this message, which is part of the hash that identifies a state during a
     /// search; zero until first computed.
-    var searchKeyBits = UInt64(0)
+    var cachedMessageHash = UInt64(0)
   }
 
   private var groups: [[Entry]] = []
@@ -54,7 +54,7 @@ struct InFlightMessages: Sendable {
     let nextFreeSlot: Int = ~entry.ticket
     entry.ticket = ticket
     entry.envelope = consume envelope
-    entry.searchKeyBits = 0
+    entry.cachedMessageHash = 0
     return nextFreeSlot
   }
 
@@ -117,16 +117,16 @@ struct InFlightMessages: Sendable {
   /// Returns the messages' contribution to the hash that identifies a state during a search.
   ///
   /// The result does not depend on the delivery order.
-  mutating func searchKeyBits() -> UInt64 {
+  mutating func orderIndependentHash() -> UInt64 {
     var sum = UInt64(0)
     for group in groups.indices {
       for index in groups[group].indices where groups[group][index].ticket > 0 {
-        var bits = groups[group][index].searchKeyBits
-        if bits == 0, let envelope = groups[group][index].envelope {
-          bits = envelope.searchKeyBits
-          groups[group][index].searchKeyBits = bits
+        var messageHash = groups[group][index].cachedMessageHash
+        if messageHash == 0, let envelope = groups[group][index].envelope {
+          messageHash = envelope.searchKeyBits
+          groups[group][index].cachedMessageHash = messageHash
         }
-        sum &+= bits
+        sum &+= messageHash
       }
     }
     return sum

@@ -9,7 +9,7 @@ extension World {
     guard let (due, slot) = eventQueue.next() else { return false }
     now = max(now, due)
     step += 1
-    if eventQueue.isMessage(slot) {
+    if eventQueue.isMessageSlot(slot) {
       deliver(eventQueue.takeNextMessage(at: slot), &traceEvents)
     } else {
       process(eventQueue.takeNextTimer(at: slot), &traceEvents)

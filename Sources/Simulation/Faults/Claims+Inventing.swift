@@ -12,7 +12,7 @@ extension Claims {
 
   /// A copy that reports only the stable checkpoint, and hides all later checkpoints and all
   /// entries of P and Q.
-  var withoutProgress: Claims {
+  var withOnlyStableCheckpoint: Claims {
     Claims(
       low: low, checkpoints: checkpoints.filter { $0.sequence == low }, prepared: [],
       prePrepared: [])

@@ -16,7 +16,7 @@ extension World {
     let claimedSender = forgery.claim ?? forgery.from
     let key = configuration.signer(of: .replica(forgery.from))
     switch forgery.content {
-    case .request(let request): return .request(try find(request))
+    case .request(let request): return .request(try sentRequest(request))
     case .reply(let view, let request, let result):
       return .reply(
         Reply(

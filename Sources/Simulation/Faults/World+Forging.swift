@@ -18,7 +18,7 @@ extension World {
     let claimedSender = forgery.claim ?? forger.id
     let key = forger.signer
     switch forgery.content {
-    case .request(let request): return .request(try find(request))
+    case .request(let request): return .request(try sentRequest(request))
     case .prePrepare(let view, let n, let digest):
       let (digest, batch) = try resolve(digest)
       return .prePrepare(
@@ -40,7 +40,7 @@ extension World {
           in: forger.members(at: n).epoch,
           by: forger.state.memberships.contains { $0.since == n } ? key.usingSignatures : key))
     case .reply(let view, let request, let result):
-      let stateVersion: SequenceNumber? = readVersion(of: request, for: result)
+      let stateVersion: SequenceNumber? = forgedReadSequence(of: request, for: result)
       return .reply(
         Reply(
           stateVersion == nil ? .committed : .read, view: view, timestamp: request.timestamp,
@@ -49,11 +49,11 @@ extension World {
           by: key)
       )
     case .viewChange(let view, let checkpoint, let prepared) where settings.usesMACs:
-      let claims: Claims = try claims(checkpoint, prepared, of: forger)
+      let claims: Claims = try forgedClaims(checkpoint, prepared, of: forger)
       return .viewChange(ViewChange(view: view, claims: claims, replica: claimedSender, by: key))
     case .viewChange(let view, let checkpoint, let claims):
       let stableProof = try checkpoint.map { claim throws(CommandError) in
-        try proof(claim, by: forger)
+        try forgedStableProof(claim, by: forger)
       }
       return .viewChange(
         try viewChange(
@@ -90,7 +90,7 @@ extension World {
     case .epoch(let epoch, let members, let signers):
       return .epoch(
         Epoch(
-          epoch, proofs: [try proof(of: epoch, members, signers, by: forger)],
+          epoch, proofs: [try forgedEpochProof(of: epoch, members, signers, by: forger)],
           sender: .replica(claimedSender), by: key))
     case .decided(let n, let digest):
       guard settings.forwardsDecisions else {
@@ -116,7 +116,7 @@ extension World {
   ///
   /// The number is copied from another reply with the same result, so that the client counts the
   /// two as matching. Returns nil if the client is not waiting for such a reply.
-  private func readVersion(of name: RequestName, for result: String) -> SequenceNumber? {
+  private func forgedReadSequence(of name: RequestName, for result: String) -> SequenceNumber? {
     guard name.client.index < clients.count, clients[name.client.index].isReading,
       clients[name.client.index].outstandingRequest?.timestamp == name.timestamp
     else { return nil }
@@ -147,10 +147,10 @@ extension World {
   ///
   /// C holds `checkpoint`, or by default the forger's stable checkpoint. Both P and Q hold the
   /// entries in `prepared`.
-  private func claims(
+  private func forgedClaims(
     _ checkpoint: Forgery.ClaimedCheckpoint?, _ prepared: [Forgery.ClaimedProof], of forger: Replica
   ) throws(CommandError) -> Claims {
-    var claims: Claims = forger.claims.withoutProgress
+    var claims: Claims = forger.claims.withOnlyStableCheckpoint
     if let checkpoint {
       guard checkpoint.signers.isEmpty else {
         throw CommandError(
@@ -175,7 +175,7 @@ extension World {
 
   /// Forges a proof that the cluster was reconfigured to the given members at the forger's last
   /// stable checkpoint.
-  private func proof(
+  private func forgedEpochProof(
     of epoch: Int, _ members: [ReplicaID], _ signers: [ReplicaID], by forger: Replica
   ) throws(CommandError) -> EpochProof {
     for replica in members + signers { try check(.replica(replica)) }
@@ -199,7 +199,7 @@ extension World {
 
   /// Forges the checkpoint proof C, whose CHECKPOINTs name other replicas but are signed with the
   /// forger's key.
-  private func proof(
+  private func forgedStableProof(
     _ claim: Forgery.ClaimedCheckpoint, by forger: Replica
   ) throws(CommandError) -> StableProof {
     let digest: Digest = try stateDigest(claim.digest)
@@ -297,14 +297,14 @@ extension World {
       return (digest, allReplicas.batch(with: digest))
     case .requests(let names):
       var requests: [Request] = []
-      for name in names { requests.append(try find(name)) }
+      for name in names { requests.append(try sentRequest(name)) }
       let batch = Batch(requests)
       return (batch.digest, batch)
     }
   }
 
   /// Returns the client request with this name, or throws if it has not been sent.
-  func find(_ name: RequestName) throws(CommandError) -> Request {
+  func sentRequest(_ name: RequestName) throws(CommandError) -> Request {
     try check(.client(name.client))
     let sentRequests = runRecord.requests[name.client.index]
     let index = name.timestamp.number - 1

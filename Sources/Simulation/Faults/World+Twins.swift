@@ -91,7 +91,7 @@ extension World {
       emit(envelope.dropEvent(.stopped), &traceEvents)
     }
     twins[replica.index] = nil
-    if links.hasFaults { links.endTwin(of: replica) }
+    if links.hasFaults { links.resetTwinLinks(of: replica) }
     hasTwins = twins.contains { $0 != nil }
   }
 

@@ -19,7 +19,7 @@ public struct Branch: Sendable {
   /// The kinds of event that occurred in each block of `chunkSize` consecutive steps.
   ///
   /// This cache lets a long timeline be drawn without reading every step.
-  private(set) var chunkMarks: [StepMarks] = []
+  private(set) var eventFlagsByChunk: [StepMarks] = []
   static let chunkSize = 64
   /// The number of extra steps that each branch counts as in the history's size limit.
   ///
@@ -34,7 +34,7 @@ public struct Branch: Sendable {
   /// Copies of the simulation at regular step intervals, starting at `firstSnapshotStep`.
   var snapshots: [World]
   /// The cached summary and hash of the branch's last step; cleared when the branch grows.
-  var tip: Tip?
+  var cachedTip: Tip?
 
   /// The summary and state hash at the end of a branch, cached instead of the whole simulation (28
   /// kB).
@@ -68,13 +68,13 @@ public struct Branch: Sendable {
   mutating func append(_ action: History.Action, _ marks: StepMarks, entering view: View?) {
     actions.append(action)
     if self.marks.count % Self.chunkSize == 0 {
-      chunkMarks.append(marks)
+      eventFlagsByChunk.append(marks)
     } else {
-      chunkMarks[chunkMarks.count - 1].formUnion(marks)
+      eventFlagsByChunk[eventFlagsByChunk.count - 1].formUnion(marks)
     }
     self.marks.append(marks)
     if let view { enteredViews.append((end, view)) }
-    tip = nil
+    cachedTip = nil
   }
 }
 
@@ -175,13 +175,13 @@ extension History {
 
   /// Returns the summary of the state at the end of a branch.
   public func summary(of branch: Int) -> BranchSummary {
-    branches[branch].tip?.summary
+    branches[branch].cachedTip?.summary
       ?? BranchSummary(world(at: Moment(branch: branch, step: branches[branch].end)))
   }
 
   /// Returns the hash of the simulation's state at a step of any branch.
   public func stateHash(at moment: Moment) -> StateHash {
-    if moment.step == branches[moment.branch].end, let tip = branches[moment.branch].tip {
+    if moment.step == branches[moment.branch].end, let tip = branches[moment.branch].cachedTip {
       return tip.hash
     }
     return world(at: moment).stateHash
@@ -189,7 +189,9 @@ extension History {
 
   /// Caches the summary and hash of the current branch if the history is at its last step.
   mutating func cacheTip() {
-    if step == end, branches[branch].tip == nil { branches[branch].tip = Branch.Tip(world) }
+    if step == end, branches[branch].cachedTip == nil {
+      branches[branch].cachedTip = Branch.Tip(world)
+    }
   }
 
   /// Returns the kinds of event that occurred at a step of the current branch.

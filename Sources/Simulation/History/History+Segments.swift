@@ -130,7 +130,7 @@ extension Branch {
       // Use the cached event flags for each complete block of `chunkSize` steps. Read the remaining
       // steps at both ends of the range one by one.
       if index % Self.chunkSize == 0, index + Self.chunkSize <= lastIndex + 1 {
-        combinedMarks.formUnion(chunkMarks[index / Self.chunkSize])
+        combinedMarks.formUnion(eventFlagsByChunk[index / Self.chunkSize])
         index += Self.chunkSize
       } else {
         combinedMarks.formUnion(marks[index])

@@ -55,7 +55,7 @@ struct RunOperation: Sendable {
           throw World.timeoutError(
             history.world.nextDueTime == nil, condition.limit ?? World.defaultRunTimeLimit)
         }
-        try wait(in: &history, onEvents)
+        try advanceClockToEnd(in: &history, onEvents)
         return true
       }
       onEvents(try history.performAndRecord(nextAction))
@@ -67,7 +67,7 @@ struct RunOperation: Sendable {
   }
 
   /// Advances the clock to the end of the run, once no more events are due before then.
-  private mutating func wait(
+  private mutating func advanceClockToEnd(
     in history: inout History, _ onEvents: ([TraceEvent]) -> Void
   ) throws(CommandError) {
     // The next recorded step comes after the end of this run, so recording a clock advance here

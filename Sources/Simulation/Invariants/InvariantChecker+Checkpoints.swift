@@ -22,7 +22,9 @@ extension InvariantChecker {
   ///
   /// A checkpoint is genuine if a correct replica has taken it. With MACs, checkpoints are listed
   /// without proof, and a fabricated checkpoint must not let a NEW-VIEW omit earlier requests.
-  func claimedCheckpoint(in newView: NewView, upTo maxSequence: SequenceNumber) -> SequenceNumber {
+  func latestGenuineCheckpoint(in newView: NewView, upTo maxSequence: SequenceNumber)
+    -> SequenceNumber
+  {
     let records: SequenceTable<ServiceRecord> = serviceChecker.executionRecords
     var latestSequence: SequenceNumber = memberHistory.members(of: newView.view).since
     for entry in newView.viewChanges.flatMap({ $0.claims?.checkpoints ?? [] })

@@ -67,7 +67,7 @@ struct InvariantChecker: Equatable, Sendable {
 
   mutating func forget(upTo n: Int) {
     phaseRecords.forget(upTo: n)
-    serviceChecker.forget(upTo: n)
+    serviceChecker.discardRecords(upTo: n)
   }
 
   mutating func report(_ violation: Violation, _ violations: inout [Violation]) {
@@ -165,7 +165,7 @@ struct InvariantChecker: Equatable, Sendable {
     guard !isFaulty(replica) else { return [] }
     let minS: SequenceNumber =
       settings.usesMACs
-      ? claimedCheckpoint(in: newView, upTo: chosenCheckpoint)
+      ? latestGenuineCheckpoint(in: newView, upTo: chosenCheckpoint)
       : newView.viewChanges.map(\.stable).filter(isProven).map(\.sequence).max() ?? .zero
     let contents = NewViewContents(view: newView.view, minS: minS, proposals: newView.prePrepares)
     if acceptedNewViews.contains(contents) { return [] }

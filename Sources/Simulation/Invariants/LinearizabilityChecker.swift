@@ -13,7 +13,7 @@ struct LinearizabilityChecker: Equatable, Sendable {
   private var historyIndexByPendingRequest: [RequestName: Int] = [:]
   /// The digests of the faulty clients' requests recorded so far, so that a resent request is not
   /// recorded twice.
-  private var faultyRequests: DigestList = DigestList()
+  private var faultyRequestDigests: DigestList = DigestList()
   /// The key under which the key-value store holds the replicas' agreed time; nil if they keep no
   /// such clock.
   ///
@@ -44,7 +44,8 @@ struct LinearizabilityChecker: Equatable, Sendable {
   /// Records a faulty client's request, which may take effect at any later time, or never.
   mutating func recordFaultyRequest(_ request: Request) {
     if case .get = request.operation { return }
-    guard faultyRequests.insert(request.digest), let index = indexOfHistory(of: request.operation)
+    guard faultyRequestDigests.insert(request.digest),
+      let index = indexOfHistory(of: request.operation)
     else {
       return
     }

@@ -40,7 +40,7 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
   /// Whether to discard the records that the invariant checks no longer need, as in long runs
   /// without a history.
   private let isDiscardingOldRecords: Bool
-  private var ring: [Record] = []
+  private var ringBuffer: [Record] = []
 
   init(discardsOldRecords: Bool = false) { isDiscardingOldRecords = discardsOldRecords }
 
@@ -59,7 +59,7 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
     return (lowerBound..<highestSequence).map { $0 + 1 } + outliers.map(\.n).filter { $0 > n }
   }
 
-  private func index(of n: Int) -> Int { isDiscardingOldRecords ? n % ring.count : n - 1 }
+  private func index(of n: Int) -> Int { isDiscardingOldRecords ? n % ringBuffer.count : n - 1 }
 
   /// Returns the position of a sequence number's record, creating the record if needed; nil if it
   /// has been discarded.
@@ -77,7 +77,7 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
     }
     if n > highestSequence {
       if isDiscardingOldRecords {
-        if n - discardedUpTo > ring.count { grow(to: n - discardedUpTo) }
+        if n - discardedUpTo > ringBuffer.count { grow(to: n - discardedUpTo) }
       } else {
         while records.count < n { records.append(Record()) }
       }
@@ -98,7 +98,7 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
       if position.isOutlier {
         yield outliers[position.index].record
       } else if isDiscardingOldRecords {
-        yield ring[position.index]
+        yield ringBuffer[position.index]
       } else {
         yield records[position.index]
       }
@@ -107,7 +107,7 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
       if position.isOutlier {
         yield &outliers[position.index].record
       } else if isDiscardingOldRecords {
-        yield &ring[position.index]
+        yield &ringBuffer[position.index]
       } else {
         yield &records[position.index]
       }
@@ -115,11 +115,11 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
   }
 
   private mutating func grow(to count: Int) {
-    let oldRing = ring
-    ring = Array(repeating: Record(), count: max(64, 2 * count))
+    let oldRing = ringBuffer
+    ringBuffer = Array(repeating: Record(), count: max(64, 2 * count))
     guard !oldRing.isEmpty, highestSequence > discardedUpTo else { return }
     for n in discardedUpTo + 1...highestSequence {
-      ring[n % ring.count] = oldRing[n % oldRing.count]
+      ringBuffer[n % ringBuffer.count] = oldRing[n % oldRing.count]
     }
   }
 
@@ -132,7 +132,7 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
     while discardedUpTo < min(n, highestSequence) {
       discardedUpTo += 1
       // Clear the record in place so that its storage is reused.
-      ring[discardedUpTo % ring.count].clear()
+      ringBuffer[discardedUpTo % ringBuffer.count].clear()
     }
   }
 }

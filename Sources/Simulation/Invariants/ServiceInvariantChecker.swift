@@ -72,7 +72,7 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   func isFaulty(_ client: ClientID) -> Bool { faultyClientMask & (1 << UInt64(client.index)) != 0 }
 
   /// Allows the checker to discard its records up to sequence number n.
-  mutating func forget(upTo n: Int) {
+  mutating func discardRecords(upTo n: Int) {
     let previouslyDiscarded = executionRecords.discardedUpTo
     executionRecords.forget(upTo: n)
     guard executionRecords.discardedUpTo > previouslyDiscarded else { return }
@@ -148,7 +148,8 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   ///
   /// A violation that already concerns a specific view is returned unchanged.
   mutating func assignView(to violation: Violation, detectedIn view: View) -> Violation {
-    guard violation.takesViewOfDetection, let index = violations.lastIndex(of: violation) else {
+    guard violation.isLabelledWithDetectionView, let index = violations.lastIndex(of: violation)
+    else {
       return violation
     }
     violations[index].view = view

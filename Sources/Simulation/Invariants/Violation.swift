@@ -32,7 +32,7 @@ public struct Violation: Hashable, Sendable {
   ///
   /// This is true for violations about executions, results and checkpoints, which are not tied to a
   /// view.
-  var takesViewOfDetection: Bool {
+  var isLabelledWithDetectionView: Bool {
     switch invariant {
     case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .checkpointsEqual, .stableHeld,
       .clientAgrees, .linearizable:

@@ -213,7 +213,7 @@ package struct Links: Hashable, Sendable {
   }
 
   /// Resets the links of a replica's second copy (its twin) to match those of the original.
-  mutating func endTwin(of replica: ReplicaID) {
+  mutating func resetTwinLinks(of replica: ReplicaID) {
     for linkIndex in states.indices {
       guard let link = link(at: linkIndex) else { continue }
       let isFromThisTwin = link.fromTwin && link.from == .replica(replica)

@@ -3,7 +3,7 @@ internal import PBFT
 /// The commands that add and heal network faults.
 extension World {
   /// Applies a validated network command.
-  mutating func performOnLinks(_ command: Command, _ traceEvents: inout [TraceEvent]) {
+  mutating func performNetworkCommand(_ command: Command, _ traceEvents: inout [TraceEvent]) {
     let oldLinks = links
     switch command {
     case .delay(let pattern, let duration): add(.delay(duration), pattern, command)

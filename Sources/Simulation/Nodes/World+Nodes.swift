@@ -126,11 +126,12 @@ extension ReplicationProtocol {
   /// Returns the error for a condition that this protocol does not support, with a suggested
   /// alternative.
   fileprivate func unsupportedError(for condition: Condition) -> CommandError {
-    let phases = Phase.all(in: self).filter { $0 != .empty }.map(\.name).joined(separator: ", ")
+    let phaseListText = Phase.all(in: self).filter { $0 != .empty }.map(\.name).joined(
+      separator: ", ")
     switch condition {
     case .phase(let phase, _, _, _):
       return CommandError(
-        "\(name) has no \(phase.name) phase", help: "its phases are \(phases) and executed")
+        "\(name) has no \(phase.name) phase", help: "its phases are \(phaseListText) and executed")
     case .stable, .measure:
       return CommandError(
         "\(name) has no checkpoints",
@@ -138,7 +139,7 @@ extension ReplicationProtocol {
     default:
       return CommandError(
         "this condition is available only for PBFT",
-        help: "test a phase (\(phases) or executed) or a result that a client accepted")
+        help: "test a phase (\(phaseListText) or executed) or a result that a client accepted")
     }
   }
 }

@@ -18,13 +18,13 @@ public struct ParticipantArray<Member: Participant>: Sendable {
   /// states.
   private struct Entry: Sendable {
     var member: Member
-    var searchKeyBits: UInt64?
+    var cachedStateHash: UInt64?
 
     /// Mutable access to the member, which invalidates the cached hash of its state.
     var mutableMember: Member {
       get { member }
       _modify {
-        searchKeyBits = nil
+        cachedStateHash = nil
         yield &member
       }
     }
@@ -32,9 +32,9 @@ public struct ParticipantArray<Member: Participant>: Sendable {
     /// Computes and caches the member's hash.
     ///
     /// Doing this inside the entry avoids copying the member.
-    mutating func computeSearchKeyBits() -> UInt64 {
+    mutating func computeAndCacheStateHash() -> UInt64 {
       let bits = member.situation
-      searchKeyBits = bits
+      cachedStateHash = bits
       return bits
     }
   }
@@ -51,11 +51,11 @@ public struct ParticipantArray<Member: Participant>: Sendable {
 
   /// Returns the hash of a replica's or client's state, recomputing it only if that state has
   /// changed.
-  mutating func searchKeyBits(at index: Int) -> UInt64 {
+  mutating func participantStateHash(at index: Int) -> UInt64 {
     // Avoid copy-on-write. A cache hit only reads the entry. After a miss, storing the hash copies
     // nothing, because the entry has just changed and is no longer shared.
-    if let cachedBits = entries[index][0].searchKeyBits { return cachedBits }
-    return entries[index][0].computeSearchKeyBits()
+    if let cachedBits = entries[index][0].cachedStateHash { return cachedBits }
+    return entries[index][0].computeAndCacheStateHash()
   }
 }
 

@@ -18,10 +18,10 @@ extension World {
   /// recomputed.
   public mutating func searchKey() -> SearchKey {
     var fingerprint = Fingerprint()
-    for index in replicas.indices { fingerprint.combine(replicas.searchKeyBits(at: index)) }
+    for index in replicas.indices { fingerprint.combine(replicas.participantStateHash(at: index)) }
     if usesOtherProtocol { fingerprint.combine(nodes) }
-    for index in clients.indices { fingerprint.combine(clients.searchKeyBits(at: index)) }
-    fingerprint.combine(eventQueue.searchKeyBitsOfMessages())
+    for index in clients.indices { fingerprint.combine(clients.participantStateHash(at: index)) }
+    fingerprint.combine(eventQueue.inFlightMessagesHash())
     fingerprint.combine(
       load?.interval, load.map { $0.nextRequestIndex % configuration.clientCount })
     combineFaults(into: &fingerprint)

@@ -4,7 +4,7 @@ extension World {
   /// Whether a client sent this request as a read-only request (§5.1), which replicas can answer
   /// without ordering it.
   package func isFastRead(_ name: RequestName) -> Bool {
-    settings.hasFastReads && (try? find(name))?.operation.isReadOnly == true
+    settings.hasFastReads && (try? sentRequest(name))?.operation.isReadOnly == true
   }
 
   /// Returns the digest that a replica executed at sequence number `n`, if it differs from

@@ -12,14 +12,14 @@ extension World {
     var traceEvents: [TraceEvent] = []
     var submittedCount = 0
     while submittedCount < min(requests, clients.count) {
-      submit(Self.loadOperation(submittedCount), by: clients[submittedCount].id, &traceEvents)
+      submit(Self.workloadOperation(submittedCount), by: clients[submittedCount].id, &traceEvents)
       submittedCount += 1
     }
     var deliveryCount = 0
     while let (due, slot) = eventQueue.next() {
       now = max(now, due)
       step += 1
-      guard eventQueue.isMessage(slot) else {
+      guard eventQueue.isMessageSlot(slot) else {
         if clients.allSatisfy({ $0.outstandingRequest == nil }) { break }
         process(eventQueue.takeNextTimer(at: slot), &traceEvents)
         continue
@@ -31,7 +31,7 @@ extension World {
       if case .client(let client) = recipient, submittedCount < requests,
         clients[client.index].outstandingRequest == nil
       {
-        submit(Self.loadOperation(submittedCount), by: client, &traceEvents)
+        submit(Self.workloadOperation(submittedCount), by: client, &traceEvents)
         submittedCount += 1
       }
       if !traceEvents.isEmpty { traceEvents.removeAll(keepingCapacity: true) }
@@ -39,7 +39,7 @@ extension World {
     return deliveryCount
   }
 
-  private static func loadOperation(_ index: Int) -> Operation {
+  private static func workloadOperation(_ index: Int) -> Operation {
     .add(key: index % 2 == 0 ? "even" : "odd", amount: 1)
   }
 }

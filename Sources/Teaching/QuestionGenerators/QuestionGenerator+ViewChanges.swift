@@ -43,7 +43,7 @@ extension QuestionGenerator {
   }
 
   /// Fires a replica's view-change timer and returns the VIEW-CHANGE that it sends, if any.
-  private func viewChange(of id: ReplicaID, in world: inout World) -> ViewChange? {
+  private func viewChangeOnTimeout(of id: ReplicaID, in world: inout World) -> ViewChange? {
     guard let traceEvents = try? world.perform(.fire(.replica(id), .viewChange)) else { return nil }
     for traceEvent in traceEvents {
       switch traceEvent.kind {
@@ -74,7 +74,7 @@ extension QuestionGenerator {
     guard !candidates.isEmpty else { return nil }
     let replica = randomSource.element(of: candidates)
     var trialWorld = world
-    guard let change = viewChange(of: replica.id, in: &trialWorld) else { return nil }
+    guard let change = viewChangeOnTimeout(of: replica.id, in: &trialWorld) else { return nil }
     let slots = world.slotsInUse(at: replica).filter { $0.sequence > replica.lowWatermark }
     let preparedSequences = change.prepared.map(\.sequence)
     let slotDescriptions = slots.map { slot in
@@ -122,7 +122,7 @@ extension QuestionGenerator {
     }
     guard candidates.count == cluster.quorum, cluster.replicaCount == 4 else { return nil }
     var trialWorld = world
-    let viewChanges = candidates.compactMap { viewChange(of: $0, in: &trialWorld) }
+    let viewChanges = candidates.compactMap { viewChangeOnTimeout(of: $0, in: &trialWorld) }
     guard viewChanges.count == cluster.quorum, Set(viewChanges.map(\.view)).count == 1 else {
       return nil
     }
@@ -243,7 +243,7 @@ extension QuestionGenerator {
     for _ in 0..<senderCount {
       let sender = remainingReplicas.remove(at: randomSource.integerBelow(remainingReplicas.count))
       let previousMessageCount = trialWorld.copiesSent
-      guard viewChange(of: sender, in: &trialWorld) != nil else { return nil }
+      guard viewChangeOnTimeout(of: sender, in: &trialWorld) != nil else { return nil }
       let envelope = trialWorld.inFlight.first {
         $0.id > previousMessageCount && $0.to == .replica(recipient)
           && $0.message.kind == .viewChange

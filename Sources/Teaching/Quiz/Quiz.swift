@@ -39,7 +39,7 @@ package struct Quiz: Sendable {
     while !candidates.isEmpty || !fallbackKinds.isEmpty {
       if candidates.isEmpty { (candidates, fallbackKinds) = (fallbackKinds, []) }
       let kind = candidates.remove(at: randomSource.integerBelow(candidates.count))
-      guard let item = kind.item(world, &randomSource) else { continue }
+      guard let item = kind.generateQuestion(world, &randomSource) else { continue }
       recentKinds.append(kind)
       if recentKinds.count > kinds.count / 2 { recentKinds.removeFirst() }
       return item

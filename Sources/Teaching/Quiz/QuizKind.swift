@@ -71,7 +71,7 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
 
   /// Generates a question of this kind, or returns nil if no such question fits the cluster's
   /// current state.
-  func item(_ world: World, _ randomSource: inout RandomSource) -> QuizItem? {
+  func generateQuestion(_ world: World, _ randomSource: inout RandomSource) -> QuizItem? {
     let generator = QuestionGenerator(world)
     let draft: QuestionDraft? =
       switch self {

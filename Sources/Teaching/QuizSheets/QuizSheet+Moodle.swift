@@ -5,11 +5,11 @@ internal import Scenarios
 /// Exports a quiz in the formats that the Moodle learning platform can import.
 extension QuizSheet {
   /// The questions in GIFT format, as specified at docs.moodle.org/en/GIFT_format.
-  var gift: String {
+  var giftFormatText: String {
     var lines = ["// \(title.escapingControls)", ""]
     for (itemIndex, item) in items.enumerated() {
       lines.append(
-        "::\(name(itemIndex, item)):: \(item.question.text.escapedForGIFT) {")
+        "::\(questionBankName(itemIndex, item)):: \(item.question.text.escapedForGIFT) {")
       for (choiceIndex, choice) in item.question.choices.enumerated() {
         let correctnessMarker = choiceIndex == item.correctIndex ? "=" : "~"
         lines.append(
@@ -24,12 +24,12 @@ extension QuizSheet {
 
   /// Returns a question's name in a question bank; the name has only digits, letters, hyphens and a
   /// space.
-  func name(_ itemIndex: Int, _ item: QuizItem) -> String {
+  func questionBankName(_ itemIndex: Int, _ item: QuizItem) -> String {
     "\(itemIndex + 1) \(item.kind.keyword)"
   }
 
   /// The questions in Moodle XML, as specified at docs.moodle.org/en/Moodle_XML_format.
-  var moodle: String {
+  var moodleXMLText: String {
     func text(_ tagName: String, _ text: String, _ attributes: String = " format=\"plain_text\"")
       -> String
     {
@@ -39,7 +39,7 @@ extension QuizSheet {
     for (itemIndex, item) in items.enumerated() {
       lines += [
         "  <question type=\"multichoice\">",
-        "    " + text("name", name(itemIndex, item), ""),
+        "    " + text("name", questionBankName(itemIndex, item), ""),
         "    " + text("questiontext", item.question.text),
         "    " + text("generalfeedback", item.reason),
         "    <defaultgrade>1</defaultgrade><single>true</single>",

@@ -36,12 +36,12 @@ extension QuizSheet {
     return
       ([
         "<!DOCTYPE html>", "<html lang=\"en\"><head><meta charset=\"utf-8\">",
-        "<title>\(title.escapedForXML)</title>", "<style>\(Self.style)</style></head><body>",
+        "<title>\(title.escapedForXML)</title>", "<style>\(Self.styleSheet)</style></head><body>",
         "<h1>\(title.escapedForXML)</h1>", "<p class=\"name\">Name:</p>", "<ol>",
       ] + questions + ["</ol>"] + answerKeyLines + ["</body></html>", ""]).joined(separator: "\n")
   }
 
-  private static let style = """
+  private static let styleSheet = """
     body{font:11pt/1.45 Georgia,serif;max-width:44em;margin:2em auto;padding:0 1em}\
     h1{font-size:15pt}.name{border-bottom:1px solid;width:20em}\
     body>ol>li{break-inside:avoid;margin:1em 0}li p{margin:0 0 .3em}\

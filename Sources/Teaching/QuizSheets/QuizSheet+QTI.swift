@@ -9,7 +9,7 @@ extension QuizSheet {
       File(name: "item-\(index + 1).xml", text: qtiItemXML(item, index + 1))
     }
     return [
-      File(name: "imsmanifest.xml", text: manifest),
+      File(name: "imsmanifest.xml", text: manifestXML),
       File(name: "test.xml", text: assessmentTestXML),
     ]
       + items
@@ -25,7 +25,7 @@ extension QuizSheet {
     var lines: [String] = [
       Self.xmlDeclaration,
       "<assessmentItem xmlns=\"\(Self.namespace)\" identifier=\"item-\(number)\" "
-        + "title=\"\(name(number - 1, item).escapedForXML)\" adaptive=\"false\" timeDependent=\"false\">",
+        + "title=\"\(questionBankName(number - 1, item).escapedForXML)\" adaptive=\"false\" timeDependent=\"false\">",
       "  <responseDeclaration identifier=\"RESPONSE\" cardinality=\"single\" baseType=\"identifier\">",
       "    <correctResponse><value>\(Self.letter(item.correctIndex))</value></correctResponse>",
       "  </responseDeclaration>",
@@ -37,11 +37,11 @@ extension QuizSheet {
     ]
     lines += choices
     lines += ["    </choiceInteraction>", "  </itemBody>"]
-    lines += Self.responseProcessing(item)
+    lines += Self.responseProcessingXML(item)
     for index in item.question.choices.indices where index != item.correctIndex {
-      lines.append(Self.feedback("feedback-\(Self.letter(index))", item.feedback(index)))
+      lines.append(Self.modalFeedbackXML("feedback-\(Self.letter(index))", item.feedback(index)))
     }
-    lines += [Self.feedback("general", item.reason), "</assessmentItem>", ""]
+    lines += [Self.modalFeedbackXML("general", item.reason), "</assessmentItem>", ""]
     return lines.joined(separator: "\n")
   }
 
@@ -51,7 +51,7 @@ extension QuizSheet {
   /// The structure is dictated by the Canvas learning platform. Canvas finds a choice's feedback
   /// only through a condition that names the choice and adds to `FEEDBACK`. It finds the
   /// explanation by the identifier `general`.
-  private static func responseProcessing(_ item: QuizItem) -> [String] {
+  private static func responseProcessingXML(_ item: QuizItem) -> [String] {
     func showFeedbackXML(_ identifier: String) -> String {
       "<setOutcomeValue identifier=\"FEEDBACK\"><multiple><variable identifier=\"FEEDBACK\"/>"
         + "<baseValue baseType=\"identifier\">\(identifier)</baseValue></multiple></setOutcomeValue>"
@@ -73,7 +73,7 @@ extension QuizSheet {
     return lines + ["    " + showFeedbackXML("general"), "  </responseProcessing>"]
   }
 
-  private static func feedback(_ identifier: String, _ text: String) -> String {
+  private static func modalFeedbackXML(_ identifier: String, _ text: String) -> String {
     "  <modalFeedback outcomeIdentifier=\"FEEDBACK\" identifier=\"\(identifier)\" showHide=\"show\">"
       + "<p>\(text.escapedForXML)</p></modalFeedback>"
   }
@@ -92,7 +92,7 @@ extension QuizSheet {
       .joined(separator: "\n")
   }
 
-  private var manifest: String {
+  private var manifestXML: String {
     let resources = items.indices.map {
       "    <resource identifier=\"item-\($0 + 1)\" type=\"imsqti_item_xmlv2p1\" href=\"item-\($0 + 1).xml\">"
         + "<file href=\"item-\($0 + 1).xml\"/></resource>"

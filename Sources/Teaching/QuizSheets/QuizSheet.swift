@@ -33,8 +33,8 @@ package struct QuizSheet: Sendable {
   /// Returns the sheet's files in the given format; only QTI has more than one.
   package func files(_ format: Format) -> [File] {
     switch format {
-    case .gift: [File(name: "questions.gift", text: gift)]
-    case .moodle: [File(name: "questions.xml", text: moodle)]
+    case .gift: [File(name: "questions.gift", text: giftFormatText)]
+    case .moodle: [File(name: "questions.xml", text: moodleXMLText)]
     case .qti: qtiFiles
     case .markdown: [File(name: "questions.md", text: markdown)]
     case .html: [File(name: "questions.html", text: html)]

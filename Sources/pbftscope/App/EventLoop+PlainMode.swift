@@ -33,7 +33,7 @@ extension EventLoop {
     let input: LineReader = LineReader(.standardInput())
     while output.allWritesSucceeded {
       if isInteractive {
-        StandardStreams.send(model.plainModePrompt.escapingControls, on: STDOUT_FILENO)
+        StandardStreams.writeUnescaped(model.plainModePrompt.escapingControls, on: STDOUT_FILENO)
       }
       guard let line = try input.nextText() else {
         if isInteractive { output.write("") }
@@ -87,7 +87,7 @@ extension EventLoop {
       showProgress: { progress in
         guard Bench.seconds(since: start) >= nextReportSeconds else { return }
         nextReportSeconds += Self.secondsBetweenReports
-        StandardStreams.send("\(progress); Ctrl-C stops\n", on: STDOUT_FILENO)
+        StandardStreams.writeUnescaped("\(progress); Ctrl-C stops\n", on: STDOUT_FILENO)
       }, output: report)
   }
 

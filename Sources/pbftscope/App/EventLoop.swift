@@ -59,7 +59,7 @@ struct EventLoop {
       var console = try preferences.makeConsole()
       model.preferences.glyphs = preferences.glyphs(of: console)
       model.applyPreferences(preferences.displayPreferences)
-      if let notice = preferences.notice {
+      if let notice = preferences.settingsErrorNotice {
         let earlierError = model.notice.flatMap { $0.isError ? $0.text + "; " : nil } ?? ""
         model.showFileError(earlierError + notice, isQuoting: true)
       }
@@ -70,7 +70,7 @@ struct EventLoop {
       console.close()
       reason?.terminateProcess()
     } catch {
-      preferences.printProblems()
+      preferences.printSettingsErrors()
       throw fail(
         error.description.replacing("\n", with: "; ") + "; or `pbftscope --plain`")
     }
@@ -264,7 +264,7 @@ struct EventLoop {
     do {
       let loadedRun = try SessionFile.newCluster(configuration, maxSteps)
       let autosaveNote = closeJournal()
-      show(loadedRun, from: nil)
+      switchToRun(loadedRun, from: nil)
       overwritableFiles = OverwritableFiles()
       model.showNotice("new cluster: \(configuration.text)\(autosaveNote)")
     } catch {
@@ -303,7 +303,7 @@ struct EventLoop {
         FileCommand.load(path, toLine: $0).text
       }
       let autosaveNote = closeJournal()
-      show(loadedRun, from: path)
+      switchToRun(loadedRun, from: path)
       // A later save may overwrite this file only if the file is a saved session (not a scenario)
       // and was loaded in full.
       overwritableFiles =
@@ -316,7 +316,7 @@ struct EventLoop {
   }
 
   /// Switches to a newly opened scenario or session, and starts a new autosave journal for it.
-  private mutating func show(_ loadedRun: SessionFile.LoadedRun, from file: String?) {
+  private mutating func switchToRun(_ loadedRun: SessionFile.LoadedRun, from file: String?) {
     model.open(loadedRun.history, loadedRun.lesson)
     model.openFile = file.map { demoPath(of: $0, among: model.library.demos) }
     scenario = loadedRun.scenario

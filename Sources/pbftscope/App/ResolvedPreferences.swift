@@ -30,18 +30,18 @@ struct ResolvedPreferences {
   /// Throws an error that suggests `advice` unless both stdin and stdout are terminals.
   func requireTerminal(_ advice: String) throws {
     guard isatty(STDIN_FILENO) == 1, isatty(STDOUT_FILENO) == 1 else {
-      printProblems()
+      printSettingsErrors()
       throw fail("the screen needs a terminal on stdin and stdout; without one try \(advice)")
     }
   }
 
   /// Prints the errors in the settings file to stderr, for use when there is no screen.
-  func printProblems() {
+  func printSettingsErrors() {
     for problem in settingsErrors { StandardStreams.writeMessage("pbftscope: \(problem)") }
   }
 
   /// A summary of the errors in the settings file, shown on screen until a key is pressed.
-  var notice: String? {
+  var settingsErrorNotice: String? {
     settingsErrors.first.map { first in
       let otherErrorCount = settingsErrors.count - 1
       return first

@@ -7,7 +7,7 @@ internal import Simulation
 extension Bench {
   /// The protocol rules that each prevent a fork: with any one of them disabled, correct replicas
   /// can execute different requests.
-  private static let forkingRules: [Rule] = [
+  private static let rulesPreventingForks: [Rule] = [
     .proofsInViewChange, .committed, .active, .highestView, .durablePrepared, .durablePrePrepared,
     .durableView, .onePrePrepare, .prepared, .newViewQuorum, .newViewComputed, .notFromPrimary,
     .preparedProofs, .oneVote,
@@ -25,7 +25,7 @@ extension Bench {
   private func measureForks(_ name: String) throws {
     guard isSelected(name) else { return }
     var (times, moveCounts): ([Double], [Int]) = ([], [])
-    for rule in Self.forkingRules {
+    for rule in Self.rulesPreventingForks {
       var configuration: Configuration = Configuration()
       configuration.settings.rulesOff.insert(rule)
       for seed: UInt64 in 1...5 {
@@ -77,7 +77,7 @@ extension Bench {
   /// none of its commands.
   private func measureOtherRules(_ name: String) throws {
     guard isSelected(name) else { return }
-    for rule in Rule.allCases where !Self.forkingRules.contains(rule) {
+    for rule in Rule.allCases where !Self.rulesPreventingForks.contains(rule) {
       guard let demo = BuiltInScenario(named: "rules/\(rule.name)"),
         let scenario = try? Scenario(parsing: demo.text), let goal = scenario.expectedViolation
       else { continue }

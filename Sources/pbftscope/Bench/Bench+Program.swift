@@ -13,7 +13,7 @@ extension Bench {
           let terminal = PseudoTerminal([], columns: 200, rows: 60, state: scratch.path),
           terminal.read(for: .seconds(10), until: Self.endOfFrameText)
         else { return reportNotMeasured(name, "no frame came") }
-        startUpMilliseconds.append(Self.seconds(since: terminal.start) * 1_000)
+        startUpMilliseconds.append(Self.seconds(since: terminal.launchTime) * 1_000)
         terminal.terminate()
       }
       Self.print(

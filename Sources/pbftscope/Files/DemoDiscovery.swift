@@ -57,8 +57,8 @@ extension DemoFile {
 /// Returns the path under which a file is listed among the demos, or `path` unchanged if it is not
 /// listed.
 func demoPath(of path: String, among demos: [DemoFile]) -> String {
-  let resolved = SessionFile.absolutePath(of: path)
-  return demos.first { SessionFile.absolutePath(of: $0.path) == resolved }?.path ?? path
+  let resolvedPath = SessionFile.absolutePath(of: path)
+  return demos.first { SessionFile.absolutePath(of: $0.path) == resolvedPath }?.path ?? path
 }
 
 /// The maximum number of scenario files listed from one folder.

@@ -41,11 +41,13 @@ struct StateFolder {
   /// A journal file in the state folder.
   struct Entry {
     let path: String
-    let time: timespec
+    let modificationTime: timespec
     let byteCount: Int
 
     /// The modification time, formatted in the local time zone.
-    var formattedTime: String { StateFolder.formatTime(time.tv_sec, "%Y-%m-%d %H:%M:%S") }
+    var formattedTime: String {
+      StateFolder.formatTime(modificationTime.tv_sec, "%Y-%m-%d %H:%M:%S")
+    }
   }
 
   /// All journals, most recently modified first.
@@ -59,11 +61,12 @@ struct StateFolder {
         return nil
       }
       return Entry(
-        path: "\(path)/\(name)", time: status.modificationTime, byteCount: Int(status.st_size))
+        path: "\(path)/\(name)", modificationTime: status.modificationTime,
+        byteCount: Int(status.st_size))
     }
     .sorted { lhs, rhs in
-      (lhs.time.tv_sec, lhs.time.tv_nsec, lhs.path) > (
-        rhs.time.tv_sec, rhs.time.tv_nsec, rhs.path
+      (lhs.modificationTime.tv_sec, lhs.modificationTime.tv_nsec, lhs.path) > (
+        rhs.modificationTime.tv_sec, rhs.modificationTime.tv_nsec, rhs.path
       )
     }
   }
@@ -124,15 +127,15 @@ extension StateFolder {
 
 extension StateFolder.Entry {
   /// The number of bytes read from each end of a journal to summarise it.
-  private static let sampleBytes = 1 << 16
+  private static let sampleByteCount = 1 << 16
 
   /// The journal's last step and title, as in `step 57 "The primary crashes"`, or the reason why it
   /// cannot be resumed.
   var summary: String {
     guard byteCount <= TextLimits.maxFileSize else { return "unreadable: longer than 64 MB" }
-    guard let head = readBytes(of: path, from: 0, count: Self.sampleBytes),
+    guard let head = readBytes(of: path, from: 0, count: Self.sampleByteCount),
       let tail = readBytes(
-        of: path, from: max(0, byteCount - Self.sampleBytes), count: Self.sampleBytes)
+        of: path, from: max(0, byteCount - Self.sampleByteCount), count: Self.sampleByteCount)
     else { return "unreadable: permission denied" }
     let lines = ((try? DecodedText(head).text) ?? "").split(
       separator: "\n", omittingEmptySubsequences: false)
@@ -144,7 +147,7 @@ extension StateFolder.Entry {
       } catch {
         return "unreadable: \(error)"
       }
-    } else if byteCount <= Self.sampleBytes {
+    } else if byteCount <= Self.sampleByteCount {
       return "empty session"
     }
     let step =

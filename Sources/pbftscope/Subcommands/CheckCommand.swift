@@ -48,11 +48,12 @@ struct CheckCommand: ParsableCommand {
         output.write("\(file):\(warning.line):\(warning.column): warning: \(warning.message)")
       }
       if problems.isEmpty {
-        let verdict: String =
+        let verdictText: String =
           warnings.isEmpty
           ? "no problems" : pluralised(warnings.count, "warning")
         output.write(
-          "\(file): \(scenario.stopCount) stops, \(scenario.questions.count) questions: \(verdict)")
+          "\(file): \(scenario.stopCount) stops, \(scenario.questions.count) questions: \(verdictText)"
+        )
       }
     }
     try output.finish()

@@ -52,12 +52,12 @@ struct Doctor: ParsableCommand {
   }
 
   private static var systemDescription: String {
-    var names = utsname()
-    guard uname(&names) == 0 else { return "unknown" }
+    var systemInfo = utsname()
+    guard uname(&systemInfo) == 0 else { return "unknown" }
     func text<Field>(_ field: Field) -> String {
       withUnsafeBytes(of: field) { String(decoding: $0.prefix { $0 != 0 }, as: UTF8.self) }
     }
-    return "\(text(names.sysname)) \(text(names.release)) \(text(names.machine))"
+    return "\(text(systemInfo.sysname)) \(text(systemInfo.release)) \(text(systemInfo.machine))"
   }
 
   private static func terminalDiagnostic(_ terminalInfo: TerminalInfo) -> Diagnostic {

@@ -13,7 +13,7 @@ struct HistoryOptions: ParsableArguments {
   var journal = true
 
   /// Returns the history limit, or throws if it is out of range.
-  func limit() throws -> Int { try checkedLimit(historyLimit) }
+  func validatedLimit() throws -> Int { try checkedLimit(historyLimit) }
 }
 
 /// Returns the value of `--history-limit`, or throws if it is out of range.

@@ -43,7 +43,7 @@ struct NotesCommand: ParsableCommand {
         let minutes = Int(start.duration(to: .now).components.seconds) / 60
         let plannedMinutesText = notes.minutes.map { " of \($0)" } ?? ""
         // Move the cursor to the top left and clear the screen, so that the notes do not scroll.
-        if StandardStreams.send(
+        if StandardStreams.writeUnescaped(
           "\u{1b}[H\u{1b}[2J\(escapingControlsInLines(shownText))\n\n\(minutes)\(plannedMinutesText) minutes\n",
           on: STDOUT_FILENO) != nil
         {

@@ -58,7 +58,7 @@ struct OpenCommand: ParsableCommand {
   func run() throws {
     let preferences = try displayOptions.preferences()
     let tab = try self.tab.map(Tab.init(option:))
-    let limit = try historyOptions.limit()
+    let limit = try historyOptions.validatedLimit()
     // Record the file's size and modification time before reading it, so that `save` does not
     // overwrite a change that another program makes meanwhile.
     let overwritableFiles = OverwritableFiles(

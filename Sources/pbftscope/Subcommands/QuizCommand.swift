@@ -62,13 +62,13 @@ struct QuizCommand: ParsableCommand {
         "--export qti: this format has several files; add --output FILE.zip or --output FOLDER")
     }
     let seed = seedFrom.map(Seed.derivedFromName) ?? seed
-    var quiz = Quiz(seed: seed, kinds: try kinds())
-    let items = try items(&quiz, seed)
+    var quiz = Quiz(seed: seed, kinds: try requestedQuestionKinds())
+    let items = try generateQuestions(&quiz, seed)
     guard !items.isEmpty else {
       throw fail(
         "\(file ?? "quiz"): no step gives a question of this kind; try another --kind")
     }
-    if items.count < count { reportShortfall(items.count) }
+    if items.count < count { reportTooFewQuestions(items.count) }
     guard let export else { return try ask(items) }
     let titleSuffix = seedFrom.map { "for \($0.escapingControls)" } ?? "seed \(seed)"
     let sheet = QuizSheet(
@@ -76,7 +76,7 @@ struct QuizCommand: ParsableCommand {
     try write(sheet, as: export)
   }
 
-  private func reportShortfall(_ foundCount: Int) {
+  private func reportTooFewQuestions(_ foundCount: Int) {
     let questionNoun: String = foundCount == 1 ? "question" : "questions"
     let advice: String = kind.isEmpty ? "ask about another scenario" : "add kinds to --kind"
     StandardStreams.writeMessage(
@@ -84,7 +84,7 @@ struct QuizCommand: ParsableCommand {
     )
   }
 
-  private func kinds() throws -> [QuizKind] {
+  private func requestedQuestionKinds() throws -> [QuizKind] {
     try kind.flatMap { $0.split(separator: ",") }.map { word in
       guard let kind = QuizKind(rawValue: word.lowercased()) else {
         throw fail(
@@ -95,7 +95,7 @@ struct QuizCommand: ParsableCommand {
     }
   }
 
-  private func items(_ quiz: inout Quiz, _ seed: UInt64) throws -> [QuizItem] {
+  private func generateQuestions(_ quiz: inout Quiz, _ seed: UInt64) throws -> [QuizItem] {
     if let file {
       let history = try Self.playedHistory(try readScenario(file), file)
       if let reason = Quiz.unavailableReason(in: history.world) { throw fail("\(file): \(reason)") }
@@ -172,7 +172,7 @@ struct QuizCommand: ParsableCommand {
       for choice in item.question.listedChoices { output.write("  \(choice)") }
       while true {
         output.flush()
-        if isInteractive { StandardStreams.send("answer> ", on: STDOUT_FILENO) }
+        if isInteractive { StandardStreams.writeUnescaped("answer> ", on: STDOUT_FILENO) }
         guard let line = try input.nextText() else { break asking }
         do throws(LanguageError) {
           let guess = try item.question.studentAnswer(

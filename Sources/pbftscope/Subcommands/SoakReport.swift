@@ -33,7 +33,7 @@ struct SoakReport {
     labelledValues += [
       ("simulations", "\(totals.runCount)"), ("steps", "\(totals.stepCount)"),
       ("deliveries", "\(totals.deliveryCount)"), ("executions", "\(totals.executionCount)"),
-      ("views entered", "\(totals.viewsEntered), the highest \(totals.highestView)"),
+      ("views entered", "\(totals.viewEntryCount), the highest \(totals.highestView)"),
       ("violations", "\(totals.violationCount)"),
       ("liveness failures", "\(totals.livenessFailureCount)"),
     ]

@@ -4,16 +4,16 @@ internal import Platform
 /// terminal.
 struct ProgressLine {
   private let isShown: Bool = isatty(STDERR_FILENO) == 1
-  private var lastSecond: Int = -1
+  private var lastUpdateSecond: Int = -1
 
   /// Shows `text`, at most once per second; `second` is the search's elapsed time.
   mutating func show(_ text: @autoclosure () -> String, atSecond second: Int) {
-    guard isShown, second != lastSecond else { return }
-    lastSecond = second
+    guard isShown, second != lastUpdateSecond else { return }
+    lastUpdateSecond = second
     show(text())
   }
 
-  func show(_ text: String) { if isShown { StandardStreams.send("\r\(text)\u{1b}[K") } }
+  func show(_ text: String) { if isShown { StandardStreams.writeUnescaped("\r\(text)\u{1b}[K") } }
 
   func clear() { show("") }
 }

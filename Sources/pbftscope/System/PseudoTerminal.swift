@@ -6,7 +6,7 @@ internal import Platform
     let masterDescriptor: Int32
     let processID: pid_t
     /// The time at which the process was started.
-    let start = ContinuousClock.now
+    let launchTime = ContinuousClock.now
     /// Whether the process has ended and its exit status has been collected.
     var hasEnded = false
 

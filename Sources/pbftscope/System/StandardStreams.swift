@@ -31,13 +31,14 @@ enum StandardStreams {
   static func writeMessage(_ text: String, on stream: Int32 = STDERR_FILENO) -> String? {
     guard !text.isEmpty else { return nil }
     let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-    return send(lines.map { abbreviated(String($0)).escapingControls + "\n" }.joined(), on: stream)
+    return writeUnescaped(
+      lines.map { abbreviated(String($0)).escapingControls + "\n" }.joined(), on: stream)
   }
 
   /// Writes text without escaping, so it may contain terminal control sequences; returns the error
   /// if that fails.
   @discardableResult
-  static func send(_ text: String, on stream: Int32 = STDERR_FILENO) -> String? {
+  static func writeUnescaped(_ text: String, on stream: Int32 = STDERR_FILENO) -> String? {
     // Ignore SIGPIPE during the write, so that a closed pipe does not change the program's exit
     // status.
     var previousAction = sigaction()

@@ -16,14 +16,13 @@ import Testing
     return result.output
   }
 
-  private func releasedLines(of file: String) throws -> [String] {
+  private func linesFromEarlierRelease(of file: String) throws -> [String] {
     try RepositoryFiles.text(of: "Tests/Released/93a83adb/\(file)").split(separator: "\n").map(
       String.init)
   }
 
-  @Test func `a renamed demo keeps the number at the start of its name`() throws
-  {
-    let names = try releasedLines(of: "demos.txt")
+  @Test func `a renamed demo keeps the number at the start of its name`() throws {
+    let names = try linesFromEarlierRelease(of: "demos.txt")
     #expect(names.count > 150)
     for name in names {
       let currentName = RenamedDemos.currentName(for: name)
@@ -34,7 +33,7 @@ import Testing
   }
 
   @Test func `every lesson topic keyword from an earlier release keeps its meaning`() throws {
-    let lines = try releasedLines(of: "topics.txt")
+    let lines = try linesFromEarlierRelease(of: "topics.txt")
     #expect(lines.count == 31)
     for line in lines {
       let keyword = line.prefix { $0 != " " }
@@ -52,7 +51,9 @@ import Testing
     #expect(output.contains("opened: ") && output.contains("loaded: "), "\(output)")
   }
 
-  @Test func `a user's file with a demo's former name takes precedence over the built-in demo`() throws {
+  @Test func `a user's file with a demo's former name takes precedence over the built-in demo`()
+    throws
+  {
     _ = try scratch.file("title \"My edit\"\nrequest alice get x\n", "19-amnesia.pbft")
     #expect(try run("demos --copy .").contains(", 1 already existed"))
     #expect(!FileManager.default.fileExists(atPath: scratch.path + "/19-lost-disk.pbft"))
@@ -67,7 +68,9 @@ import Testing
   }
 
   @Test(arguments: ["17-a-number-for-nobody", "17-force-a-null-request"])
-  func `a student gets the same random run under an exercise's old and new names`(name: String) throws {
+  func `a student gets the same random run under an exercise's old and new names`(name: String)
+    throws
+  {
     _ = try scratch.file("lose PREPARE *>* v0 n1\n", "anna.txt")
     let report = try run("grade exercises/\(name) anna.txt --seed-from file --format json")
     #expect(report.matches(of: #/"step":(\d+)/#).map(\.output.1) == ["133", "241"])

@@ -17,7 +17,7 @@ import Testing
     return try scratch.text(of: "out")
   }
 
-  private func trace(_ scenario: String) throws -> [[String: Any]] {
+  private func parsedTraceLines(_ scenario: String) throws -> [[String: Any]] {
     try traceText(scenario).split(separator: "\n").map {
       try #require(JSONSerialization.jsonObject(with: Data($0.utf8)) as? [String: Any])
     }
@@ -27,7 +27,7 @@ import Testing
     ("n=4", 3), ("n=5", 4), ("n=7", 5), ("protocol=vr n=5", 3), ("protocol=paxos", 2),
   ])
   func `the trace header contains the quorum size`(settings: String, quorum: Int) throws {
-    let header = try trace("world \(settings)\nrun 1s\n")[0]
+    let header = try parsedTraceLines("world \(settings)\nrun 1s\n")[0]
     #expect(header["quorum"] as? Int == quorum)
     #expect(header["q"] as? Int == (settings.contains("protocol") ? quorum : nil))
   }
@@ -35,7 +35,8 @@ import Testing
   @Test(arguments: ["clock=300ms", ""])
   func `the trace has every field needed to recompute a batch digest`(settings: String) throws {
     let scenario = "world \(settings)\nrequest alice get x\nstep\n"
-    let line = try #require(trace(scenario).first { $0["type"] as? String == "PRE-PREPARE" })
+    let line = try #require(
+      parsedTraceLines(scenario).first { $0["type"] as? String == "PRE-PREPARE" })
     var player = ScenarioPlayer(try Scenario(parsing: scenario))
     try player.play()
     let request = try #require(player.history.world.clients[0].outstandingRequest)
@@ -59,7 +60,8 @@ import Testing
       run 5s
 
       """
-    let lines = try trace("world auth=macs tentative=on reads=fast digest-replies=on\n" + commands)
+    let lines = try parsedTraceLines(
+      "world auth=macs tentative=on reads=fast digest-replies=on\n" + commands)
     func firstLineWithField(_ field: String, _ value: String) throws -> [String: Any] {
       try #require(lines.first { $0[field] as? String == value }, "\(value)")
     }
@@ -92,11 +94,11 @@ import Testing
       "auth", "macs", "requestMacs", "claims", "tentative", "isDigest", "digestReplies",
     ]
     #expect(optionalFields.isSubset(of: lines.flatMap(\.keys)))
-    #expect(optionalFields.isDisjoint(with: try trace(commands).flatMap(\.keys)))
+    #expect(optionalFields.isDisjoint(with: try parsedTraceLines(commands).flatMap(\.keys)))
   }
 
   @Test func `the trace lists the receivers whose MACs are invalid`() throws {
-    let lines = try trace(
+    let lines = try parsedTraceLines(
       "world auth=macs\nmisbehave R3 bad-mac to R0,R2\nrequest alice put x 1\nrun 1s\n")
     let prepares = lines.filter { $0["type"] as? String == "PREPARE" }
     #expect(Set(prepares.compactMap { $0["author"] as? String }) == ["R1", "R2", "R3"])
@@ -111,7 +113,7 @@ import Testing
     var viewByReplica: [String: String] = [:]
     var violationViews: [String] = []
     var currentReplica = ""
-    for line in try trace(RepositoryFiles.text(of: "demos/rules/\(rule).pbft")) {
+    for line in try parsedTraceLines(RepositoryFiles.text(of: "demos/rules/\(rule).pbft")) {
       let view = line["view"].map { "\($0)" } ?? ""
       currentReplica = line["replica"] as? String ?? currentReplica
       if line["kind"] as? String == "view" { viewByReplica[currentReplica] = view }
@@ -126,13 +128,16 @@ import Testing
     "request alice put x 1\nrun 1s\ncrash R0\nrequest bob get x\nrun 9s\nrestart R0\nrun 3s\n"
 
   @Test(arguments: ["pbft", "vr", "paxos"])
-  func `a protocol produces the same trace alone as when it runs alongside other protocols`(name: String) throws {
+  func `a protocol produces the same trace alone as when it runs alongside other protocols`(
+    name: String
+  ) throws {
     let comparisonTrace = try traceText(
       "beside pbft vr paxos\n" + failoverCommands, "--trace-protocol \(name)")
     #expect(try comparisonTrace == traceText("world protocol=\(name)\n" + failoverCommands))
   }
 
-  @Test func `asking to trace a multi-protocol scenario lists the protocols that can be traced`() throws
+  @Test func `asking to trace a multi-protocol scenario lists the protocols that can be traced`()
+    throws
   {
     let arguments =
       "run \(try scratch.file("beside vr paxos\n" + failoverCommands)) --trace /dev/null"
@@ -144,7 +149,9 @@ import Testing
       wrongProtocolResult.status == 2 && wrongProtocolResult.output.contains("runs only vr, paxos"))
   }
 
-  @Test func `the diff command accepts a trace from an earlier release, which has fewer fields`() throws {
+  @Test func `the diff command accepts a trace from an earlier release, which has fewer fields`()
+    throws
+  {
     let oldPathStem = "Tests/Released/07f9d94/short"
     #expect(
       try Program.run("diff \(oldPathStem).jsonl \(oldPathStem).pbft").output == "same: 2 steps\n")

@@ -193,7 +193,8 @@ import Testing
       switch randomInt(below: 10) {
       case 0:
         let position = Position(x: randomInt(below: columns), y: randomInt(below: rows))
-        _ = model.update(.mouse(Mouse(randomInt(below: 2) == 0 ? .left : .wheelUp, at: position)))
+        _ = model.update(
+          .mouse(MouseEvent(randomInt(below: 2) == 0 ? .left : .wheelUp, at: position)))
       case 1: _ = model.handleLine(commandLines[randomInt(below: commandLines.count)]) { _ in }
       default: _ = model.update(.key(keys[randomInt(below: keys.count)]))
       }

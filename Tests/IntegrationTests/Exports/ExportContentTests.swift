@@ -36,7 +36,7 @@ import Testing
     let html = try run.text(.html, "--to \(end) --housekeeping")
     #expect(
       Set(ExportedRun.drawnMessageIDs(in: html)) == Set(kindsByMessageID.keys), "seed \(seed)")
-    #expect(try ExportedRun.page(in: html).steps == Array(0...end), "seed \(seed)")
+    #expect(try ExportedRun.webPageContent(in: html).steps == Array(0...end), "seed \(seed)")
     let defaultArrows = try run.drawnMessageIDs(.html, "--to \(end)")
     #expect(
       !defaultArrows.isEmpty && !defaultArrows.contains { kindsByMessageID[$0] == .status },
@@ -125,7 +125,9 @@ import Testing
     demo: String
   ) throws {
     let run = try ExportedRun(demo: demo)
-    let (page, stopPositions) = (try run.page(), try #require(run.model.lesson?.reachedMoments))
+    let (page, stopPositions) = (
+      try run.webPageContent(), try #require(run.model.lesson?.reachedMoments)
+    )
     #expect(page.lessonStopIndices == Array(stopPositions.indices) && Set(page.branches).count > 1)
     for frame in page.frames {
       guard let stopIndex = frame[3] as? Int, let eventTextIndex = frame[4] as? Int else {
@@ -140,7 +142,7 @@ import Testing
     #expect(
       try run.text(.cast).components(separatedBy: ",\"m\",\"Stop ").count == stopPositions.count + 1
     )
-    #expect(try run.page("--branch main").branches == ["main"])
+    #expect(try run.webPageContent("--branch main").branches == ["main"])
   }
 
   @Test(arguments: [
@@ -157,7 +159,7 @@ import Testing
         $0.components(separatedBy: "data-title=\"")[1].prefix { $0 != "\"" }
       }
     var comparisonCount = 0
-    for frame in try run.page().frames where frame[3] is Int {
+    for frame in try run.webPageContent().frames where frame[3] is Int {
       var model = run.model
       model.goTo(step: try #require(frame[1] as? Int))
       model.show(.diagram, at: Size(columns: 100, rows: 36))
@@ -181,7 +183,7 @@ import Testing
         ["PBFT", "VR", "Multi-Paxos", "agreement is violated"].allSatisfy(text.contains),
         "\(format)")
     }
-    #expect(try run.page().frames.allSatisfy { ($0[7] as? [Any])?.count == 3 })
+    #expect(try run.webPageContent().frames.allSatisfy { ($0[7] as? [Any])?.count == 3 })
   }
 
   @Test func `an exported web page shows the final outcome of a message buffered for a later view`()
@@ -189,11 +191,11 @@ import Testing
   {
     let run = try ExportedRun(demo: "4-equivocation")
     #expect(
-      try run.page().texts.contains {
+      try run.webPageContent().texts.contains {
         $0.contains("buffers the message under rule higher-view-kept")
       })
     var diagramSource = DiagramSource(History(run.model.world.configuration), at: 0)
-    diagramSource.follow(run.model.history, at: 1)
+    diagramSource.recordNewEvents(run.model.history, at: 1)
     let bufferedMessageStates = (1...run.model.world.copiesSent).map(diagramSource.log.states)
       .filter {
         $0.dropLast().last?.arrow.status.category == .kept
@@ -247,7 +249,7 @@ import Testing
         note "at the stop"
         stop "three"
         """)
-    #expect(try run.page().lessonStopIndices == [0, 2])
+    #expect(try run.webPageContent().lessonStopIndices == [0, 2])
     let recording = try run.text(.cast)
     #expect(
       recording.contains(#""m","on the way""#)

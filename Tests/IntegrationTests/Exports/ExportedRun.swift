@@ -63,11 +63,11 @@ struct ExportedRun {
   }
 
   /// Returns the JSON data embedded in the HTML export.
-  func page(_ options: String = "") throws -> PageContent {
-    try Self.page(in: text(.html, options))
+  func webPageContent(_ options: String = "") throws -> PageContent {
+    try Self.webPageContent(in: text(.html, options))
   }
 
-  static func page(in html: String) throws -> PageContent {
+  static func webPageContent(in html: String) throws -> PageContent {
     let json = html.components(separatedBy: "id=\"data\">")[1].components(
       separatedBy: "</script>")[0]
     return PageContent(

@@ -27,7 +27,7 @@ struct ManualPage: CustomStringConvertible, Sendable {
 
   /// Returns the README and every page of the manual.
   static func all() throws -> [ManualPage] {
-    try RepositoryFiles.manual().map(ManualPage.init(path:))
+    try RepositoryFiles.manualPaths().map(ManualPage.init(path:))
   }
 
   var description: String { path }

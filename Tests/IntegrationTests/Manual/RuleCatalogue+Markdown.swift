@@ -10,10 +10,10 @@ extension RuleCatalogue {
   /// `scenarios` are the paths of the demos that each show the effect of disabling a rule.
   static func markdown(_ examples: CatalogueExamples, scenarios: [String]) -> String {
     var lines: [String] = [introduction]
-    lines += rules(examples, scenarios)
-    lines += invariants
-    lines += reasons(examples)
-    lines += byzantineBehaviours
+    lines += ruleSectionLines(examples, scenarios)
+    lines += invariantSectionLines
+    lines += waitReasonSectionLines(examples)
+    lines += byzantineSectionLines
     return lines.joined(separator: "\n") + "\n"
   }
 
@@ -55,7 +55,9 @@ extension RuleCatalogue {
     | Ignored | The message is a duplicate or arrived too late to matter |
     """
 
-  private static func rules(_ examples: CatalogueExamples, _ scenarios: [String]) -> [String] {
+  private static func ruleSectionLines(_ examples: CatalogueExamples, _ scenarios: [String])
+    -> [String]
+  {
     var lines = ["", "## Rules"]
     for rule in Rule.allCases {
       lines += [
@@ -90,7 +92,7 @@ extension RuleCatalogue {
     return lines
   }
 
-  private static var invariants: [String] {
+  private static var invariantSectionLines: [String] {
     var lines = [
       "", "## Invariants", "",
       "The simulator checks the invariants of the running protocol after every event.", "",
@@ -102,7 +104,7 @@ extension RuleCatalogue {
     return lines
   }
 
-  private static func reasons(_ examples: CatalogueExamples) -> [String] {
+  private static func waitReasonSectionLines(_ examples: CatalogueExamples) -> [String] {
     var lines = [
       "", "## Reasons for waiting", "",
       "PBFTScope gives these reasons when it explains why something has not happened yet.", "",
@@ -113,7 +115,7 @@ extension RuleCatalogue {
     return lines
   }
 
-  private static var byzantineBehaviours: [String] {
+  private static var byzantineSectionLines: [String] {
     var lines = [
       "", "## Byzantine behaviours", "",
       "Give a replica one of these behaviours with `misbehave`, as in `misbehave R0 wrong-digest`.",

@@ -30,11 +30,13 @@ import Testing
     }
   }
 
-  @Test func `every screenshot is in the screenshot list and appears in the README or the manual`() throws {
+  @Test func `every screenshot is in the screenshot list and appears in the README or the manual`()
+    throws
+  {
     let files = try RepositoryFiles.entryNames(in: "demos/pictures").filter { $0.hasSuffix(".svg") }
     let names = try Self.screenshotList().map { "\($0.name).svg" }
     #expect(files == names.sorted())
-    let texts = try RepositoryFiles.manual().map { try RepositoryFiles.text(of: $0) }.joined()
+    let texts = try RepositoryFiles.manualPaths().map { try RepositoryFiles.text(of: $0) }.joined()
     for file in files { #expect(texts.contains("demos/pictures/\(file))"), "\(file)") }
   }
 
@@ -162,7 +164,8 @@ import Testing
     #expect(svg(screen, theme: theme).contains("fill=\"#\(hexColour)\""))
   }
 
-  @Test func `an empty screen gives a complete SVG, and control characters never appear in an SVG`() {
+  @Test func `an empty screen gives a complete SVG, and control characters never appear in an SVG`()
+  {
     #expect(svg(CellBuffer(size: .zero)).hasSuffix("</svg>\n"))
     let text = SVG.render(
       buffer(["x"]), theme: Theme(name: "none"), title: "\u{1b}[31m\u{0}", description: "\u{9b}")

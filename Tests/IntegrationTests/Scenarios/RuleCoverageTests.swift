@@ -9,7 +9,7 @@ import Testing
 
 @Suite struct `Rule coverage of the test scenarios` {
   @Test func `every protocol rule's check passes in some scenario and fails in some scenario`() {
-    let coverage = ScenarioCorpus.all.coverage
+    let coverage = ScenarioCorpus.combinedResults.coverage
     for rule in Rule.allCases {
       let (acceptedCount, heldBackCount) = coverage[rule]
       if acceptedCount == 0 { Issue.record("\(rule.name) has accepted nothing") }
@@ -18,7 +18,7 @@ import Testing
   }
 
   @Test func `each protocol rule reports exactly the quantities listed in its definition`() {
-    var reportedQuantities = ScenarioCorpus.all.observedQuantities
+    var reportedQuantities = ScenarioCorpus.combinedResults.observedQuantities
     for seed in UInt64(1)...60 {
       var walk = RandomWalk(seed: seed, keepingTraceEvents: true)
       walk.finish()
@@ -34,11 +34,11 @@ import Testing
   }
 
   @Test func `every test scenario meets its expectations`() {
-    #expect(ScenarioCorpus.all.failures == [])
+    #expect(ScenarioCorpus.combinedResults.failures == [])
   }
 
   @Test func `each outcome of a protocol rule's check has its own explanatory sentence`() {
-    let examples = ScenarioCorpus.all.examples
+    let examples = ScenarioCorpus.combinedResults.examples
     for rule in Rule.allCases {
       let heldBackSentences = [Verdict.kept, .refused, .notYet, .nothingNew].compactMap {
         examples[rule, $0]
@@ -56,13 +56,13 @@ import Testing
 
   @Test func `the manual's rule catalogue is up to date`() throws {
     let page = try RuleCatalogue.markdown(
-      ScenarioCorpus.all.examples, scenarios: RepositoryFiles.ruleDemos())
+      ScenarioCorpus.combinedResults.examples, scenarios: RepositoryFiles.ruleDemos())
     let name = "Sources/pbftscope/Manual.docc/Rules.md"
     try expectGolden(page, at: name)
   }
 
   @Test func `the scenarios cover every kind of reason why a request can be waiting`() {
-    for topic in Reason.Topic.allCases where ScenarioCorpus.all.examples[topic] == nil {
+    for topic in Reason.Topic.allCases where ScenarioCorpus.combinedResults.examples[topic] == nil {
       Issue.record("nobody has waited for: \(topic.sentence)")
     }
   }

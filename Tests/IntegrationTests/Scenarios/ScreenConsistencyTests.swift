@@ -14,7 +14,7 @@ import Testing
   /// takes too long.
   ///
   /// `PBFT_SEED` selects other combinations; the seeds 0 to 15 together cover them all.
-  static let stride = 16
+  static let samplingInterval = 16
   static let sampleOffset = Int(Seeds.fromEnvironment ?? 0)
 
   /// Runs each scenario several times, with a different extra rule disabled in each run.
@@ -28,7 +28,7 @@ import Testing
     where index % Self.shardCount == shard {
       let scenario = try Scenario(parsing: RepositoryFiles.text(of: path))
       for rule in Rule.allCases
-      where (Int(rule.rawValue) + index + Self.sampleOffset) % Self.stride == 0
+      where (Int(rule.rawValue) + index + Self.sampleOffset) % Self.samplingInterval == 0
         && rule.reasonCannotBeDisabled == nil
       {
         var configuration = scenario.configuration

@@ -8,7 +8,7 @@ import Testing
   init() throws { scratch = try ScratchDirectory() }
 
   private let scenario = "world seed=1\nrequest alice append x a\nrun 10ms\n"
-  private let heading = "session 1 \"0.1\"\n"
+  private let sessionHeaderLine = "session 1 \"0.1\"\n"
 
   /// Writes a journal (an autosave file) to the state directory and returns its path.
   ///
@@ -30,9 +30,10 @@ import Testing
   @Test func `resume picks the newest complete autosave file and skips truncated ones`()
     throws
   {
-    let olderPath = try writeJournal(1, scenario + heading + "crash R1\n")
+    let olderPath = try writeJournal(1, scenario + sessionHeaderLine + "crash R1\n")
     let truncatedJournals = [
-      "", "world se", scenario, scenario + heading.dropLast(), scenario + "sess", "\0\0\0\0",
+      "", "world se", scenario, scenario + sessionHeaderLine.dropLast(), scenario + "sess",
+      "\0\0\0\0",
     ]
     for (index, text) in truncatedJournals.enumerated() { _ = try writeJournal(2 + index, text) }
     let result = try resume()
@@ -132,9 +133,11 @@ import Testing
     #expect(result.output.contains("there is nothing to resume"), "\(result.output)")
   }
 
-  @Test func `the command that resume suggests is quoted, so that it can be pasted into a shell`() throws {
+  @Test func `the command that resume suggests is quoted, so that it can be pasted into a shell`()
+    throws
+  {
     let name = "it's a session.pbft"
-    _ = try scratch.file(scenario + heading + "crash R1\nrestart R0\n", name)
+    _ = try scratch.file(scenario + sessionHeaderLine + "crash R1\nrestart R0\n", name)
     let quotedPath = "'\(scratch.path)/it'\\''s a session.pbft'"
     let result = try Program.run(quotedPath)
     #expect(result.status == 2)

@@ -49,7 +49,7 @@ enum RepositoryFiles {
   }
 
   /// Returns the paths of the README and the manual's pages, relative to the repository root.
-  static func manual() throws -> [String] {
+  static func manualPaths() throws -> [String] {
     let folder = "Sources/pbftscope/Manual.docc"
     return ["README.md"] + (try entryNames(in: folder).map { "\(folder)/\($0)" })
   }

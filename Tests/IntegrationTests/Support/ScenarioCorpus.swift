@@ -36,7 +36,7 @@ enum ScenarioCorpus {
   }
 
   /// The results of all the scenarios, computed once and shared between tests.
-  static let all: Results = {
+  static let combinedResults: Results = {
     var results = Results()
     for file in (try? files()) ?? [] {
       play(file, into: &results)

@@ -19,7 +19,9 @@ private func prepare(_ digest: Digest) -> Message {
 
 @Suite struct `Formatting events as sentences` {
   @Test(arguments: Rule.allCases)
-  func `every rule outcome is formatted as one line, even if no numbers were recorded for it`(rule: Rule) {
+  func `every rule outcome is formatted as one line, even if no numbers were recorded for it`(
+    rule: Rule
+  ) {
     let values: [Values] = [
       .none, Values(.have, 2, .need, 3, .n, 14, .high, 10),
       Values(.view, 1, .ownView, 0, .replica, 999, .client, -1),
@@ -216,16 +218,18 @@ private func prepare(_ digest: Digest) -> Message {
     #expect(formatter.traceLine(traceEvent).hasSuffix(line))
   }
 
-  @Test func `the formatter describes disk writes, state lost in a restart, and timer commands`() throws {
+  @Test func `the formatter describes disk writes, state lost in a restart, and timer commands`()
+    throws
+  {
     let prePrepare = PrePrepare(
       view: View(0), sequence: SequenceNumber(1), digest: digestA, replica: ReplicaID(0),
       by: signer)
-    let writeSentences = [ReplicaID(0), ReplicaID(1)].map {
+    let diskWriteSentences = [ReplicaID(0), ReplicaID(1)].map {
       formatter.sentence(
         TraceEvent(step: 1, time: .start, kind: .write($0, .prePrepared(prePrepare, nil))))
     }
     #expect(
-      writeSentences == [
+      diskWriteSentences == [
         "R0 writes its PRE-PREPARE for A at seq 1 in view 0 to disk",
         "R1 writes its PREPARE for A at seq 1 in view 0 to disk",
       ])

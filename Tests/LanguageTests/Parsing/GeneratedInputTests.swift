@@ -29,7 +29,7 @@ import Testing
     "\(cluster)\nrequest alice append x a\nrun 500ms\ncrash R1\nback 1\nrequest bob append x b\nrun 120ms\n"
   }
 
-  private func model(_ cluster: String) throws -> (Model, SyntaxGenerator) {
+  private func makeModelAndGenerator(_ cluster: String) throws -> (Model, SyntaxGenerator) {
     let scenario = try Scenario(parsing: setUpScenario(cluster))
     var model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
     _ = model.handleLine("next") { _ in }
@@ -45,7 +45,7 @@ import Testing
 
   @Test(arguments: clusters)
   func generatedCommandsGiveReadableOutput(cluster: String) throws {
-    var (initialModel, generator) = try model(cluster)
+    var (initialModel, generator) = try makeModelAndGenerator(cluster)
     var lines =
       ["in vr,paxos crash R0", "why", "why bob"]
       + TabQuery.all.flatMap { $0.usagePattern == $0.name ? [$0.name] : [$0.name, "\($0.name) 1"] }
@@ -77,7 +77,7 @@ import Testing
   func `random conditions and command sequences work or give a readable error`(
     cluster: String
   ) throws {
-    let (initialModel, initialGenerator) = try model(cluster)
+    let (initialModel, initialGenerator) = try makeModelAndGenerator(cluster)
     var (generator, performedCount) = (initialGenerator, 0)
     for _ in 0..<12 {
       var world = initialModel.world
@@ -100,7 +100,7 @@ import Testing
 
   @Test(arguments: clusters)
   func `random lesson statements work or give a readable error`(cluster: String) throws {
-    var (generator, playedKeywords) = (try model(cluster).1, Set<String>())
+    var (generator, playedKeywords) = (try makeModelAndGenerator(cluster).1, Set<String>())
     // Generate the lesson statements `show`, `point` and `answer` (numbered 0, 3 and 7) more often,
     // because each has many variants.
     let forms = (0..<5).flatMap { _ in
@@ -110,7 +110,8 @@ import Testing
       (0, "show quorums 0"), (15, "goal 1 executed 2"), (15, "keep 1 not violated"),
     ] {
       do throws(LanguageError) {
-        let scenario = try Scenario(parsing: setUpScenario(cluster) + inContext(line, form: form))
+        let scenario = try Scenario(
+          parsing: setUpScenario(cluster) + addingRequiredLines(line, form: form))
         var model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
         for _ in 0..<2 {
           _ = model.update(.key(.pageDown))
@@ -129,7 +130,7 @@ import Testing
   }
 
   /// Returns a lesson line together with the surrounding lines that make it valid.
-  private func inContext(_ line: String, form: Int) -> String {
+  private func addingRequiredLines(_ line: String, form: Int) -> String {
     let lines: [String] =
       switch form {
       case 5: [line, "answer 1", "reveal"]
@@ -146,10 +147,12 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `every key on every tab either does something or shows a notice, in any cluster`(cluster: String)
+  func `every key on every tab either does something or shows a notice, in any cluster`(
+    cluster: String
+  )
     throws
   {
-    let initialModel = try model(cluster).0
+    let initialModel = try makeModelAndGenerator(cluster).0
     let keys = Set(KeyTable.table.flatMap(\.keys)).subtracting([.escape])
     for tab in Tab.allCases {
       var modelOnTab = initialModel

@@ -108,9 +108,9 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     ("heal", "heal"), ("load off", "load off"), ("fire R1 view-change", "fire R1 view-change"),
   ])
   func `different spellings of a command are printed in one canonical form`(
-    typed: String, canonical: String
+    typedText: String, canonicalText: String
   ) throws {
-    #expect(try Command(parsing: typed, in: Vocabulary()).text == canonical)
+    #expect(try Command(parsing: typedText, in: Vocabulary()).text == canonicalText)
   }
 
   @Test func `"not" binds tighter than "and", which binds tighter than "or"`() throws {

@@ -31,9 +31,9 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     ("name delay-R1_2", "name delay-R1_2"),
   ])
   func `different spellings of a history command are printed in one canonical form`(
-    typed: String, canonical: String
+    typedText: String, canonicalText: String
   ) throws {
-    #expect(try TimeCommand(parsing: typed, in: Vocabulary()).text == canonical)
+    #expect(try TimeCommand(parsing: typedText, in: Vocabulary()).text == canonicalText)
   }
 
   @Test(arguments: [
@@ -180,7 +180,9 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     #expect(error?.description == message)
   }
 
-  @Test func `"load" followed by a duration or "off" sets the client workload instead of opening a file`() throws
+  @Test
+  func `"load" followed by a duration or "off" sets the client workload instead of opening a file`()
+    throws
   {
     #expect(!FileCommand.isFileCommand("load 300ms"))
     #expect(!FileCommand.isFileCommand("load off"))

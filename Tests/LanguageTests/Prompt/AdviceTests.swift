@@ -29,7 +29,7 @@ import Testing
   func `an invalid or ambiguous line gets a suggested command`(line: String, suggestion: String)
     throws
   {
-    let error = try rejection(of: line, in: cluster().world)
+    let error = try rejection(of: line, in: clusterHistory().world)
     #expect(
       error.suggestions.first == suggestion && error.message.contains("`\(suggestion)`"), "\(error)"
     )
@@ -42,7 +42,9 @@ import Testing
   func `the error for a command that needs a larger cluster names the setting to change`(
     line: String, setting: String
   ) throws {
-    #expect(try rejection(of: line, in: cluster().world).message.contains("the setting \(setting)"))
+    #expect(
+      try rejection(of: line, in: clusterHistory().world).message.contains("the setting \(setting)")
+    )
   }
 
   @Test(arguments: [
@@ -63,7 +65,7 @@ import Testing
   }
 
   @Test func `a very long line is rejected without being interpreted`() throws {
-    let world = try cluster().world
+    let world = try clusterHistory().world
     #expect(
       try canonicalCommands("kill " + String(repeating: "the ", count: 70) + "R0", in: world)
         == "crash R0")
@@ -81,7 +83,7 @@ import Testing
 
   @Test(arguments: ["n=4", "n=7 spare=1", "protocol=vr"])
   func `every command that an error message suggests is valid`(settings: String) throws {
-    let world = try cluster(settings).world
+    let world = try clusterHistory(settings).world
     let lines = `Other wordings of a command`.wordings.flatMap(\.1).map { $0.split(separator: " ") }
     let words = lines.flatMap { $0 }
     var generator = SyntaxGenerator(seed: 35)
@@ -107,12 +109,16 @@ import Testing
 }
 
 @Suite struct `The prompt's tables of alternative wordings and command help` {
-  @Test func `the patterns for informal commands use only existing placeholders and help topics`() throws {
-    let context = PromptContext(try cluster().world)
+  @Test func `the patterns for informal commands use only existing placeholders and help topics`()
+    throws
+  {
+    let context = PromptContext(try clusterHistory().world)
     #expect(Phrasing.all.map(\.helpTopic).filter { CommandGuide(meaning: $0)?.name != $0 } == [])
-    for form in Phrasing.all.flatMap(\.patterns) + Phrase.all.values.joined() {
-      let slots = form.elements.flatMap(\.choices).filter(CommandPattern.isSlot)
-      #expect(slots.filter { PatternSlot(rawValue: $0) == nil && Phrase.all[$0] == nil } == [])
+    for form in Phrasing.all.flatMap(\.patterns) + Phrase.patternsByPlaceholder.values.joined() {
+      let slots = form.elements.flatMap(\.choices).filter(CommandPattern.isPlaceholder)
+      #expect(
+        slots.filter { PatternSlot(rawValue: $0) == nil && Phrase.patternsByPlaceholder[$0] == nil }
+          == [])
       switch form.meaning {
       case .commands(let template), .settings(let template), .unclear(_, let template):
         // `expand` traps if the template names a variable or a numbered placeholder that does not
@@ -133,14 +139,15 @@ import Testing
   }
 
   @Test(arguments: ["n=4", "n=7"])
-  func `the first example in each command's help can be run without error`(settings: String) throws {
+  func `the first example in each command's help can be run without error`(settings: String) throws
+  {
     let setUpCommandsByName = [
       "restart": ["crash R2"], "honest": ["silence R2"], "release": ["hold #1"],
       "corrupt": ["run 1s"],
       "timers": ["crash R0", "run 1.5s"],
     ]
     for guide in CommandGuide.all {
-      var history = try cluster(settings, after: setUpCommandsByName[guide.name] ?? [])
+      var history = try clusterHistory(settings, after: setUpCommandsByName[guide.name] ?? [])
       let example = try #require(
         guide.examples(in: PromptContext(history.world)).first, "\(guide.name)")
       #expect(example.hasPrefix(guide.name))
@@ -151,7 +158,8 @@ import Testing
     }
   }
 
-  @Test func `an error suggests changing a cluster setting only if a replica or client does not exist`() {
+  @Test
+  func `an error suggests changing a cluster setting only if a replica or client does not exist`() {
     func problem(_ line: String) -> String? {
       #expect(throws: LanguageError.self) {
         try Scenario(parsing: line, advice: LanguageError.advice)

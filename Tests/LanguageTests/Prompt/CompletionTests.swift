@@ -6,13 +6,13 @@ import Testing
 private let context = CompletionContext(
   messages: [.init(31, "PREPARE R2>R3 v0 n1 a"), .init(7, "REQUEST alice>R0")],
   requests: [RequestName(ClientID(0), Timestamp(1))], digestCount: 2,
-  branches: ["main", "crash-R2"], scenarios: [Completion("1-normal-case", "The normal case")])
+  branchNames: ["main", "crash-R2"], scenarios: [Completion("1-normal-case", "The normal case")])
 
 private func completionTexts(_ line: String) -> [String] {
   completions(for: line, in: context).map(\.text)
 }
 
-private let completionsOfParenthesis = completionTexts("expect ").map { "(" + $0 }
+private let completionsAfterOpenParenthesis = completionTexts("expect ").map { "(" + $0 }
 
 @Suite struct `Command completion` {
   @Test(
@@ -36,7 +36,7 @@ private let completionsOfParenthesis = completionTexts("expect ").map { "(" + $0
       ("expect R1 sent COMMIT n1 ", ["v0", "<=", "=", "and", "or"]),
       ("expect R1 O ", ["1", "empty"]),
       ("expect accepted state", ["state-transfer", "state-from-normal"]),
-      ("expect not (vio", ["(violated"]), ("expect (", completionsOfParenthesis),
+      ("expect not (vio", ["(violated"]), ("expect (", completionsAfterOpenParenthesis),
       ("expect refused within", ["within-watermarks"]),
       ("run until executed 3 at a", ["all", "any"]), ("run until idle w", ["within"]),
       ("expect violated agr", ["agreement"]), ("expect alice/1 ", ["accepted"]),
@@ -123,7 +123,8 @@ private let completionsOfParenthesis = completionTexts("expect ").map { "(" + $0
     #expect(parsedCount > 1_000)
   }
 
-  @Test func `completion of garbage input never crashes and offers only non-empty, one-line words`() {
+  @Test func `completion of garbage input never crashes and offers only non-empty, one-line words`()
+  {
     let parts = [
       "run", "until", " ", "  ", "(", ")", "not", ">", "<>", ",", "R1", "as", "forge", "\"", "#",
       "within", "at", "é\u{301}", "\u{0}", "equivocate", "|",

@@ -12,7 +12,7 @@ import Testing
       String(contentsOf: manualPageURL, encoding: .utf8).split(separator: "## Other wordings").last)
     let rows = section.split(separator: "\n").filter { $0.hasPrefix("| `") }
     #expect(rows.count > 15)
-    let world = try cluster("scheme=ed25519").world
+    let world = try clusterHistory("scheme=ed25519").world
     for row in rows {
       let spans = row.matches(of: #/`([^`]+)`/#).map { String($0.1).replacing("\\|", with: "|") }
       for line in spans.dropLast() {

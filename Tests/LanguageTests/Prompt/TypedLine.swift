@@ -6,7 +6,8 @@ import Testing
 
 /// Returns the history of a cluster in which alice has sent a request and the given commands have
 /// run.
-func cluster(_ settings: String = "seed=1", after commands: [String] = []) throws -> History {
+func clusterHistory(_ settings: String = "seed=1", after commands: [String] = []) throws -> History
+{
   var history = History(try Configuration(parsing: settings, base: Configuration(scheme: .ideal)))
   let vocabulary = Vocabulary(history.world.configuration)
   for line in ["request alice append x a"] + commands {

@@ -142,7 +142,7 @@ import Testing
   func `each alternative wording is translated to its canonical command`(
     expected: String, lines: [String]
   ) throws {
-    let world = try cluster().world
+    let world = try clusterHistory().world
     for line in lines { #expect(try canonicalCommands(line, in: world) == expected, "\(line)") }
   }
 
@@ -152,14 +152,18 @@ import Testing
   func `translating an informal "put" command leaves its key and value unchanged`(word: String)
     throws
   {
-    let world = try cluster().world
+    let world = try clusterHistory().world
     let expected = Scenario.Statement.command(.request(ClientID(0), .put(key: word, value: word)))
     #expect(try Scenario.Statement(typed: "put \(word) \(word)", in: world) == expected)
     #expect(try Scenario.Statement(typed: "put \"\(word)\" \"\(word)\"", in: world) == expected)
   }
 
-  @Test func `the meaning of an informal command like "crash primary" depends on the cluster's state`() throws {
-    let afterViewChange = try cluster(after: ["crash R0", "run until view 1", "silence R2"]).world
+  @Test
+  func `the meaning of an informal command like "crash primary" depends on the cluster's state`()
+    throws
+  {
+    let afterViewChange = try clusterHistory(after: ["crash R0", "run until view 1", "silence R2"])
+      .world
     for (line, expected) in [
       ("crash primary", "crash R1"), ("heal R0", "restart R0"), ("fix R2", "honest R2"),
       ("heal R3", "heal R3<>*"), ("restart all", "restart R0"), ("make all honest", "honest R2"),
@@ -167,29 +171,33 @@ import Testing
       #expect(try canonicalCommands(line, in: afterViewChange) == expected)
     }
     #expect(
-      try canonicalCommands("recover primary", in: cluster(after: ["crash R0"]).world)
+      try canonicalCommands("recover primary", in: clusterHistory(after: ["crash R0"]).world)
         == "restart R0")
     #expect(
-      try canonicalCommands("add replica", in: cluster("spare=2").world)
+      try canonicalCommands("add replica", in: clusterHistory("spare=2").world)
         == "request admin members 0: +R4")
     #expect(
-      try canonicalCommands("seed 3", in: cluster("n=7 K=2").world)
+      try canonicalCommands("seed 3", in: clusterHistory("n=7 K=2").world)
         == "world n=7 K=2 seed=3 scheme=ideal")
   }
 
   @Test(arguments: ["n=4", "n=7", "protocol=vr", "protocol=paxos"])
-  func `the informal command to force a view change replaces the primary in every protocol`(settings: String) throws {
-    let worldBefore = try cluster(settings, after: ["run 1s"]).world
+  func `the informal command to force a view change replaces the primary in every protocol`(
+    settings: String
+  ) throws {
+    let worldBefore = try clusterHistory(settings, after: ["run 1s"]).world
     let lines = try canonicalCommands("force view change", in: worldBefore).split(separator: "; ")
-    let worldAfter = try cluster(settings, after: ["run 1s"] + lines.map(String.init) + ["run 1s"])
-      .world
+    let worldAfter = try clusterHistory(
+      settings, after: ["run 1s"] + lines.map(String.init) + ["run 1s"]
+    )
+    .world
     #expect(try canonicalCommands("crash primary", in: worldBefore) == "crash R0")
     #expect(try canonicalCommands("crash leader", in: worldAfter) == "crash R1")
   }
 
   @Test func `each line of a student's submission must translate to exactly one statement`() throws
   {
-    let world = try cluster().world
+    let world = try clusterHistory().world
     #expect(
       try Scenario.Statement(typed: "kill primary", in: world) == .command(.crash(ReplicaID(0))))
     let error = #expect(throws: LanguageError.self) {

@@ -8,32 +8,40 @@ import Testing
   private static let allOptimisations =
     "auth=macs requests=signed key-refresh=3s tentative=on reads=fast replies=quorum digest-replies=on"
 
-  private func cluster(_ lines: String...) throws -> Configuration {
+  private func parseConfiguration(_ lines: String...) throws -> Configuration {
     try lines.reduce(Configuration()) { try Configuration(parsing: $1, base: $0) }
   }
 
   @Test(arguments: [
     allOptimisations, "auth=macs", "auth=macs key-refresh=off", "reads=fast", "replies=quorum",
   ])
-  func `parsing and then printing optimisation settings gives the original text`(line: String) throws {
-    let configuration = try cluster(line)
+  func `parsing and then printing optimisation settings gives the original text`(line: String)
+    throws
+  {
+    let configuration = try parseConfiguration(line)
     #expect(configuration.text == Configuration().text + " " + line)
-    #expect(try cluster(configuration.text) == configuration)
+    #expect(try parseConfiguration(configuration.text) == configuration)
     #expect(
-      try cluster(line.split(separator: " ").reversed().joined(separator: " ")) == configuration)
+      try parseConfiguration(line.split(separator: " ").reversed().joined(separator: " "))
+        == configuration)
   }
 
   @Test func `setting the optimisations to their defaults gives the default configuration`() throws
   {
     let defaults = "auth=signatures tentative=off reads=ordered replies=weak digest-replies=off"
-    #expect(try cluster(Self.allOptimisations, defaults) == Configuration())
-    #expect(try cluster("auth=macs requests=macs key-refresh=10s") == cluster("auth=macs"))
+    #expect(try parseConfiguration(Self.allOptimisations, defaults) == Configuration())
+    #expect(
+      try parseConfiguration("auth=macs requests=macs key-refresh=10s")
+        == parseConfiguration("auth=macs"))
   }
 
   @Test func `switching to VR or Multi-Paxos drops the optimisation settings`() throws {
-    #expect(try cluster(Self.allOptimisations, "protocol=vr") == cluster("protocol=vr"))
     #expect(
-      try cluster(Self.allOptimisations).adapted(to: .paxos) == Configuration().adapted(to: .paxos))
+      try parseConfiguration(Self.allOptimisations, "protocol=vr")
+        == parseConfiguration("protocol=vr"))
+    #expect(
+      try parseConfiguration(Self.allOptimisations).adapted(to: .paxos)
+        == Configuration().adapted(to: .paxos))
   }
 
   @Test(arguments: [

@@ -8,7 +8,9 @@ import Testing
 /// running it all at once.
 @Suite struct `Running long operations a few steps at a time` {
   @Test(arguments: 0..<4)
-  func `an operation gives the same history and output whether run incrementally or at once`(shard: Int)
+  func `an operation gives the same history and output whether run incrementally or at once`(
+    shard: Int
+  )
     throws
   {
     var sliceCount = 0
@@ -16,7 +18,7 @@ import Testing
       var (unslicedUser, slicedUser) = (
         try RandomUser(seed: seed + 3_000), try RandomUser(seed: seed + 3_000)
       )
-      slicedUser.slicer = RandomSlicer(seed: seed)
+      slicedUser.executionSplitter = RandomSlicer(seed: seed)
       for _ in 0..<80 {
         unslicedUser.act()
         slicedUser.act()
@@ -32,19 +34,21 @@ import Testing
         fail(difference, seed)
       }
       #expect(unslicedUser.history.stoppedAt == slicedUser.history.stoppedAt, "PBFT_SEED=\(seed)")
-      sliceCount += slicedUser.slicer?.sliceCount ?? 0
+      sliceCount += slicedUser.executionSplitter?.sliceCount ?? 0
     }
     #expect(sliceCount > 50 || Seeds.fromEnvironment != nil)
   }
 
   @Test(arguments: 0..<4)
-  func `a history can be saved and loaded after a command is interrupted at a random step`(shard: Int)
+  func `a history can be saved and loaded after a command is interrupted at a random step`(
+    shard: Int
+  )
     throws
   {
     var interruptionCount = 0
     for seed in Seeds.part(shard, of: 4, outOf: 16) {
       var user = try RandomUser(seed: seed + 4_000)
-      user.slicer = RandomSlicer(seed: seed, stopsOneIn: 3)
+      user.executionSplitter = RandomSlicer(seed: seed, stopsOneIn: 3)
       for _ in 0..<80 { user.act() }
       let text = SessionWriter.file(
         user.scenario, user.history, reached: user.reachedStops, program: "0.1")
@@ -56,7 +60,7 @@ import Testing
       } catch {
         fail("\(error)\n\(text)", seed)
       }
-      interruptionCount += user.slicer?.interruptionCount ?? 0
+      interruptionCount += user.executionSplitter?.interruptionCount ?? 0
     }
     #expect(interruptionCount > 3 || Seeds.fromEnvironment != nil)
   }

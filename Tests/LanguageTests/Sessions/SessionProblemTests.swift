@@ -9,7 +9,7 @@ import Testing
 /// still be loaded.
 @Suite struct `Damaged sessions` {
   /// Returns the lines of a short, valid session file.
-  private static func lines() throws -> [String] {
+  private static func sampleLines() throws -> [String] {
     let scenario = try Scenario(parsing: "world seed=1 latency=60ms scheme=ideal\nstop\nstop\n")
     var history = History(scenario.configuration)
     try history.perform(.request(ClientID(0), .append(key: "x", value: "1")))
@@ -28,14 +28,14 @@ import Testing
   private func loadingError(
     replacingLine line: Int, with text: String, limit: Int = 1_000
   ) throws -> SessionProblem? {
-    var lines = try Self.lines()
+    var lines = try Self.sampleLines()
     lines[line - 1] = text
     let editedText = Self.text(lines)
     return #expect(throws: SessionProblem.self) { try SessionReader.read(editedText, limit: limit) }
   }
 
   @Test func `the sample session has the lines that the other tests assume`() throws {
-    let lines = try Self.lines()
+    let lines = try Self.sampleLines()
     #expect(
       lines[3...].map { String($0.split(separator: " ~")[0]) } == [
         "session 2 \"0.1\" engine \(engineRevision)", "checksum", "request alice append x 1",
@@ -112,13 +112,18 @@ import Testing
     #expect(problem?.description == message)
   }
 
-  @Test func `a session file with a wrong state hash loads up to the last hash that matches`() throws {
+  @Test func `a session file with a wrong state hash loads up to the last hash that matches`()
+    throws
+  {
     let problem = try loadingError(replacingLine: 13, with: "check 9 ~0000000000000000 a")
     #expect(problem?.firstUnloadableLine == 9 && problem?.loadedPart?.history.step == 13)
     #expect(problem?.loadedPart?.history.branches.count == 1)
   }
 
-  @Test func `loading a session too long for the history fails with an error that states the limit`() throws {
+  @Test
+  func `loading a session too long for the history fails with an error that states the limit`()
+    throws
+  {
     let problem = try loadingError(replacingLine: 7, with: "step 12", limit: 5)
     #expect(
       problem?.description
@@ -128,7 +133,7 @@ import Testing
   }
 
   @Test func `a session can be loaded up to a given line`() throws {
-    let text = try Self.text(Self.lines())
+    let text = try Self.text(Self.sampleLines())
     for (line, step, playedLineCount) in [
       (1, 0, 0), (4, 0, 0), (5, 0, 0), (7, 1, 2), (10, 5, 5), (11, 6, 6), (99, 9, 11),
     ] {
@@ -141,7 +146,7 @@ import Testing
   }
 
   @Test func `a session truncated at any byte loads its complete lines`() throws {
-    let lines = try Self.lines()
+    let lines = try Self.sampleLines()
     let fullText = Self.text(lines)
     let headerLength = fullText.utf8.count - Self.text(Array(lines[4...])).utf8.count
     var ignoredLineCount = 0
@@ -159,7 +164,7 @@ import Testing
         #expect(loadedSession.linesPlayed == lineCount - 4)
         continue
       }
-      #expect(ignoredLine.number == lineCount && loadedSession.linesPlayed == lineCount - 5)
+      #expect(ignoredLine.lineNumber == lineCount && loadedSession.linesPlayed == lineCount - 5)
       #expect(loadedSession.report.lines == [ignoredLine.warning])
       ignoredLineCount += 1
     }
@@ -206,7 +211,7 @@ import Testing
   }
 
   @Test func `replaying a session with a wrong state hash reports a failed expectation`() throws {
-    var lines = try Self.lines()
+    var lines = try Self.sampleLines()
     var player = ScenarioPlayer(try Scenario(parsing: Self.text(lines)))
     try player.play()
     #expect(player.passed && player.outcomes.map(\.line) == [8, 13])

@@ -15,7 +15,7 @@ struct RandomUser {
   /// An optional helper that splits the execution of each command into parts of random size.
   ///
   /// If nil, each command runs without interruption.
-  var slicer: RandomSlicer?
+  var executionSplitter: RandomSlicer?
   /// One line per command: its event count and final step, or the error that rejected the command.
   private(set) var transcript: [String] = []
 
@@ -71,8 +71,8 @@ struct RandomUser {
   private mutating func perform(_ resumableOperation: ResumableOperation) {
     var eventCount = 0
     do throws(CommandError) {
-      if slicer != nil {
-        try slicer?.perform(resumableOperation, in: &history) { eventCount += $0.count }
+      if executionSplitter != nil {
+        try executionSplitter?.perform(resumableOperation, in: &history) { eventCount += $0.count }
       } else {
         var resumableOperation = resumableOperation
         try resumableOperation.finish(in: &history) { eventCount += $0.count }

@@ -136,10 +136,10 @@ extension SyntaxGenerator {
 
   private mutating func forgery() -> Forgery {
     Forgery(
-      from: replica(), to: principal(), claim: maybe { $0.replica() }, content: content())
+      from: replica(), to: principal(), claim: maybe { $0.replica() }, content: forgedContent())
   }
 
-  private mutating func content() -> Forgery.Content {
+  private mutating func forgedContent() -> Forgery.Content {
     switch pick(Message.Kind.allCases) {
     case .request: .request(request())
     case .prePrepare: .prePrepare(view(), sequence(), digest())

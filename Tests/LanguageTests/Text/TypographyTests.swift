@@ -59,7 +59,9 @@ import Testing
       scenario == (try Scenario(parsing: "title \"Crash\"\nworld n=7 latency=5ms..9ms\nheal")))
   }
 
-  @Test func `curly quotes stay part of a request's value in an old (format 1) session file`() throws {
+  @Test func `curly quotes stay part of a request's value in an old (format 1) session file`()
+    throws
+  {
     let text = "session 1 \"0.1\"\nrequest alice put x “a”\u{a0}\ncrash\u{a0}R0\n"
     let entries = try Scenario(parsing: text).session?.lines.map(\.entry.text)
     #expect(entries == ["request alice put x \"“a”\u{a0}\"", "crash R0"])
@@ -91,6 +93,6 @@ import Testing
   ) throws {
     let session = try #require(Scenario(parsing: "world n=13\nsession 1 \"0.1\"\n" + line).session)
     #expect(session.lines.count == (isRead ? 1 : 0))
-    #expect(session.ignoredLine?.number == (isRead ? nil : 3))
+    #expect(session.ignoredLine?.lineNumber == (isRead ? nil : 3))
   }
 }

@@ -120,9 +120,9 @@ import Testing
 
   @Test func `important text styles differ from plain text even without colour`() {
     for theme in Themes.all {
-      let plain = theme.attributes(for: .plain, depth: .none)
+      let plainAttributes = theme.attributes(for: .plain, depth: .none)
       for role: Role in [.alert, .fault, .focus, .key, .header, .notice] {
-        #expect(theme.attributes(for: Style(role), depth: .none) != plain)
+        #expect(theme.attributes(for: Style(role), depth: .none) != plainAttributes)
       }
     }
   }

@@ -39,7 +39,7 @@ import Testing
     let lanes = driver.model.ladderDrawing.ladderLanes(layout.rowsRegion, diagram.diagramRows)
     var expected: [Int: Set<Int>] = [:]
     for (row, diagramRow) in diagram.diagramRows.enumerated() {
-      for copy in diagramRow.copies {
+      for copy in diagramRow.recipientCopies {
         guard let envelope = scene.inFlight.first(where: { $0.id == copy.id }),
           let due = envelope.due, let from = lanes.lane(of: envelope.from),
           let to = lanes.lane(of: envelope.to)
@@ -143,7 +143,9 @@ import Testing
     #expect(driver.text == unanimatedDriver.text)
   }
 
-  @Test func `the countdown bars of timers shrink steadily during playback of an idle cluster`() throws {
+  @Test func `the countdown bars of timers shrink steadily during playback of an idle cluster`()
+    throws
+  {
     var driver = try ScreenDriver("", "crash R0", "run 1200ms")
     driver.model.preferences.showsAnimations = true
     driver.type(" ")

@@ -8,21 +8,22 @@ import Testing
   @Test func `receiving a vote highlights the recipient's new log line and nothing else`() throws {
     let screen = try GoldenState.request.driver().render(80, 24)
     #expect(screen.panes(4).map(screen.newLogLines) == [["← PREPARE A R1"], [], [], []])
-    #expect(screen.marks.isEmpty)
+    #expect(screen.changeMarks.isEmpty)
   }
 
   @Test
   func `nothing is highlighted at step 0, even after returning to it`() throws {
     var driver = try ScreenDriver(request: false)
-    #expect(driver.model.lookups.previousWorld == nil && driver.render(120, 36).marks.isEmpty)
+    #expect(driver.model.lookups.previousWorld == nil && driver.render(120, 36).changeMarks.isEmpty)
     driver.command("crash R2")
     driver.type("L")
-    #expect(driver.model.lookups.previousWorld != nil && !driver.render(120, 36).marks.isEmpty)
+    #expect(
+      driver.model.lookups.previousWorld != nil && !driver.render(120, 36).changeMarks.isEmpty)
     for (columns, rows) in PictureTests.sizes {
       driver.press(.home)
       for tabKey: Key in [.character("L"), .character("R"), .character("C")] {
         driver.press(tabKey)
-        #expect(driver.render(columns, rows).marks.isEmpty)
+        #expect(driver.render(columns, rows).changeMarks.isEmpty)
       }
     }
   }
@@ -30,7 +31,7 @@ import Testing
   @Test func `a crash highlights the replica's name on the Ladder tab`() throws {
     var driver = try GoldenState.request.driver()
     driver.type("3cL")
-    #expect(driver.render(120, 36).marks.map(\.text).contains("R3 ✗"))
+    #expect(driver.render(120, 36).changeMarks.map(\.text).contains("R3 ✗"))
   }
 
   @Test func `only newly sent messages are highlighted in the in-flight list`()
@@ -44,7 +45,7 @@ import Testing
       let previousIDs = Set(try #require(driver.model.lookups.previousWorld).inFlight.map(\.id))
       let newIDs = driver.model.world.inFlight.map(\.id).filter { !previousIDs.contains($0) }
       let screen = driver.render(300, 60)
-      let highlightedIDs = screen.marks.map(\.text).filter { $0.hasPrefix("#") }
+      let highlightedIDs = screen.changeMarks.map(\.text).filter { $0.hasPrefix("#") }
       #expect(highlightedIDs == newIDs.map { "#\($0)" }, "step \(driver.model.history.step)")
       maxNewCount = max(maxNewCount, newIDs.count)
     }
@@ -61,28 +62,31 @@ import Testing
     driver.command("misbehave R0 by-hand")
     let id = try #require(driver.model.world.inFlight.first?.id)
     driver.command("hold #\(id)")
-    #expect(driver.render(120, 36).marks.map(\.text).contains("■held"))
+    #expect(driver.render(120, 36).changeMarks.map(\.text).contains("■held"))
     driver.command("alter #\(id) view 3")
     driver.command("release #\(id)")
-    let marks = driver.render(120, 36).marks.map(\.text)
+    let marks = driver.render(120, 36).changeMarks.map(\.text)
     #expect(!marks.contains("■held") && !marks.contains { $0.hasPrefix("#") })
   }
 
   @Test
-  func `the Ladder tab highlights new rows and the arrowhead of a message that just arrived`() throws {
+  func `the Ladder tab highlights new rows and the arrowhead of a message that just arrived`()
+    throws
+  {
     var driver = try GoldenState.request.driver()
     driver.press(.character("L"))
     let screen = driver.render(100, 28)
-    let marks = screen.marks.map(\.text)
+    let highlightedTexts = screen.changeMarks.map(\.text)
     // In the last step, R0 received a vote that it no longer needed, and sent nothing.
-    #expect(marks == ["≡"])
+    #expect(highlightedTexts == ["≡"])
     // R1 receives a PREPARE and sends its COMMIT, which highlights one row for each message.
     while !driver.shows("R1 receives PREPARE for A from R2") { driver.press(.stepBack) }
     let commitScreen = driver.render(100, 28)
-    let rows = Set(commitScreen.marks.filter { !$0.text.hasPrefix("#") }.map(\.y)).sorted()
-    #expect(rows.count == 2, "\(commitScreen.marks)")
-    let timestampMarks = commitScreen.marks.filter { $0.text == "0.21" }
-    #expect(timestampMarks.map(\.y) == [rows[1]], "\(commitScreen.marks)")
+    let highlightedRows = Set(commitScreen.changeMarks.filter { !$0.text.hasPrefix("#") }.map(\.y))
+      .sorted()
+    #expect(highlightedRows.count == 2, "\(commitScreen.changeMarks)")
+    let timestampMarks = commitScreen.changeMarks.filter { $0.text == "0.21" }
+    #expect(timestampMarks.map(\.y) == [highlightedRows[1]], "\(commitScreen.changeMarks)")
   }
 
   @Test func `the Rules tab highlights changed counts and a rule that was just toggled`()
@@ -96,12 +100,12 @@ import Testing
       currentCoverage[$0].accepted != previousCoverage[$0].accepted
     }
     let screen = driver.render(100, 100)
-    let rows = Set(screen.marks.map(\.y)).sorted().map { screen.lines(of: screen.region)[$0] }
+    let rows = Set(screen.changeMarks.map(\.y)).sorted().map { screen.lines(of: screen.region)[$0] }
     #expect(!changedRules.isEmpty && rows.count == changedRules.count)
     for (row, rule) in zip(rows, changedRules) { #expect(row.contains(" \(rule.name) ")) }
     driver.select(.oneVote)
     driver.press(.enter)
-    #expect(driver.render(100, 28).marks.map(\.text) == ["OFF"])
+    #expect(driver.render(100, 28).changeMarks.map(\.text) == ["OFF"])
   }
 
   @Test
@@ -111,11 +115,11 @@ import Testing
   {
     var driver = try GoldenState.request.driver()
     driver.press(.character("y"))
-    #expect(driver.render(100, 28).marks.map(\.text).contains("✓ 2/2"))
+    #expect(driver.render(100, 28).changeMarks.map(\.text).contains("✓ 2/2"))
     driver.press(.escape, .character("k"))
     while driver.model.world.replicas[0].lastExecuted.number == 0 { driver.press(.step) }
     let screen = driver.render(160, 60)
-    let marks = screen.marks.map(\.text)
+    let marks = screen.changeMarks.map(\.text)
     for value in [
       "seq 1; now in view 0", "a", "none", "accepted A in view 0, prepared A in view 0, committed",
     ] {

@@ -91,7 +91,7 @@ import Testing
         model.history.branches.count == initialDriver.model.history.branches.count
           && model.history.end == initialDriver.model.history.end, "\(key) behind \(overlay)")
       #expect(
-        model.windowState != initialDriver.model.windowState || model.notice != nil
+        model.windowStateDump != initialDriver.model.windowStateDump || model.notice != nil
           || effect != .none
           || driver.text != initialDriver.text, "\(key) behind \(overlay)")
     }
@@ -104,7 +104,8 @@ import Testing
     #expect(driver.model.isPromptOpen && driver.model.prompt.text.isEmpty)
   }
 
-  @Test func `the guided tour also advances if the user types a command instead of pressing its key`()
+  @Test
+  func `the guided tour also advances if the user types a command instead of pressing its key`()
     throws
   {
     var driver = try ScreenDriver()
@@ -123,7 +124,7 @@ import Testing
     let tabBar = driver.text.split(separator: "\n")[1]
     let x = try #require(tabBar.firstRange(of: "View change")).lowerBound
     let position = Position(x: tabBar.distance(from: tabBar.startIndex, to: x), y: 1)
-    _ = driver.model.update(.mouse(Mouse(.left, at: position)))
+    _ = driver.model.update(.mouse(MouseEvent(.left, at: position)))
     #expect(driver.model.tab == .viewChange && driver.model.teachingAids.tour?.step == 4)
     driver.command("run until R2 view 1")
     #expect(driver.model.teachingAids.tour == nil)

@@ -96,7 +96,7 @@ struct
     driver.model.finishHistoryScans()
     costTracker.follow(driver.model.history)
     let name = RequestName(ClientID(0), PBFT.Timestamp(3))
-    let cost = driver.model.lookups.costs.cost(of: name, upTo: 2_900)
+    let cost = driver.model.lookups.messageCosts.cost(of: name, upTo: 2_900)
     #expect(cost == costTracker.cost(of: name, upTo: 2_900) && cost.total > 20)
   }
 }

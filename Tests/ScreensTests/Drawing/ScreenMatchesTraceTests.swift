@@ -10,7 +10,7 @@ import Testing
 
 /// Compares the screen with the replicas' state and the event trace during runs with random faults.
 @Suite struct `The screen agrees with the replicas and the trace` {
-  static let clusters = [
+  static let clusterSettings = [
     "", "K=2 L=4", "n=5", "n=7", "n=16", "spare=1 K=2 L=4", "protocol=vr", "protocol=paxos n=5",
   ]
 
@@ -52,7 +52,7 @@ import Testing
     }
   }
 
-  @Test(arguments: clusters)
+  @Test(arguments: clusterSettings)
   func `the phase shown for each replica matches its state`(_ cluster: String) throws {
     var phasesSeen: Set<String> = []
     try checkRandomRun(cluster, on: "") { driver, context in
@@ -88,7 +88,7 @@ import Testing
     #expect(!phasesSeen.isEmpty)
   }
 
-  @Test(arguments: clusters)
+  @Test(arguments: clusterSettings)
   func `each in-flight message has a non-overlapping label or is counted as not shown`(
     _ cluster: String
   ) throws {
@@ -140,7 +140,7 @@ import Testing
     #expect(drawnCount > 10 && wellPositionedCount * 3 > drawnCount * 2)
   }
 
-  @Test(arguments: clusters)
+  @Test(arguments: clusterSettings)
   func `every arrow in the sequence diagram matches a message in the trace`(
     _ cluster: String
   )
@@ -180,8 +180,10 @@ import Testing
     #expect(arrowCount > 40)
   }
 
-  @Test(arguments: clusters.filter { $0 != "n=16" })
-  func `stepping forward skips only events that leave the protocol state unchanged`(_ cluster: String)
+  @Test(arguments: clusterSettings.filter { $0 != "n=16" })
+  func `stepping forward skips only events that leave the protocol state unchanged`(
+    _ cluster: String
+  )
     throws
   {
     var housekeepingStepCount = 0

@@ -167,8 +167,8 @@ extension ScreenDriver {
     _ = model.update(.resize(size))
   }
 
-  mutating func mouse(_ action: Mouse.Action, _ x: Int, _ y: Int) {
-    _ = model.update(.mouse(Mouse(.left, action, at: Position(x: x, y: y))))
+  mutating func mouse(_ action: MouseEvent.Action, _ x: Int, _ y: Int) {
+    _ = model.update(.mouse(MouseEvent(.left, action, at: Position(x: x, y: y))))
   }
 
   /// Returns the first and last column of the timeline bar.

@@ -24,7 +24,9 @@ import Testing
     for envelope in driver.model.world.inFlight.prefix(3).reversed() {
       guard let position = driver.firstPosition(of: "#\(envelope.id) ") else { continue }
       driver.click(position)
-      #expect(driver.model.cursor.focus == .messages && driver.model.cursor.message == envelope.id)
+      #expect(
+        driver.model.cursor.focus == .messages
+          && driver.model.cursor.selectedMessageID == envelope.id)
     }
     #expect(driver.model.cursor.focus == .messages)
   }
@@ -45,7 +47,9 @@ import Testing
     #expect(driver.click(quitPosition) == .quit)
   }
 
-  @Test func `clicking above the timeline bar never moves the simulation or quits the program`() throws {
+  @Test func `clicking above the timeline bar never moves the simulation or quits the program`()
+    throws
+  {
     for (columns, rows) in PictureTests.sizes + [(10, 5), (59, 30), (60, 18)] {
       for keys: [Key] in [
         [], [.character("L")], [.character("?")], [.character(":")], [.character("k")],
@@ -72,7 +76,7 @@ import Testing
 extension ScreenDriver {
   @discardableResult
   fileprivate mutating func click(_ position: Position) -> UpdateEffect {
-    model.update(.mouse(Mouse(.left, at: position)))
+    model.update(.mouse(MouseEvent(.left, at: position)))
   }
 
   /// Returns the position of the first occurrence of `text` below the header, optionally within one

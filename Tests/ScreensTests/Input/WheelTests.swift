@@ -32,7 +32,7 @@ import Testing
     for replica in [2, 3] {
       let (region, initialLines) = try log(driver, replica)
       let otherReplicaLines = try log(driver, 1).lines
-      driver.wheel(.wheelUp, region.origin)
+      driver.turnWheel(.wheelUp, region.origin)
       let scrolledLines = try log(driver, replica).lines
       #expect(Array(scrolledLines.dropFirst()) == Array(initialLines.dropLast()))
       #expect(try log(driver, 1).lines == otherReplicaLines)
@@ -43,7 +43,7 @@ import Testing
       // Scrolling up passes through every available log line.
       var wheelTurnCount = 1
       while driver.model.notice == nil, wheelTurnCount < 1_000 {
-        driver.wheel(.wheelUp, region.origin)
+        driver.turnWheel(.wheelUp, region.origin)
         wheelTurnCount += 1
       }
       #expect(driver.model.notice?.isError == true)
@@ -52,10 +52,10 @@ import Testing
         of: .replica(ReplicaID(replica)), width: region.columns, atMost: .max)
       #expect(wheelTurnCount == allLines.count - region.rows + 1)
       while driver.model.tabs[ClusterTab.self].logScroll != nil {
-        driver.wheel(.wheelDown, region.origin)
+        driver.turnWheel(.wheelDown, region.origin)
       }
       #expect(try log(driver, replica).lines == initialLines)
-      driver.wheel(.wheelDown, region.origin)
+      driver.turnWheel(.wheelDown, region.origin)
       #expect(driver.model.notice?.text.contains("newest") == true)
     }
   }
@@ -64,7 +64,7 @@ import Testing
   func `a click in a scrolled log opens the message on the clicked line`() throws {
     var driver = try driver(100, 28)
     let (region, _) = try log(driver, 2)
-    for _ in 0..<3 { driver.wheel(.wheelUp, region.origin) }
+    for _ in 0..<3 { driver.turnWheel(.wheelUp, region.origin) }
     let scene = Scene(driver.model)
     let visibleLines = ClusterDrawing(
       scene: scene, logScroll: driver.model.tabs[ClusterTab.self].logScroll
@@ -88,14 +88,14 @@ import Testing
       var driver = try driver(columns, rows)
       driver.press(.character("1"), .character("z"))
       let screenBefore = draw(driver.model, driver.model.display.size).text
-      driver.wheel(.wheelUp, Position(x: columns / 2, y: rows / 3))
+      driver.turnWheel(.wheelUp, Position(x: columns / 2, y: rows / 3))
       #expect(driver.model.tabs[ClusterTab.self].logScroll?.replica == ReplicaID(1))
       #expect(draw(driver.model, driver.model.display.size).text != screenBefore)
       driver = try GoldenState.request.driver()
       driver.resize(columns, rows)
       driver.press(.tab, .down, .up, .character("z"))
       let initialMessageID = driver.model.selectedInFlightMessage?.id
-      driver.wheel(.wheelDown, Position(x: columns / 2, y: rows / 3))
+      driver.turnWheel(.wheelDown, Position(x: columns / 2, y: rows / 3))
       #expect(
         driver.model.selectedInFlightMessage?.id != initialMessageID
           && driver.model.cursor.focus == .messages)
@@ -109,23 +109,26 @@ import Testing
     let scene = Scene(driver.model)
     let bodyLayout = BodyLayout(scene)
     let firstMessageID = driver.model.world.inFlight.first?.id
-    driver.wheel(.wheelDown, bodyLayout.inFlight.origin)
-    driver.wheel(.wheelDown, bodyLayout.inFlight.origin)
-    #expect(driver.model.cursor.focus == .messages && driver.model.cursor.message != firstMessageID)
+    driver.turnWheel(.wheelDown, bodyLayout.inFlight.origin)
+    driver.turnWheel(.wheelDown, bodyLayout.inFlight.origin)
+    #expect(
+      driver.model.cursor.focus == .messages
+        && driver.model.cursor.selectedMessageID != firstMessageID)
     let diagramRegion = ClusterDrawing(scene: scene).clusterLayout(bodyLayout.tabContent)
       .figuresRegion
     #expect(diagramRegion.rows > 3)
-    let selectedMessage = driver.model.cursor.message
-    driver.wheel(.wheelDown, diagramRegion.origin)
+    let selectedMessage = driver.model.cursor.selectedMessageID
+    driver.turnWheel(.wheelDown, diagramRegion.origin)
     #expect(
-      driver.model.cursor.message == selectedMessage
+      driver.model.cursor.selectedMessageID == selectedMessage
         && driver.model.notice?.text.contains("Ladder") == true)
     // The wheel does nothing over the status lines that describe the next event and what the
     // cluster is waiting for.
-    driver.wheel(.wheelDown, bodyLayout.nextEvent.origin)
-    #expect(driver.model.cursor.message == selectedMessage && driver.model.notice == nil)
+    driver.turnWheel(.wheelDown, bodyLayout.nextEvent.origin)
+    #expect(driver.model.cursor.selectedMessageID == selectedMessage && driver.model.notice == nil)
     let step = driver.model.history.step
-    driver.wheel(.wheelUp, ScreenLayout(driver.model.display.size).timeline.origin.moved(right: 60))
+    driver.turnWheel(
+      .wheelUp, ScreenLayout(driver.model.display.size).timeline.origin.moved(right: 60))
     #expect(driver.model.history.step < step)
   }
 
@@ -139,12 +142,12 @@ import Testing
     let scene = Scene(driver.model)
     let layout = MessageDrawing(scene: scene, tab: driver.model.messageTab).messageLayout(
       BodyLayout(scene).tabArea)
-    driver.wheel(.wheelDown, layout.detailRegions[0].origin)
+    driver.turnWheel(.wheelDown, layout.detailRegions[0].origin)
     #expect(driver.model.messageTab.scrollOffset == 1 && driver.model.messageTab.messageID == id)
-    driver.wheel(.wheelUp, layout.detailRegions[0].origin)
-    driver.wheel(.wheelUp, layout.detailRegions[0].origin)
+    driver.turnWheel(.wheelUp, layout.detailRegions[0].origin)
+    driver.turnWheel(.wheelUp, layout.detailRegions[0].origin)
     #expect(driver.model.messageTab.scrollOffset == 0 && driver.model.notice?.isError == true)
-    driver.wheel(.wheelUp, layout.list.region.origin)
+    driver.turnWheel(.wheelUp, layout.list.region.origin)
     #expect(driver.model.messageTab.messageID != id)
   }
 
@@ -170,7 +173,9 @@ import Testing
   }
 
   @Test
-  func `after a rewind to before the selected message, the Up key selects the last one sent`() throws {
+  func `after a rewind to before the selected message, the Up key selects the last one sent`()
+    throws
+  {
     var driver = try GoldenState.request.driver()
     driver.command("goto 6")
     let firstUnsentID = driver.model.world.copiesSent + 1
@@ -188,11 +193,11 @@ import Testing
 }
 
 extension ScreenDriver {
-  fileprivate mutating func wheel(_ button: Mouse.Button, _ position: Position) {
-    _ = model.update(.mouse(Mouse(button, at: position)))
+  fileprivate mutating func turnWheel(_ button: MouseEvent.Button, _ position: Position) {
+    _ = model.update(.mouse(MouseEvent(button, at: position)))
   }
 
   fileprivate mutating func click(_ position: Position) {
-    _ = model.update(.mouse(Mouse(.left, at: position)))
+    _ = model.update(.mouse(MouseEvent(.left, at: position)))
   }
 }

@@ -43,7 +43,9 @@ import Testing
   }
 
   @Test(arguments: [Input.key(.escape), .key(.control("c")), .quit(.interrupt)])
-  func `interrupting a run gives the same state as running only up to that point`(input: Input) throws {
+  func `interrupting a run gives the same state as running only up to that point`(input: Input)
+    throws
+  {
     var driver = try driver()
     driver.command("load 300ms")
     driver.command("run 99999s")
@@ -79,7 +81,7 @@ import Testing
     for character in "nq c?LT:crash R0" { driver.press(.character(character)) }
     driver.press(.enter, .up, .pageDown, .backspace)
     _ = driver.model.update(.paste("crash R1\ncrash R2\n"))
-    _ = driver.model.update(.mouse(Mouse(.left, at: Position(x: 70, y: 23))))
+    _ = driver.model.update(.mouse(MouseEvent(.left, at: Position(x: 70, y: 23))))
     _ = driver.model.update(.tick)
     #expect(driver.model.update(.resize(Size(columns: 100, rows: 30))) == .redraw)
     #expect(driver.press(.control("l")) == .redraw)
@@ -99,7 +101,8 @@ import Testing
     "break executed 70 at R2", "run 40s", "back 9s", "crash R0", "run 25s", "goto 0",
   ]
 
-  @Test func `commands give the same result whether run a little at a time or all at once`() throws {
+  @Test func `commands give the same result whether run a little at a time or all at once`() throws
+  {
     var slicedDriver = try driver()
     var unslicedDriver = slicedDriver
     unslicedDriver.model.pending.runsWorkInSlices = false

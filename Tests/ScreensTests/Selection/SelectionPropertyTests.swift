@@ -21,7 +21,7 @@ import Testing
         var tabDriver = run
         tabDriver.model.start(on: tab)
         tabDriver.press(.function(12))
-        for selectionDriver in selections(from: tabDriver) {
+        for selectionDriver in driversForEachSelection(from: tabDriver) {
           let context = Comment(
             rawValue:
               "PBFT_SEED=\(seed), \(tab), \(selectionDriver.model.selection)\n\(selectionDriver.text)"
@@ -65,7 +65,7 @@ import Testing
 
   /// Returns one driver for each item that key presses or clicks can select, with that item
   /// selected.
-  private func selections(from start: ScreenDriver) -> [ScreenDriver] {
+  private func driversForEachSelection(from start: ScreenDriver) -> [ScreenDriver] {
     var driversBySelection: [SelectedItem: ScreenDriver] = [start.model.selection: start]
     var discoveryOrder = [start.model.selection]
     func recordIfNew(_ driver: ScreenDriver) {

@@ -15,10 +15,10 @@ struct ChangeMark: Hashable, CustomStringConvertible {
 
 extension CellBuffer {
   /// The runs of cells that are marked as changed, row by row.
-  var marks: [ChangeMark] { marks(in: region) }
+  var changeMarks: [ChangeMark] { changeMarks(in: region) }
 
   /// Returns the runs of cells in a region that are marked as changed, row by row.
-  func marks(in region: Region) -> [ChangeMark] {
+  func changeMarks(in region: Region) -> [ChangeMark] {
     var marks: [ChangeMark] = []
     for y in region.y..<region.endY {
       var text = ""

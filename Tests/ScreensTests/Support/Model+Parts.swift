@@ -9,7 +9,7 @@ extension Model {
   func shownWindow<Kind: Window>(_ kind: Kind.Type) -> Kind? { window as? Kind }
 
   /// A textual dump of the open window, which tests compare to detect a change.
-  var windowState: String { String(describing: overlay) }
+  var windowStateDump: String { String(describing: overlay) }
 
   var ladder: LadderRows { tabs[LadderTab.self].rows }
   var messageTab: MessageTab { tabs[MessageTab.self] }

@@ -44,9 +44,10 @@ extension ScreenDriver {
   /// Checks that each text is on the screen, ignoring spacing and line wrapping.
   func expect(_ texts: String..., sourceLocation: SourceLocation = #_sourceLocation) {
     let screen = draw(model, size).text
-    for words in texts {
+    for expectedText in texts {
       #expect(
-        screen.containsWords(words), "\(words) is not on\n\(screen)", sourceLocation: sourceLocation
+        screen.containsWords(expectedText), "\(expectedText) is not on\n\(screen)",
+        sourceLocation: sourceLocation
       )
     }
   }

@@ -135,7 +135,7 @@ extension Model {
     return diagram.diagramRows.map { diagramRow in
       (
         diagramRow,
-        diagramRow.copies.map {
+        diagramRow.recipientCopies.map {
           diagram.chunks.outcome(of: $0, diagramRow, upTo: world.step, inFlight: inFlight)
         }
       )

@@ -57,7 +57,8 @@ import Testing
   }
 
   @Test
-  func `every fault menu item can be selected and shows its command, at every screen size`() throws {
+  func `every fault menu item can be selected and shows its command, at every screen size`() throws
+  {
     for (columns, rows) in PictureTests.sizes {
       var driver = try ScreenDriver()
       driver.press(.step, times: 9)
@@ -88,8 +89,8 @@ import Testing
       var driver = try state.driver()
       driver.press(.character(Character(String(replica))), .character("b"))
       var previousWindowState = ""
-      while driver.model.windowState != previousWindowState {
-        previousWindowState = driver.model.windowState
+      while driver.model.windowStateDump != previousWindowState {
+        previousWindowState = driver.model.windowStateDump
         var driverCopy = driver
         driverCopy.press(.enter)
         if driverCopy.model.window is RecipientsWindow { driverCopy.press(.enter) }
@@ -110,9 +111,9 @@ import Testing
     driver.press(.character("b"), .down, .down, .down)
     let rows = driver.text.split(separator: "\n", omittingEmptySubsequences: false)
     let y = try #require(rows.firstIndex { $0.contains("  delay") })
-    _ = driver.model.update(.mouse(Mouse(.left, at: Position(x: 30, y: y))))
+    _ = driver.model.update(.mouse(MouseEvent(.left, at: Position(x: 30, y: y))))
     #expect(driver.shows(": delay R0>*"))
-    _ = driver.model.update(.mouse(Mouse(.wheelUp, at: Position(x: 30, y: y))))
+    _ = driver.model.update(.mouse(MouseEvent(.wheelUp, at: Position(x: 30, y: y))))
     #expect(!driver.shows(": delay R0>*"))
   }
 }

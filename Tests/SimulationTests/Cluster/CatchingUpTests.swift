@@ -120,7 +120,9 @@ import Testing
     try testCluster.run(until: .executed(9))
   }
 
-  @Test func `a replica fetches a later checkpoint if its peers discard the one it was fetching`() throws {
+  @Test func `a replica fetches a later checkpoint if its peers discard the one it was fetching`()
+    throws
+  {
     var testCluster = TestCluster(checkpointInterval: 2, logSize: 4)
     try testCluster.isolate(r3)
     for text in ["a", "b"] { try testCluster.request(alice, text) }
@@ -156,7 +158,7 @@ import Testing
     // below it.
     try testCluster.perform(.silence(r0))
     try testCluster.heal()
-    try testCluster.forge(r0, r3, .request(request(alice, 2)))
+    try testCluster.forge(r0, r3, .request(requestName(alice, 2)))
     try testCluster.run(until: .executed(2, by: r3))
     #expect(testCluster.replica(r3).lowWatermark == SequenceNumber(2))
     #expect(testCluster.replica(r3).state == testCluster.replica(r1).state)

@@ -33,7 +33,7 @@ import Testing
     try testCluster.forge(r0, r1, .viewChange(View(1), prepared: []))
     try testCluster.run(70)
     try testCluster.perform(.honest(r0))
-    try testCluster.forge(r0, r1, .request(request(bob)))
+    try testCluster.forge(r0, r1, .request(requestName(bob)))
     try testCluster.run(1_000)
   }
 
@@ -113,7 +113,9 @@ import Testing
     return testCluster
   }
 
-  @Test func `a replica that forgets its vote in a restart can vote again and break agreement`() throws {
+  @Test func `a replica that forgets its vote in a restart can vote again and break agreement`()
+    throws
+  {
     let clusterWithoutRule = try runForgottenVote(without: [.durablePrePrepared, .durablePrepared])
     #expect(clusterWithoutRule.executedBatches(at: r1) == ["1:alice/1"])
     #expect(clusterWithoutRule.executedBatches(at: r3) == ["1:bob/1"])
@@ -194,7 +196,8 @@ import Testing
     return testCluster
   }
 
-  @Test func `a replica that forgets its view in a restart can vote in an old view and break agreement`()
+  @Test
+  func `a replica that forgets its view in a restart can vote in an old view and break agreement`()
     throws
   {
     let clusterWithoutRule = try runForgottenView(without: [.durableView])

@@ -14,7 +14,7 @@ import Testing
     try testCluster.run(until: .accepted(alice, 2))
     try testCluster.run(500)
     try testCluster.perform(.silence(r0))
-    try testCluster.forge(r0, r3, .request(request(alice, 1)))
+    try testCluster.forge(r0, r3, .request(requestName(alice, 1)))
     try testCluster.run(5_000)
 
     #expect(testCluster.discardCount(.requestFresh, by: r3) == 1)

@@ -17,13 +17,15 @@ import Testing
       var history = History(walk.world.configuration)
       for command in walk.trial.commands where history.step < 700 { try history.perform(command) }
       history.seek(min(history.step, 700))
-      var (sequenceDiagram, exportLog) = (SequenceDiagramChunk(from: 1), MessageLog.complete)
+      var (sequenceDiagram, exportLog) = (
+        SequenceDiagramChunk(from: 1), MessageLog.keepingAllMessages
+      )
       history.visit(1...history.step) {
         sequenceDiagram.append($0)
         exportLog.append($0, at: sequenceDiagram.lastStep, in: .pbft)
       }
       for row in sequenceDiagram.diagramRows {
-        for copy in row.copies {
+        for copy in row.recipientCopies {
           var outcome = DeliveryOutcome()
           sequenceDiagram.applyEvents(for: copy, of: row, upTo: history.step, to: &outcome)
           // Exported diagrams have no arrow for a message that its sender withheld.

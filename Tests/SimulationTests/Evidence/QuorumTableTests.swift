@@ -12,7 +12,7 @@ import Testing
       var randomRun = RandomQuorumRun(seed)
       for _ in 0..<30 {
         randomRun.injectFaults()
-        if let problem = randomRun.problem {
+        if let problem = randomRun.firstErrorDescription {
           fail(problem, seed)
           return
         }
@@ -111,7 +111,7 @@ import Testing
     try testCluster.run(200)
     var costTracker = MessageCostTracker()
     costTracker.follow(testCluster.history)
-    let messageCost = costTracker.cost(of: request(alice), upTo: testCluster.history.step)
+    let messageCost = costTracker.cost(of: requestName(alice), upTo: testCluster.history.step)
     #expect(messageCost == Cost(ofOneRequestIn: cluster))
     #expect(replicaCount != 4 || messageCost.total == 29)
   }
@@ -122,7 +122,7 @@ import Testing
       .equivocate(
         r0,
         Equivocation(shares: [
-          .init(request(alice), [r1, r2]), .init(request(bob), [r3]),
+          .init(requestName(alice), [r1, r2]), .init(requestName(bob), [r3]),
         ])))
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
@@ -137,7 +137,7 @@ import Testing
     #expect(states(.prepare, r1).suffix(3) == [.counts(1), .counts(1), .otherDigest])
     #expect(states(.prepare, r3).suffix(3) == [.otherDigest, .otherDigest, .counts(1)])
     #expect(table.columns.map(\.prepares.have).suffix(3) == [2, 2, 1])
-    #expect(table.replies.map(\.request) == [request(alice), request(bob)])
+    #expect(table.replies.map(\.request) == [requestName(alice), requestName(bob)])
   }
 
   @Test func `below the low watermark the quorum table shows only the checkpoint certificate`()
@@ -183,14 +183,15 @@ struct RandomQuorumRun {
     ]
     switch randomSource.integerBelow(4) {
     case 0:
-      attempt(.misbehave(byzantineReplica, FaultSpecification(randomSource.element(of: kinds))))
-    case 1: attempt(.equivocate(byzantineReplica, Equivocation()))
-    case 2: attempt(.silence(byzantineReplica))
+      performIfValid(
+        .misbehave(byzantineReplica, FaultSpecification(randomSource.element(of: kinds))))
+    case 1: performIfValid(.equivocate(byzantineReplica, Equivocation()))
+    case 2: performIfValid(.silence(byzantineReplica))
     default: break
     }
   }
 
-  private mutating func attempt(_ command: Command) {
+  private mutating func performIfValid(_ command: Command) {
     if let traceEvents = try? history.perform(command) { referenceTable.record(traceEvents) }
   }
 
@@ -201,45 +202,47 @@ struct RandomQuorumRun {
     let replica = ReplicaID(randomSource.integerBelow(world.replicas.count))
     let inFlightMessages = world.inFlight
     if randomSource.chance(50) {
-      attempt(.request(client, .append(key: "x", value: "\(randomSource.integerBelow(100))")))
+      performIfValid(
+        .request(client, .append(key: "x", value: "\(randomSource.integerBelow(100))")))
     }
     if !inFlightMessages.isEmpty {
       let message = MessageReference.number(randomSource.element(of: inFlightMessages).id)
       switch randomSource.integerBelow(8) {
-      case 0, 1: attempt(.drop(message))
-      case 2: attempt(.duplicate(message))
-      case 3: attempt(.hold(message))
-      case 4: attempt(.release(message))
-      case 5: attempt(.alter(message, .corrupt))
+      case 0, 1: performIfValid(.drop(message))
+      case 2: performIfValid(.duplicate(message))
+      case 3: performIfValid(.hold(message))
+      case 4: performIfValid(.release(message))
+      case 5: performIfValid(.alter(message, .corrupt))
       default: break
       }
     }
     switch randomSource.integerBelow(30) {
-    case 0: attempt(.cut(LinkPattern(from: .replica(replica), to: nil)))
-    case 1, 2, 3: attempt(.heal(nil))
-    case 4: attempt(.lose(LinkPattern(from: nil, to: .replica(replica)), percent: 30))
-    case 5: attempt(.crash(replica))
-    case 6: attempt(.restart(replica))
-    case 7: attempt(.fire(.replica(replica), .viewChange))
+    case 0: performIfValid(.cut(LinkPattern(from: .replica(replica), to: nil)))
+    case 1, 2, 3: performIfValid(.heal(nil))
+    case 4: performIfValid(.lose(LinkPattern(from: nil, to: .replica(replica)), percent: 30))
+    case 5: performIfValid(.crash(replica))
+    case 6: performIfValid(.restart(replica))
+    case 7: performIfValid(.fire(.replica(replica), .viewChange))
     default: break
     }
-    for _ in 0..<randomSource.number(1...25) { attempt(.step) }
+    for _ in 0..<randomSource.number(1...25) { performIfValid(.step) }
   }
 
   /// Seeks back to a random step and starts a new branch there.
   mutating func branchFromRandomStep() {
     history.seek(randomSource.number(0...history.step))
-    attempt(.request(ClientID(0), .append(key: "x", value: "b\(randomSource.integerBelow(1_000))")))
+    performIfValid(
+      .request(ClientID(0), .append(key: "x", value: "b\(randomSource.integerBelow(1_000))")))
   }
 
   /// A description of the first error in the current quorum tables, or nil if they are correct.
-  var problem: String? {
+  var firstErrorDescription: String? {
     let world = history.world
     let allEvents = Array(history.traceEvents(in: 1...max(history.step, 1)).joined())
     for n in QuorumTable.sequenceNumbers(in: world) {
       let table = QuorumTable(n, in: world, strays: allEvents)
       for column in table.columns {
-        if let problem = problem(table, column) {
+        if let problem = errorDescription(table, column) {
           return "\(n) at \(column.replica): \(problem)"
         }
       }
@@ -247,7 +250,7 @@ struct RandomQuorumRun {
     return nil
   }
 
-  private func problem(_ table: QuorumTable, _ column: QuorumColumn) -> String? {
+  private func errorDescription(_ table: QuorumTable, _ column: QuorumColumn) -> String? {
     let replica = history.world.replicas[column.replica.index]
     let slot = replica.log[table.sequence]
     let blocks = [table.proposals, table.prepares, table.commits]

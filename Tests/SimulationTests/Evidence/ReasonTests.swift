@@ -172,9 +172,9 @@ import Testing
     {
       roundCount += 1
       let countBefore = appliedCommands.count
-      let remedies = world.waitingRequests().flatMap(\.reason.remedies)
-      for (index, remedy) in remedies.enumerated()
-      where appliedCommands.count < maxCommands && !remedies[..<index].contains(remedy) {
+      let suggestedCommands = world.waitingRequests().flatMap(\.reason.remedies)
+      for (index, remedy) in suggestedCommands.enumerated()
+      where appliedCommands.count < maxCommands && !suggestedCommands[..<index].contains(remedy) {
         switch remedy {
         // Skip the `honest` command, which repairs a Byzantine replica, because the cluster must
         // tolerate up to f such replicas. Time and timers are handled below.

@@ -9,7 +9,7 @@ import Testing
       .equivocate(
         r0,
         Equivocation(shares: [
-          .init(request(alice), [r1, r2]), .init(request(bob), [r3]),
+          .init(requestName(alice), [r1, r2]), .init(requestName(bob), [r3]),
         ])))
     try testCluster.misbehave(r0, .secondProposal)
     try testCluster.request(alice, "a")

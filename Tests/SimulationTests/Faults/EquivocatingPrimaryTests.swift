@@ -13,7 +13,7 @@ import Testing
       .equivocate(
         r0,
         Equivocation(shares: [
-          .init(request(alice), [r1, r2]), .init(request(bob), [r3]),
+          .init(requestName(alice), [r1, r2]), .init(requestName(bob), [r3]),
         ])))
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
@@ -21,7 +21,9 @@ import Testing
     return testCluster
   }
 
-  @Test func `after equivocation, the new view first executes the request that two backups prepared`() throws
+  @Test
+  func `after equivocation, the new view first executes the request that two backups prepared`()
+    throws
   {
     var testCluster = try clusterWithSplitProposals()
     try testCluster.run(400)
@@ -50,7 +52,7 @@ import Testing
     try testCluster.perform(
       .forge(
         Forgery(
-          from: r0, to: .client(alice), content: .reply(v0, request(alice), result: "a"))))
+          from: r0, to: .client(alice), content: .reply(v0, requestName(alice), result: "a"))))
     try testCluster.run(500)
 
     #expect(testCluster.executedBatches(at: r1) == ["1:alice/1"])
@@ -108,7 +110,8 @@ import Testing
         r0,
         Equivocation(
           shares: [
-            .init(request(alice), [r1]), .init(request(bob), [r2]), .init(request(carol), [r3]),
+            .init(requestName(alice), [r1]), .init(requestName(bob), [r2]),
+            .init(requestName(carol), [r3]),
           ], votes: true)))
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")

@@ -168,7 +168,8 @@ import Testing
     }
   }
 
-  @Test func `assigning a primary-only fault to a backup reports the view in which it will start`() {
+  @Test func `assigning a primary-only fault to a backup reports the view in which it will start`()
+  {
     let world = TestCluster().world
     #expect(
       FaultKind.skipNumber.deferralReason(for: r2, in: world)
@@ -184,7 +185,9 @@ import Testing
     throws
   {
     var testCluster = TestCluster()
-    let plan = Equivocation(shares: [.init(request(alice), [r1]), .init(request(bob), [r3])])
+    let plan = Equivocation(shares: [
+      .init(requestName(alice), [r1]), .init(requestName(bob), [r3]),
+    ])
     #expect(
       throws: CommandError(
         "R2 is a backup in view 0 and cannot propose alice/1",
@@ -225,7 +228,8 @@ import Testing
     #expect(testCluster.discardCount(.knownSender, by: r2) == 1)
   }
 
-  @Test func `a primary-only fault starts in its replica's view even if the primary order is shuffled`()
+  @Test
+  func `a primary-only fault starts in its replica's view even if the primary order is shuffled`()
     throws
   {
     for seed in UInt64(1)...8 {

@@ -6,7 +6,8 @@ import Testing
   @Test func `a request proposed to only one backup executes only after a view change`() throws {
     // The long client timeout delays alice's broadcast.
     var testCluster = TestCluster(clientTimeout: .seconds(10))
-    try testCluster.perform(.equivocate(r0, Equivocation(shares: [.init(request(alice), [r1])])))
+    try testCluster.perform(
+      .equivocate(r0, Equivocation(shares: [.init(requestName(alice), [r1])])))
     try testCluster.request(alice, "a")
     try testCluster.run(9_000)
 

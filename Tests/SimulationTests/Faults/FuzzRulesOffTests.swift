@@ -7,30 +7,33 @@ import Testing
 /// Checks that invalid messages do not crash the program when the rules that would reject them are
 /// disabled.
 @Suite struct `Fuzzing replicas with rules disabled` {
-  private static let partCount = 4
+  private static let shardCount = 4
   private static let runCount = 160
   private static let roundCount = 60
   private static let messagesPerRound = 4
-  private static let optionalRules = Rule.allCases.filter { $0.reasonCannotBeDisabled == nil }
+  private static let rulesThatCanBeDisabled = Rule.allCases.filter {
+    $0.reasonCannotBeDisabled == nil
+  }
 
-  @Test(arguments: 0..<partCount)
+  @Test(arguments: 0..<shardCount)
   func `fuzzed messages do not crash the program when random rules are disabled`(part: Int) throws {
-    for seed in Seeds.part(part, of: Self.partCount, outOf: Self.runCount) {
+    for seed in Seeds.part(part, of: Self.shardCount, outOf: Self.runCount) {
       var randomSource = RandomSource(seed ^ 0xF0F0)
       var rulesOff: RuleSet = []
       for _ in 0..<randomSource.number(1...4) {
-        rulesOff.insert(randomSource.element(of: Self.optionalRules))
+        rulesOff.insert(randomSource.element(of: Self.rulesThatCanBeDisabled))
       }
       var walk = RandomWalk(seed: seed, rulesOff: rulesOff)
       walk.injectFaults(rounds: walk.randomSource.number(5...40))
       var world = walk.world
-      let victim = try world.silenceAllButOne(seed: seed)
+      let fuzzedReplica = try world.silenceAllButOne(seed: seed)
       let processedCount = try world.fuzz(
-        victim, rounds: Self.roundCount, messagesPerRound: Self.messagesPerRound, &walk.randomSource
+        fuzzedReplica, rounds: Self.roundCount, messagesPerRound: Self.messagesPerRound,
+        &walk.randomSource
       )
       // Check that the fuzzed replica can restart from whatever the fuzzing left on its disk.
-      _ = try world.perform(.crash(victim))
-      _ = try world.perform(.restart(victim))
+      _ = try world.perform(.crash(fuzzedReplica))
+      _ = try world.perform(.restart(fuzzedReplica))
       #expect(
         processedCount == Self.roundCount * Self.messagesPerRound,
         "seed \(seed), without \(rulesOff.rules.map(\.name))")

@@ -9,7 +9,8 @@ import Testing
   private static let runCount = 80
 
   @Test(arguments: 0..<partCount)
-  func `correct replicas agree, and every correct client eventually gets a result`(part: Int) throws {
+  func `correct replicas agree, and every correct client eventually gets a result`(part: Int) throws
+  {
     for seed in Seeds.part(part, of: Self.partCount, outOf: Self.runCount) {
       var randomSource = RandomSource(seed)
       let settings = Settings(
@@ -29,7 +30,7 @@ import Testing
       _ = try world.perform(.load(every: nil))
       _ = try world.perform(.run(.seconds(60)))
       for client in [alice, bob] where world.clients[client.index].outstandingRequest != nil {
-        fail("\(client) waits in vain: \(world)", seed)
+        fail("\(client) never gets its result: \(world)", seed)
       }
       if let violation = world.violations.first { fail("\(violation)", seed) }
       #expect(world.faultCount == 1)

@@ -50,7 +50,7 @@ import Testing
         .forge(
           Forgery(
             from: byzantineReplica, to: .client(alice),
-            content: .reply(v0, request(alice), result: "LIE"))
+            content: .reply(v0, requestName(alice), result: "LIE"))
         ))
     }
     try testCluster.run(1_000)

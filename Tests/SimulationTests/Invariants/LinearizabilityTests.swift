@@ -10,7 +10,7 @@ import Testing
     let request: Request
     let sentAt: Int
     var serverResult: String?
-    var accepted: (time: Int, result: String)?
+    var acceptedResult: (time: Int, result: String)?
   }
 
   private static let signer = Configuration(scheme: .ideal).signer(of: .client(alice))
@@ -39,9 +39,9 @@ import Testing
   private mutating func accept(_ callIndex: Int, _ falseResult: String? = nil) -> Violation? {
     execute(callIndex)
     time += 1
-    calls[callIndex].accepted = (time, falseResult ?? calls[callIndex].serverResult ?? "")
+    calls[callIndex].acceptedResult = (time, falseResult ?? calls[callIndex].serverResult ?? "")
     return checker.recordResult(
-      calls[callIndex].accepted?.result, for: RequestName(calls[callIndex].request))
+      calls[callIndex].acceptedResult?.result, for: RequestName(calls[callIndex].request))
   }
 
   /// Returns whether any order of the calls explains their results.
@@ -52,12 +52,14 @@ import Testing
   )
     -> Bool
   {
-    guard let deadline = remainingCalls.compactMap(\.accepted?.time).min() else { return true }
+    guard let deadline = remainingCalls.compactMap(\.acceptedResult?.time).min() else {
+      return true
+    }
     return remainingCalls.indices.contains { index in
       var (store, otherCalls) = (store, remainingCalls)
       let call = otherCalls.remove(at: index)
       let result = store.execute(call.request.operation)
-      return call.sentAt < deadline && (call.accepted?.result ?? result) == result
+      return call.sentAt < deadline && (call.acceptedResult?.result ?? result) == result
         && hasLinearization(otherCalls, from: store)
     }
   }

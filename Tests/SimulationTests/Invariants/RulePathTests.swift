@@ -31,13 +31,13 @@ import Testing
         let results = recipient.rejections(of: message)
         rejectingRules[message.kind, default: []].formUnion(results.map(\.rule))
         var ruleOrder = Rule.path(for: message.kind)
-        if !Self.areInOrder(results, on: ruleOrder, message.kind) {
+        if !Self.followRuleOrder(results, on: ruleOrder, message.kind) {
           fail("\(message.kind.rawValue) is refused by \(results.map(\.rule.name))", seed)
         }
         // Check that this test would detect two swapped rules.
         guard let index = ruleOrder.firstIndex(of: .sameView) else { continue }
         ruleOrder.swapAt(index, index + 1)
-        if !Self.areInOrder(results, on: ruleOrder, message.kind) { detectedSwapCount += 1 }
+        if !Self.followRuleOrder(results, on: ruleOrder, message.kind) { detectedSwapCount += 1 }
       }
     }
     guard Seeds.fromEnvironment == nil else { return }
@@ -45,7 +45,7 @@ import Testing
     #expect(rejectingRules.values.reduce(0) { $0 + $1.count } > 40)
   }
 
-  private static func areInOrder(
+  private static func followRuleOrder(
     _ results: [RuleResult], on ruleOrder: [Rule], _ kind: Message.Kind
   ) -> Bool {
     let positions = results.map { $0.passedRules(in: ruleOrder, for: kind).endIndex }

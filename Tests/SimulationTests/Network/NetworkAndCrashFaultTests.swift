@@ -213,7 +213,7 @@ import Testing
       .equivocate(
         r0,
         Equivocation(
-          shares: [.init(request(alice), [r1]), .init(request(bob), [r3])])))
+          shares: [.init(requestName(alice), [r1]), .init(requestName(bob), [r3])])))
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     try testCluster.run(30_000)

@@ -22,7 +22,7 @@ import Testing
     if verb == "release" { try harness.play("hold COMMIT *>R2") }
     var harnessWithoutSuffix = harness
     try harness.play(line)
-    try harnessWithoutSuffix.play(line.droppingIfAny)
+    try harnessWithoutSuffix.play(line.withoutIfAnySuffix)
     #expect(harness.world.stateHash == harnessWithoutSuffix.world.stateHash)
     #expect(harness.world.stateHash != worldBefore.stateHash)
   }
@@ -78,7 +78,7 @@ import Testing
 }
 
 extension String {
-  fileprivate var droppingIfAny: String {
+  fileprivate var withoutIfAnySuffix: String {
     String(dropLast(" if any".count))
   }
 }

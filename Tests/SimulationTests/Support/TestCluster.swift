@@ -102,7 +102,7 @@ func digestName(_ client: ClientID, _ timestamp: Int = 1) -> DigestName {
   .requests([RequestName(client, Timestamp(timestamp))])
 }
 
-func request(_ client: ClientID, _ timestamp: Int = 1) -> RequestName {
+func requestName(_ client: ClientID, _ timestamp: Int = 1) -> RequestName {
   RequestName(client, Timestamp(timestamp))
 }
 

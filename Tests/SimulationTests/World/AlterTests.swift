@@ -18,7 +18,7 @@ import Testing
     return testCluster
   }
 
-  private func commit(_ from: ReplicaID, _ to: ReplicaID) -> MessageReference {
+  private func commitReference(_ from: ReplicaID, _ to: ReplicaID) -> MessageReference {
     .described(.commit, from: .replica(from), to: .replica(to), view: nil, sequence: nil)
   }
 
@@ -38,7 +38,7 @@ import Testing
     alteration: Alteration, rule: Rule, verdict: Verdict
   ) throws {
     var testCluster = try clusterWithCommitsInFlight()
-    try testCluster.perform(.alter(commit(r3, r1), alteration))
+    try testCluster.perform(.alter(commitReference(r3, r1), alteration))
     try testCluster.run(until: .accepted(alice))
     try testCluster.run(200)
 
@@ -61,7 +61,7 @@ import Testing
 
   @Test func `an altered vote is re-signed by its sender, but a corrupted vote is not`() throws {
     var testCluster = try clusterWithCommitsInFlight()
-    try testCluster.perform(.alter(commit(r3, r1), .sequence(SequenceNumber(2))))
+    try testCluster.perform(.alter(commitReference(r3, r1), .sequence(SequenceNumber(2))))
     let alteredEnvelope = try #require(
       testCluster.world.inFlight.first {
         $0.from == .replica(r3) && $0.to == .replica(r1) && $0.message.kind == .commit
@@ -79,7 +79,7 @@ import Testing
     throws
   {
     var testCluster = try clusterWithCommitsInFlight()
-    try testCluster.perform(.alter(commit(r3, r1), .withheld))
+    try testCluster.perform(.alter(commitReference(r3, r1), .withheld))
     #expect(
       testCluster.traceEvents.contains {
         if case .drop(_, .commit, .replica(r3), .replica(r1), .withheld) = $0.kind {
@@ -88,7 +88,7 @@ import Testing
           false
         }
       })
-    try testCluster.perform(.alter(commit(r3, r2), .repeated(after: .milliseconds(500))))
+    try testCluster.perform(.alter(commitReference(r3, r2), .repeated(after: .milliseconds(500))))
     try testCluster.run(until: .accepted(alice))
     try testCluster.run(700)
     #expect(
@@ -98,7 +98,7 @@ import Testing
 
     try testCluster.request(alice, "b")
     try testCluster.run(until: .phase(.prepared, SequenceNumber(2), nil, .allCorrect))
-    try testCluster.perform(.alter(commit(r3, r2), .stale))
+    try testCluster.perform(.alter(commitReference(r3, r2), .stale))
     let staleEnvelope = try #require(
       testCluster.world.inFlight.first {
         $0.from == .replica(r3) && $0.to == .replica(r2) && $0.message.kind == .commit
@@ -146,14 +146,14 @@ import Testing
     throws
   {
     var testCluster = try clusterWithCommitsInFlight()
-    let error = commandError(testCluster, .alter(commit(r1, r2), .view(View(3))))
+    let error = commandError(testCluster, .alter(commitReference(r1, r2), .view(View(3))))
     #expect(error?.reason == "R1 is correct, so its messages cannot be altered")
     #expect(
       error?.help
         == "make it faulty with `silence R1`, `equivocate R1` or `forge`, or use `corrupt`, which works on any message"
     )
     // A corrupted message fails authentication, which has the same effect as losing it.
-    try testCluster.perform(.alter(commit(r1, r2), .corrupt))
+    try testCluster.perform(.alter(commitReference(r1, r2), .corrupt))
     try testCluster.run(until: .executed(1))
     try testCluster.run(100)
     #expect(testCluster.discardCount(.authentic, by: r2) == 1)
@@ -163,11 +163,11 @@ import Testing
   @Test func `an impossible alteration is rejected with an explanation`() throws {
     var testCluster = try clusterWithCommitsInFlight()
     #expect(
-      commandError(testCluster, .alter(commit(r3, r1), .result("LIE")))?.description
+      commandError(testCluster, .alter(commitReference(r3, r1), .result("LIE")))?.description
         == "COMMIT has no result field to alter; you can alter view, n, digest and sender"
     )
     #expect(
-      commandError(testCluster, .alter(commit(r3, r1), .stale))?.reason.hasPrefix(
+      commandError(testCluster, .alter(commitReference(r3, r1), .stale))?.reason.hasPrefix(
         "R3 sent no other COMMIT to R1 before") == true)
     try testCluster.run(until: .executed(1))
     try testCluster.request(alice, "b")

@@ -96,7 +96,7 @@ import Testing
       Field("logSize", \.logSize), Field("assignAhead", \.assignAhead),
       Field("batchSize", \.batchSize), Field("viewChangeTimeout", \.viewChangeTimeout),
       Field("clientTimeout", \.clientTimeout), Field("idleInterval", \.idleInterval),
-      Field("spare", \.spare), Field("outstandingRequest", \.maxOutstanding),
+      Field("spare", \.spare), Field("maxOutstanding", \.maxOutstanding),
       Field("keepsOrder", \.keepsOrder), Field("clockBound", \.clockBound),
       Field("optimisations", \.optimisations), Field("keyRefresh", \.keyRefresh),
       Field("compatibility", \.compatibility),
@@ -135,7 +135,7 @@ import Testing
   @Test func `a client's hashes cover every stored property, apart from known exceptions`() {
     let fields: [Field<Client>] = [
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
-      Field("outstandingRequest", \.outstandingRequest), Field("replies", \.replies),
+      Field("maxOutstanding", \.outstandingRequest), Field("replies", \.replies),
       Field("pipelinedRequests", \.pipelinedRequests),
       Field("queue", \.queue), Field("lastTimestamp", \.lastTimestamp),
       Field("lastAcceptedReply", \.lastAcceptedReply), Field("view", \.view),

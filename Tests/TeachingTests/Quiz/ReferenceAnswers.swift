@@ -41,7 +41,7 @@ struct ReferenceAnswers {
     case .checkpoint:
       "\(2 * f + 1 - replica.checkpoints.count { $0.sequence == questionParameters.sequence && $0.digest == ownCheckpointDigest })"
     case .preparedSet: describe(preparedCertificates(replica).map(\.sequence))
-    case .newViewPrePrepares: setOText
+    case .newViewPrePrepares: newViewProposalsText
     case .newView: "from R\(primaryIndex(of: questionParameters.view)) alone"
     case .joins:
       questionParameters.otherReplicas.count > f
@@ -166,7 +166,7 @@ struct ReferenceAnswers {
   ///
   /// Each sequence number between the latest stable checkpoint and the highest certificate gets the
   /// request prepared in the highest view, or null.
-  private var setOText: String {
+  private var newViewProposalsText: String {
     let viewChangeSenders = questionParameters.otherReplicas.map { world.replicas[$0.index] }
     let minS = viewChangeSenders.map(\.stableProof.sequence.number).max() ?? 0
     let allProofs = viewChangeSenders.flatMap(preparedCertificates)

@@ -88,7 +88,7 @@ extension Replica {
   mutating func receive(_ ack: ViewChangeAck, _ effects: inout [Effect]) -> RuleResult {
     let values: Values = Values(.replica, ack.subject.index, .view, ack.view.number)
     guard ack.view.epoch == view.epoch else {
-      return .otherEpoch(ack.view, ownView: view)
+      return .epochMismatch(ack.view, ownView: view)
     }
     guard settings.usesMACs, settings.members.contains(ack.subject) else {
       return .refused(.viewChangeAck, values)

@@ -2,7 +2,7 @@
 ///
 /// A VIEW-CHANGE then carries its sender's unproven claims about its log instead of certificates.
 extension Replica {
-  func decision(on viewChanges: [ViewChange]) -> ClaimDecision {
+  func newViewDecision(on viewChanges: [ViewChange]) -> ClaimDecision {
     ClaimDecision(
       viewChanges, members: settings.members, logSize: settings.logSize,
       rulesOff: settings.rulesOff)
@@ -18,7 +18,7 @@ extension Replica {
       reportDetail(.notYet(.viewChangeAck, values), &effects)
       return
     }
-    let decision: ClaimDecision = decision(on: usableViewChanges)
+    let decision: ClaimDecision = newViewDecision(on: usableViewChanges)
     guard case .decided(let selection) = decision.choice else {
       for result in decision.ruleResults where result.verdict != .accepted {
         reportDetail(result, &effects)
@@ -108,7 +108,8 @@ extension Replica {
 
   /// Returns whether this replica is the new primary and must re-propose `request` in its NEW-VIEW.
   func isAwaitedForNewView(_ request: Request) -> Bool {
-    guard isPrimary, case .decided(let selection) = decision(on: acknowledgedViewChanges).choice
+    guard isPrimary,
+      case .decided(let selection) = newViewDecision(on: acknowledgedViewChanges).choice
     else { return false }
     return selection.rows.contains {
       localBatch(with: $0.digest)?.requests.contains(request) == true
@@ -128,7 +129,7 @@ extension Replica {
     _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> Bool {
     guard !isActive, isPrimary,
-      case .decided(let selection) = decision(on: acknowledgedViewChanges).choice,
+      case .decided(let selection) = newViewDecision(on: acknowledgedViewChanges).choice,
       missingBatches(of: selection).contains(where: {
         $0.sequence == n && $0.digest == batch.digest
       }
@@ -203,7 +204,7 @@ extension Replica {
         recordPrePrepared(acceptedPrePrepare)
       }
     }
-    if let newView, case .decided(let selection) = decision(on: newView.viewChanges).choice {
+    if let newView, case .decided(let selection) = newViewDecision(on: newView.viewChanges).choice {
       recordStartingCheckpoint(of: selection)
     }
   }

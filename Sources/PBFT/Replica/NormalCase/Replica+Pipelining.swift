@@ -59,7 +59,7 @@ extension Replica {
   ///
   /// Only such a request may start the view-change timer (§4.4).
   @inline(__always)
-  var oldestExecutable: Request? {
+  var oldestExecutableRequest: Request? {
     if settings.maxOutstanding == 1 { return waitingRequests.first?.request }
     return waitingRequests.first { [settings, waitingRequests, replies = state.replies] in
       settings.isExecutable($0.request, after: replies, among: waitingRequests)
@@ -73,7 +73,7 @@ extension Replica {
   /// replicas may have executed the missing request.
   @inline(__always)
   var waitsForRequests: Bool {
-    !waitingRequests.isEmpty && (periodsWithoutProgress < 3 || !oldestExecutable.isNil)
+    !waitingRequests.isEmpty && (periodsWithoutProgress < 3 || !oldestExecutableRequest.isNil)
   }
 
   /// Returns whether the primary may assign a sequence number to a pipelined request.

@@ -39,7 +39,7 @@ extension Replica {
     }
     // A vote matches the PRE-PREPARE if it has the same digest; the slot holds only votes for this v and n.
     if isOn(.voteForOtherDigest), d != acceptedDigest {
-      return .otherDigest(n, logged: acceptedDigest, received: d)
+      return .voteDigestMismatch(n, logged: acceptedDigest, received: d)
     }
     let matchingCount: Int = log[at: n].matchingVoteCount(in: round)
     advancePhase(of: n, &effects)
@@ -77,7 +77,7 @@ extension Replica {
     if phase == .prepared {
       // When prepared(m, v, n, i) becomes true, the replica multicasts a COMMIT (§4.2).
       sendCommit(for: n, &effects)
-      if settings.executesTentatively { reportTentativeGap(below: n, &effects) }
+      if settings.executesTentatively { reportBlockedTentativeExecution(below: n, &effects) }
     }
     guard phase == .committed else { return advancePhase(of: n, &effects) }
     // When committed-local(m, v, n, i) becomes true, the replica executes m in sequence order

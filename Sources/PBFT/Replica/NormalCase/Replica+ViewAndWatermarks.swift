@@ -14,9 +14,9 @@ extension Replica {
     guard (v == view && isActive) || disabledRuleAdmits(v) else {
       if v >= view { return buffer(message(), for: v, from: i) }
       if v.epoch < view.epoch {
-        return .otherEpoch(v, ownView: view, isRedundant: n <= lowWatermark)
+        return .epochMismatch(v, ownView: view, isRedundant: n <= lowWatermark)
       }
-      return isActive ? .otherView(v, ownView: view) : .changingView(v, ownView: view)
+      return isActive ? .viewMismatch(v, ownView: view) : .changingView(v, ownView: view)
     }
     // The sequence number must lie between the watermarks: h < n ≤ H (§4.2).
     guard isWithinWatermarks(n) else {

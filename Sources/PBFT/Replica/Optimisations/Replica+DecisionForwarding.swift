@@ -32,7 +32,7 @@ extension Replica {
       return .refused(.decisionVouched, Values(.n, n.number))
     }
     guard decision.epoch == view.epoch, n <= epochEnd else {
-      return .otherEpoch(View(0, in: decision.epoch), ownView: view)
+      return .epochMismatch(View(0, in: decision.epoch), ownView: view)
     }
     guard n > lastExecuted,
       !forwardedDecisions.contains(where: { $0.sequence == n && $0.replica == decision.replica })
@@ -80,7 +80,7 @@ extension Replica {
 
   /// Whether any slot is uncommitted, ignoring slots whose batch was executed because other
   /// replicas forwarded it as committed.
-  var lacksVotes: Bool {
+  var hasSlotAwaitingVotes: Bool {
     @inline(never) get {
       log.slots.contains {
         $0.sequence > lowWatermark && $0.handledPhase < .committed && !wasForwarded($0.sequence)

@@ -44,7 +44,7 @@ extension Replica {
 
   /// Reports that the prepared batch at n cannot execute tentatively yet, because an earlier batch
   /// has not committed (§5.1).
-  func reportTentativeGap(below n: SequenceNumber, _ effects: inout [Effect]) {
+  func reportBlockedTentativeExecution(below n: SequenceNumber, _ effects: inout [Effect]) {
     guard n > lastExecuted.next else { return }
     let values: Values = Values(.n, n.number, .executed, lastExecuted.number)
     reportDetail(.notYet(.tentativePrepared, values), &effects)

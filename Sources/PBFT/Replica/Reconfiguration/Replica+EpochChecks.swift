@@ -50,14 +50,14 @@ extension Replica {
     default: return nil
     }
     guard v.epoch != view.epoch else { return nil }
-    return v > view ? buffer(message, for: v, from: sender) : .otherEpoch(v, ownView: view)
+    return v > view ? buffer(message, for: v, from: sender) : .epochMismatch(v, ownView: view)
   }
 
   /// Rejects a CHECKPOINT unless it comes from the epoch to which its sequence number belongs.
   @inline(__always)
   func checkEpoch(of checkpoint: Checkpoint) -> RuleResult? {
     satisfies(.oldVotesVoid, checkpoint.epoch == members(at: checkpoint.sequence).epoch)
-      ? nil : .otherEpoch(View(0, in: checkpoint.epoch), ownView: view)
+      ? nil : .epochMismatch(View(0, in: checkpoint.epoch), ownView: view)
   }
 
   /// Rejects a sequence number above this epoch's last checkpoint, which only the next epoch's

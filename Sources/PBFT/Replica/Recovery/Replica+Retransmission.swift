@@ -17,7 +17,7 @@ extension Replica {
     if log.slots.contains(where: { [lowWatermark] in
       $0.sequence > lowWatermark && $0.handledPhase < .committed
     }),
-      !settings.forwardsDecisions || lacksVotes
+      !settings.forwardsDecisions || hasSlotAwaitingVotes
     {
       return true
     }

@@ -34,7 +34,8 @@ extension Replica {
   /// Does nothing if the timer is already running, or if ``reasonNotToStartTimer`` is not nil.
   mutating func startTimerIfNeeded(_ effects: inout [Effect]) {
     guard isActive, viewChangeTimer.isNil, reasonNotToStartTimer == nil else { return }
-    guard let oldestRequest = isOff(.timerOnRequest) ? firstProposedRequest : oldestExecutable
+    guard
+      let oldestRequest = isOff(.timerOnRequest) ? firstProposedRequest : oldestExecutableRequest
     else {
       return startReconfigurationTimer(&effects)
     }
@@ -75,9 +76,9 @@ extension Replica {
   mutating func updateTimer(_ effects: inout [Effect]) {
     guard isActive else { return }
     if case .request(let request) = viewChangeTimer?.purpose, isOn(.timerStops) {
-      let isDone = !waitingRequests.contains { $0.request == request }
-      reportDetail(.timedRequest(request, isDone: isDone), &effects)
-      if isDone { stopTimer(&effects) }
+      let isNoLongerWaiting = !waitingRequests.contains { $0.request == request }
+      reportDetail(.timedRequest(request, isDone: isNoLongerWaiting), &effects)
+      if isNoLongerWaiting { stopTimer(&effects) }
     }
     if case .change = viewChangeTimer?.purpose { stopTimer(&effects) }
     startTimerIfNeeded(&effects)

@@ -66,7 +66,7 @@ extension Replica {
     if epochEnd.number < .max, lastExecuted < epochEnd, isOn(.pendingWaits) { return nil }
     // The timer runs while a request that the replica has received waits to execute (§4.4).
     if waitingRequests.isEmpty { return .nothingWaits }
-    if settings.maxOutstanding > 1, oldestExecutable.isNil { return .earlierRequestMissing }
+    if settings.maxOutstanding > 1, oldestExecutableRequest.isNil { return .earlierRequestMissing }
     return isOff(.timerOnRequest) && firstProposedRequest == nil ? .nothingProposed : nil
   }
 

@@ -82,7 +82,9 @@ extension Session {
     if let lines = checksum.mismatchedLines {
       return "the file was edited or damaged in lines \(lines.lowerBound) to \(lines.upperBound)"
     }
-    guard lastHeading.formatVersion > 1, checksum.hasUncoveredLines, !isPartial else { return nil }
+    guard lastHeading.formatVersion > 1, checksum.hasLinesAfterLastChecksum, !isPartial else {
+      return nil
+    }
     return
       "the file was edited or truncated: no checksum follows line \(checksum.lastChecksumLine + 1)"
   }

@@ -93,10 +93,10 @@ struct SessionLoader: Sendable {
         Array(candidateReleases.drop { $0 != triedRelease }.dropFirst())
       }
       ?? candidateReleases
-    if let release = untriedReleases.first, isChecked(line) || setsBreakpoint(line) {
+    if let release = untriedReleases.first, isCoveredBySavedHash(line) || setsBreakpoint(line) {
       return SessionReplay.Plan(release: release)
     }
-    guard isChecked(line) else { throw pass.problem }
+    guard isCoveredBySavedHash(line) else { throw pass.problem }
     guard session.checksum.isIntact || session.lastHeading.recordedEngineRevision != engineRevision
     else {
       throw pass.problem
@@ -139,7 +139,7 @@ struct SessionLoader: Sendable {
   ///
   /// A line with no hash after it was added by hand, so an error in that line cannot be blamed on a
   /// change to the simulation engine.
-  private func isChecked(_ line: Int) -> Bool {
+  private func isCoveredBySavedHash(_ line: Int) -> Bool {
     session.lines.contains { $0.number >= line && $0.entry.checkedStep != nil }
   }
 

@@ -33,13 +33,13 @@ struct SessionReplay: Sendable {
 
   let plan: Plan
   private let lines: [Session.Line]
-  let stopCount: Int
+  let lessonPauseCount: Int
   private(set) var history: History
   private(set) var verifier: ReplayVerifier = ReplayVerifier()
   private(set) var adapter: ReplayAdapter = ReplayAdapter()
   /// The number of session lines whose replay has begun.
   private(set) var startedLineCount: Int = 0
-  private var stops: [SessionWriter.Stop] = []
+  private var recordedLessonPauses: [SessionWriter.Stop] = []
   /// The current line's command while it is running; nil between lines.
   private var operation: ResumableOperation?
 
@@ -51,7 +51,7 @@ struct SessionReplay: Sendable {
     plan.apply(to: &configuration.settings)
     self.plan = plan
     lines = scenario.session?.lines ?? []
-    stopCount = scenario.stopCount
+    lessonPauseCount = scenario.stopCount
     history = History(configuration, limit: limit, playedBy: node)
   }
 
@@ -62,7 +62,7 @@ struct SessionReplay: Sendable {
 
   /// The points at which the lesson paused during the session, except those on deleted branches.
   var reachedStops: [ReachedStop] {
-    stops.compactMap { stop in
+    recordedLessonPauses.compactMap { stop in
       history.branches.firstIndex { $0.id == stop.cursor.branchID }.map {
         ReachedStop(stop.number, Moment(branch: $0, step: stop.cursor.step))
       }
@@ -101,10 +101,10 @@ struct SessionReplay: Sendable {
       remainingSteps -= Self.stateHashCostInSteps
       try verify(step)
     case .check(let check): try verify(check.step)
-    case .reachedLessonStop(0): stops = []
+    case .reachedLessonStop(0): recordedLessonPauses = []
     case .reachedLessonStop(let pauseNumber):
-      guard pauseNumber <= stopCount else { throw .missingStop(pauseNumber) }
-      stops.append(
+      guard pauseNumber <= lessonPauseCount else { throw .missingStop(pauseNumber) }
+      recordedLessonPauses.append(
         SessionWriter.Stop(number: pauseNumber, cursor: SessionWriter.currentCursor(history)))
     case .skipped(let command):
       do throws(CommandError) { try history.skip(command) } catch { throw .commandRejected(error) }

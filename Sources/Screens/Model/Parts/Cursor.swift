@@ -8,12 +8,12 @@ package struct Cursor: Sendable {
   /// The ID of the selected message.
   ///
   /// Once that message is no longer in flight, the selection moves to the next one to arrive.
-  package internal(set) var message: Int?
+  package internal(set) var selectedMessageID: Int?
   /// The selected sequence number; nil means the one currently in progress.
   package internal(set) var sequence: SequenceNumber?
 
   mutating func select(_ id: ReplicaID) { (replica, focus) = (id, .replicas) }
-  mutating func select(messageID id: Int?) { (message, focus) = (id, .messages) }
+  mutating func select(messageID id: Int?) { (selectedMessageID, focus) = (id, .messages) }
 }
 
 /// The kind of item that has the keyboard focus.

@@ -4,7 +4,7 @@ package struct Library: Sendable {
   package var demos: [DemoFile] = []
   package var solvedExercises: SolvedExercises = SolvedExercises()
   /// The path of the open file as it is shown to the user; nil for a new cluster.
-  var openFile: String?
+  var openFilePath: String?
   /// Whether the session is saved automatically, so that it is not lost when another file is
   /// opened.
   package var isAutosaved: Bool = true

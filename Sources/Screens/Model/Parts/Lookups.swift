@@ -24,12 +24,12 @@ package struct Lookups: Sendable {
   /// complete.
   var scannedStep: Int?
   var messages: MessageLog = MessageLog()
-  private(set) var costs: MessageCostTracker = MessageCostTracker()
+  private(set) var messageCosts: MessageCostTracker = MessageCostTracker()
   private(set) var violations: EventArchive = EventArchive(of: .violations)
   /// The past values of the expressions that the user is watching.
   private(set) var watchedValues: WatchHistory = WatchHistory()
   /// The past values of the expressions listed in the Values window.
-  private(set) var values: WatchHistory = WatchHistory()
+  private(set) var valuesWindowHistory: WatchHistory = WatchHistory()
 
   /// Scans up to `chunkLimit` further blocks of history steps, or the rest of the history if
   /// `chunkLimit` is nil.
@@ -46,13 +46,14 @@ package struct Lookups: Sendable {
     case .messages: messages.follow(history)
     case .costs:
       guard history.world.supports(.certificates) else { return }
-      costs.follow(history, atMost: chunkLimit)
-      recordProgress(costs.lastVisitedStep(of: history), in: history)
+      messageCosts.follow(history, atMost: chunkLimit)
+      recordProgress(messageCosts.lastVisitedStep(of: history), in: history)
     case .violations:
       violations.follow(history, atMost: chunkLimit)
       recordProgress(violations.lastVisitedStep(of: history), in: history)
     case .watched: recordProgress(scanValues(history.watchExpressions, &watchedValues), in: history)
-    case .values(let expressions): recordProgress(scanValues(expressions, &values), in: history)
+    case .values(let expressions):
+      recordProgress(scanValues(expressions, &valuesWindowHistory), in: history)
     }
   }
 

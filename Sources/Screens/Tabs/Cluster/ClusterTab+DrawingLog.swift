@@ -199,7 +199,7 @@ extension ClusterDrawing {
       guard entries.count - maxRepeatDistance >= max(count, entryCountAtNextCheck) else { continue }
       guard display.collapsesStatusMessages else { break }
       let log: LogWithCollapsedRepeats = foldedLog(isComplete: false)
-      if log.finalEntryCount >= count { return Array(log.entries.prefix(count)) }
+      if log.completeEntryCount >= count { return Array(log.entries.prefix(count)) }
       entryCountAtNextCheck = 2 * entries.count
     }
     return Array(

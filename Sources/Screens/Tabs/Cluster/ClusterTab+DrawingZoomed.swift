@@ -130,7 +130,7 @@ extension ClusterDrawing {
     ]
       + (waitingRequestTexts.map { [line("waiting", $0, isNew: scene.hasChanged(waitingRequests))] }
         ?? [])
-      + (world.pbft(id).map(scene.optimisationFacts) ?? []).map {
+      + (world.pbft(id).map(scene.optimisationStateRows) ?? []).map {
         [Span(($0.name + " ").leftAligned(9), .label), Span($0.value)]
       }
   }
@@ -270,7 +270,7 @@ extension ClusterDrawing {
           $0.message.requestDigest.map(scene.requestLabel) ?? "",
           Style(scene.role(of: $0.message.requestDigest)))
       },
-      column("content", dropPriority: 4) { Span(content($0.message)) },
+      column("content", dropPriority: 4) { Span(contentSummary($0.message)) },
       column(settings.usesMACs ? "author" : "signer", dropPriority: 5) { Span(authorLabel($0)) },
       column("sent", dropPriority: 2) { Span($0.sent.roundedSecondsText, .muted) },
       column("arrives") { envelope in
@@ -291,7 +291,7 @@ extension ClusterDrawing {
   }
 
   /// Describes a message's content other than its view, sequence number and digest.
-  private func content(_ message: Message) -> String {
+  private func contentSummary(_ message: Message) -> String {
     switch message {
     case .request(let request): "\(request) \(request.operation.text)"
     case .read(let read): "\(read.request) \(read.request.operation.text)"

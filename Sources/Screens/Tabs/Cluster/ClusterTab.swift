@@ -21,7 +21,7 @@ struct ClusterTab: TabDefinition {
   ]
 
   static let listsMessages: Bool = true
-  static let messageHint: String = "press ↓ to select one"
+  static let messageSelectionHint: String = "press ↓ to select one"
 
   func selection(in scene: Scene) -> SelectedItem { scene.selectedReplicaOrMessage }
 

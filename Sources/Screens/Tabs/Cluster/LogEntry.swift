@@ -35,7 +35,7 @@ struct LogEntry {
   ///
   /// With `showsVerdicts`, two received messages must also have been accepted or rejected by the
   /// same rule.
-  func repeats(_ other: LogEntry, showsVerdicts: Bool) -> Bool {
+  func canMerge(_ other: LogEntry, showsVerdicts: Bool) -> Bool {
     if statusGroup != nil || other.statusGroup != nil {
       return statusGroup != nil && other.statusGroup != nil
     }
@@ -71,7 +71,7 @@ struct LogWithCollapsedRepeats {
   private(set) var entries: [LogEntry] = []
   /// The number of entries, counted from the newest, that are complete: no older event can be
   /// merged into them.
-  private(set) var finalEntryCount: Int = 0
+  private(set) var completeEntryCount: Int = 0
 
   /// Merges the repeats among the latest events of a log.
   ///
@@ -83,14 +83,14 @@ struct LogWithCollapsedRepeats {
   init(_ events: [LogEntry], isComplete: Bool, maxRepeatDistance: Int, showsVerdicts: Bool) {
     for (index, event) in events.dropLast(isComplete ? 0 : maxRepeatDistance).enumerated() {
       func isRepeat(_ other: LogEntry) -> Bool {
-        event.repeats(other, showsVerdicts: showsVerdicts)
+        event.canMerge(other, showsVerdicts: showsVerdicts)
       }
-      if let laterEntryIndex = entries[finalEntryCount...].firstIndex(where: isRepeat) {
+      if let laterEntryIndex = entries[completeEntryCount...].firstIndex(where: isRepeat) {
         entries[laterEntryIndex].merge(event)
       } else {
         entries.append(event)
         if !events[(index + 1)...].prefix(maxRepeatDistance).contains(where: isRepeat) {
-          finalEntryCount = entries.count
+          completeEntryCount = entries.count
         }
       }
     }

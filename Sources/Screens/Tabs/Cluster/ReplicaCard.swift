@@ -229,29 +229,29 @@ extension ClusterDrawing {
     let viewChangeLabel: Span? = world.viewChangeVotes(at: id).map {
       Span(scene.voteLabel($0, width: width).text, Style(.viewChange))
     }
-    let twin: Span? = world.twin(of: id).map { twin in
-      let progress: SequenceProgress = world.progress(of: scene.focusedSequence, at: twin)
+    let twinLabel: Span? = world.twin(of: id).map { twinLabel in
+      let progress: SequenceProgress = world.progress(of: scene.focusedSequence, at: twinLabel)
       let (phaseText, requestText): (String, String) = (
         formatter.phaseWord(progress), progress.digest.map { scene.requestLabel($0) + " " } ?? ""
       )
       let texts: [String] = [
-        "view \(twin.view.name), " + formatter.sentence(progress), requestText + phaseText,
+        "view \(twinLabel.view.name), " + formatter.sentence(progress), requestText + phaseText,
         phaseText, requestText,
       ]
       return Span(firstFitting(width, texts.map { "\(id)' \($0)" }), .fault)
     }
     return [
       viewChangeLabel, scene.readLabel(id, width: width), scene.checkpointLabel(id, width: width),
-      twin,
+      twinLabel,
     ]
     .compactMap { $0 }
   }
 
   func statusLines(_ id: ReplicaID, width: Int) -> [[Span]] {
-    let timer: Span = scene.timerBar(id, width: width - 6)
+    let timerSpan: Span = scene.timerBar(id, width: width - 6)
     return [[scene.viewLabel(id, width: width)]]
       + (world.supports(.checkpoints) ? [scene.watermarkLine(id, width: width)] : [])
-      + [timer.text.isEmpty ? [Span("timer off", .muted)] : ["timer ", timer]]
+      + [timerSpan.text.isEmpty ? [Span("timer off", .muted)] : ["timer ", timerSpan]]
   }
 
   func draw(_ buffer: inout CellBuffer, _ card: ReplicaCard) {

@@ -34,7 +34,7 @@ extension CompareTab {
   /// side-by-side comparison.
   ///
   /// The list is empty while one protocol is expanded to fill the tab.
-  var violatedProtocols: [ReplicationProtocol] {
+  var protocolsWithViolations: [ReplicationProtocol] {
     !isExpanded
       ? mirroredSimulations.filter { !$0.world.violations.isEmpty }.map(\.protocol) : []
   }

@@ -236,7 +236,7 @@ struct DiagramDrawing: Drawing {
         Span(Scene.digestReplyMark, Style(.client, .bold)), Span(" = digest reply", .muted),
       ])
     }
-    for (mark, word) in Self.markedStatuses
+    for (mark, word) in Self.statusesWithSymbols
     where diagram.arrows.contains(where: { $0.status.category == mark }) {
       items.append([
         Span(text(scene.glyph(of: mark)), scene.style(of: mark, .plain)),
@@ -287,7 +287,7 @@ struct DiagramDrawing: Drawing {
     guard let first = arrows.first else { return nil }
     let recipientTexts: [String] = arrows.map { arrow in
       let status: String =
-        Self.markedStatuses.first { $0.mark == arrow.status.category }?.word
+        Self.statusesWithSymbols.first { $0.mark == arrow.status.category }?.word
         ?? (arrow.status.hasArrived ? "arrived" : "in flight")
       let requestLabel: String =
         diagram.competingDigest(of: arrow).map { " " + scene.requestLabel($0) } ?? ""
@@ -301,7 +301,7 @@ struct DiagramDrawing: Drawing {
 /// Draws the arrows of a diagram.
 extension DiagramDrawing {
   /// The delivery statuses that have their own symbol, each with its word in the legend.
-  static let markedStatuses: [(mark: DeliveryStatus.Category, word: String)] = [
+  static let statusesWithSymbols: [(mark: DeliveryStatus.Category, word: String)] = [
     (.lost, "lost"), (.rejected, "rejected"), (.held, "held"),
   ]
 

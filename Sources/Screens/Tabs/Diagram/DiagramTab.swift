@@ -42,7 +42,8 @@ struct DiagramTab: TabDefinition {
   ]
 
   static let listsMessages: Bool = true
-  static let messageHint: String = "click an arrow, or press Tab until the messages are listed"
+  static let messageSelectionHint: String =
+    "click an arrow, or press Tab until the messages are listed"
 
   func selection(in scene: Scene) -> SelectedItem { scene.selectedReplicaOrMessage }
 

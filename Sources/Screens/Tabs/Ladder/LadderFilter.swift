@@ -40,7 +40,8 @@ package struct LadderFilter: Hashable, Sendable {
     if !kinds.isEmpty, !kinds.contains(diagramRow.kind) { return false }
     if !nodes.isEmpty {
       let isFromSelectedNode = diagramRow.from.map(nodes.contains) ?? false
-      guard isFromSelectedNode || diagramRow.copies.contains(where: { nodes.contains($0.to) })
+      guard
+        isFromSelectedNode || diagramRow.recipientCopies.contains(where: { nodes.contains($0.to) })
       else {
         return false
       }

@@ -47,7 +47,7 @@ struct LadderFilterWindow: ListWindow {
     case .right: change(lines[choice], by: 1, &context)
     case .left: change(lines[choice], by: -1, &context)
     case .character("/"): context.request(.closeWindow)
-    default: return move(key, among: lines.count)
+    default: return moveSelection(key, among: lines.count)
     }
     return true
   }
@@ -137,10 +137,10 @@ struct LadderFilterWindow: ListWindow {
     var heading: String?
     for (index, line) in allOptions.enumerated() {
       if let newHeading = line.heading, newHeading != heading {
-        lines.append(.init(spans: [Span(newHeading, Style(.label, .bold))], choice: nil))
+        lines.append(.init(spans: [Span(newHeading, Style(.label, .bold))], itemIndex: nil))
         heading = newHeading
       }
-      lines.append(.init(spans: spans(line, in: scene), choice: index))
+      lines.append(.init(spans: spans(line, in: scene), itemIndex: index))
     }
     return Chooser(
       title: "Filter the Ladder tab", lines: lines, selectedIndex: selectedIndex,
@@ -154,10 +154,10 @@ struct LadderFilterWindow: ListWindow {
     case .everything: return [checkbox(!filter.isActive), Span("everything")]
     case .sequence:
       return [checkbox(filter.sequence != nil)]
-        + value("sequence", filter.sequence?.label ?? "any", in: scene)
+        + numericOptionSpans("sequence", filter.sequence?.label ?? "any", in: scene)
     case .view:
       return [checkbox(filter.view != nil)]
-        + value(scene.formatter.terms.view, filter.view?.name ?? "any", in: scene)
+        + numericOptionSpans(scene.formatter.terms.view, filter.view?.name ?? "any", in: scene)
     case .kind(let kind):
       let style: Style = if case .message(let kind) = kind { Style(Role(kind)) } else { .plain }
       let abbreviation = if case .message(let kind) = kind { kind.abbreviation } else { "" }
@@ -172,7 +172,7 @@ struct LadderFilterWindow: ListWindow {
     }
   }
 
-  private func value(_ name: String, _ value: String, in scene: Scene) -> [Span] {
+  private func numericOptionSpans(_ name: String, _ value: String, in scene: Scene) -> [Span] {
     [
       Span(name.leftAligned(13)), Span("\(value)".leftAligned(8), Style(.key)),
       Span(scene.asciiIfNeeded("← →"), .muted),

@@ -28,7 +28,7 @@ struct LadderRows: Sendable {
   private var matchCountsByChunk: [Int: (last: Int, count: Int)] = [:]
   /// The filter that `matchCountsByChunk` was computed for.
   private var countedFilter = LadderFilter()
-  private var collapsesStatus = false
+  private var collapsesStatusMessages = false
 
   var selectedRow: SequenceDiagramRow? {
     selectedPosition != nil && loadedRows.indices.contains(selectedIndex)
@@ -41,13 +41,13 @@ struct LadderRows: Sendable {
   /// tick.
   ///
   /// The limit keeps an update under 1/60 of a second, even if it also jumps to another step.
-  static let chunksPerInput = 3
+  static let maxChunksPerInput = 3
 
   /// Loads the rows for the history's current step.
   ///
   /// While a filter is active, every matching row is shown and STATUS messages are not collapsed.
   mutating func update(_ history: History, inFlight: [Int: Envelope], foldsStatus: Bool) {
-    collapsesStatus = foldsStatus && !filter.isActive
+    collapsesStatusMessages = foldsStatus && !filter.isActive
     let lastCommonStep = cache.synchronise(with: history)
     // After a switch to another history branch, the rows after the last shared step may differ.
     // Clear the selection if it is among them.
@@ -63,7 +63,7 @@ struct LadderRows: Sendable {
       [], 0, (false, false), filter.isActive ? 0 : nil
     )
     guard history.step > 0 else { return }
-    var chunkBudget = Self.chunksPerInput
+    var chunkBudget = Self.maxChunksPerInput
     loadRows(history, &chunkBudget)
     loadDeliveryOutcomes(history, inFlight, &chunkBudget)
     if filter.isActive { countMatchingRows(history, &chunkBudget) }
@@ -151,7 +151,7 @@ struct LadderRows: Sendable {
   }
 
   private func collapsingStatusRows(_ diagramRows: [SequenceDiagramRow]) -> [SequenceDiagramRow] {
-    collapsesStatus ? diagramRows.withStatusFolded : diagramRows
+    collapsesStatusMessages ? diagramRows.withStatusFolded : diagramRows
   }
 
   /// Finds out whether the messages in the loaded rows arrived or were lost.
@@ -170,7 +170,7 @@ struct LadderRows: Sendable {
     }) {
       let sendingChunkIndex = SequenceDiagramCache.chunkIndex(of: diagramRow.position.step)
       let sendingChunk = cache.chunks[sendingChunkIndex]
-      for copy in diagramRow.copies where inFlight[copy.id] == nil {
+      for copy in diagramRow.recipientCopies where inFlight[copy.id] == nil {
         // Most messages arrive or are lost within the same block of history steps in which they
         // were sent.
         if sendingChunk?.hasFinalStatus(for: copy.id, upTo: history.step) ?? false { continue }
@@ -188,15 +188,15 @@ struct LadderRows: Sendable {
   }
 
   private mutating func countMatchingRows(_ history: History, _ chunkBudget: inout Int) {
-    var sum = 0
+    var matchingRowCount = 0
     for chunkIndex in 0...SequenceDiagramCache.chunkIndex(of: history.step) {
       let lastStep = min((chunkIndex + 1) * SequenceDiagramCache.stepsPerChunk, history.step)
       if matchCountsByChunk[chunkIndex]?.last != lastStep {
         _ = chunk(chunkIndex, history, &chunkBudget)
       }
-      sum += matchCountsByChunk[chunkIndex]?.count ?? 0
+      matchingRowCount += matchCountsByChunk[chunkIndex]?.count ?? 0
     }
-    matchCount = sum
+    matchCount = matchingRowCount
   }
 
   /// The number of matching rows as text, such as `14 rows` or `14 rows so far`.

@@ -36,7 +36,8 @@ struct LadderDrawing: ClickableDrawing {
     drawLadderHeading(&buffer, layout.headingRegion)
     drawLadderLegend(&buffer, layout.legendRegion, lanes)
     drawScrollBar(&buffer, layout.scrollBar, diagram)
-    if let id = scene.selectedInFlightMessage?.id, let head = arrowheadRegion(ofCopy: id, region) {
+    if let id = scene.selectedInFlightMessage?.id, let head = arrowheadRegion(ofMessage: id, region)
+    {
       buffer.restyle(head) { $0.reverse }
     }
     if diagram.diagramRows.isEmpty {
@@ -140,12 +141,12 @@ struct LadderDrawing: ClickableDrawing {
 
   /// Returns the screen cell of the arrowhead for the message with this ID; nil if its row is not
   /// visible.
-  func arrowheadRegion(ofCopy id: Int, _ region: Region) -> Region? {
+  func arrowheadRegion(ofMessage id: Int, _ region: Region) -> Region? {
     let rowsRegion = LadderLayout(region, hasHeading: tab.rows.filter.isActive).rowsRegion
     let diagram = visibleSequenceDiagram(rowsRegion.rows)
     let lanes = ladderLanes(rowsRegion, diagram.diagramRows)
     for (row, diagramRow) in diagram.diagramRows.enumerated() {
-      if let copy = diagramRow.copies.first(where: { $0.id == id }),
+      if let copy = diagramRow.recipientCopies.first(where: { $0.id == id }),
         let lane = lanes.lane(of: copy.to)
       {
         return Region(x: lanes.x(lane), y: rowsRegion.y + row, columns: 1, rows: 1)
@@ -169,7 +170,7 @@ struct LadderDrawing: ClickableDrawing {
     if layout.namesRegion.contains(position) {
       let lanes: SequenceDiagramLanes = ladderLanes(layout.rowsRegion, diagram.diagramRows)
       return world.machines.first { id in
-        lanes.lane(of: .replica(id)).map { abs(lanes.x($0) - position.x) <= lanes.width / 2 }
+        lanes.lane(of: .replica(id)).map { abs(lanes.x($0) - position.x) <= lanes.laneSpacing / 2 }
           ?? false
       }.map(ClickTarget.replica)
     }
@@ -178,8 +179,8 @@ struct LadderDrawing: ClickableDrawing {
     }
     let diagramRow = diagram.diagramRows[row]
     let lanes = ladderLanes(layout.rowsRegion, diagram.diagramRows)
-    let clickTolerance = lanes.width >= 5 ? 1 : 0
-    if let copy = diagramRow.copies.first(where: { copy in
+    let clickTolerance = lanes.laneSpacing >= 5 ? 1 : 0
+    if let copy = diagramRow.recipientCopies.first(where: { copy in
       lanes.lane(of: copy.to).map { abs(lanes.x($0) - position.x) <= clickTolerance } ?? false
     }) {
       return scene.inFlight.contains { $0.id == copy.id }

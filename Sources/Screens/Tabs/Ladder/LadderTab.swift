@@ -28,31 +28,32 @@ struct LadderTab: TabDefinition {
   static let queries: [TabQuery] = []
 
   static let listsMessages: Bool = true
-  static let messageHint: String = "press ↑ to select one"
+  static let messageSelectionHint: String = "press ↑ to select one"
 
   func selection(in scene: Scene) -> SelectedItem {
     guard scene.selectedInFlightMessage == nil, let row = rows.selectedRow else {
       return scene.selectedReplicaOrMessage
     }
-    guard let kind = row.message?.kind, let from = row.from, !row.copies.isEmpty else {
+    guard let kind = row.message?.kind, let from = row.from, !row.recipientCopies.isEmpty else {
       return .other(name: "an event")
     }
-    return .message(row.copies.map { MessageCopy(id: $0.id, kind: kind, from: from, to: $0.to) })
+    return .message(
+      row.recipientCopies.map { MessageCopy(id: $0.id, kind: kind, from: from, to: $0.to) })
   }
 
   mutating func clearSelection() { rows.selectedPosition = nil }
 
   func actions(in scene: Scene) -> [OfferedAction] {
     guard scene.selectedInFlightMessage == nil, let row = rows.selectedRow else { return [] }
-    if case .folded = row.content {
+    if case .collapsedStatusExchange = row.content {
       return [OfferedAction(action: .toggleStatusCollapsing, title: "Unfold the STATUS messages")]
     }
     let inFlightIDs: [Int] = scene.world.inFlight.map(\.id)
-    let inFlightCopies: [SequenceDiagramRow.Copy] = row.copies.filter {
+    let inFlightCopies: [SequenceDiagramRow.Copy] = row.recipientCopies.filter {
       inFlightIDs.contains($0.id)
     }
     guard inFlightCopies.count > 1 else { return [] }
-    return [.inspection]
+    return [.inspectMessageAction]
       + inFlightCopies.map {
         OfferedAction(
           action: .onTab(LadderAction.selectMessage($0.id)), title: "Select the copy to \($0.to)")
@@ -78,7 +79,7 @@ struct LadderTab: TabDefinition {
 
   /// Returns the screen area of the arrowhead that represents the message with the given ID.
   func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region? {
-    LadderDrawing(scene: scene, tab: self).arrowheadRegion(ofCopy: id, tabRegion)
+    LadderDrawing(scene: scene, tab: self).arrowheadRegion(ofMessage: id, tabRegion)
   }
 
   mutating func refresh(_ context: inout ActionContext) {
@@ -92,11 +93,11 @@ struct LadderTab: TabDefinition {
 /// The legend for the message symbols.
 extension LadderDrawing {
   var legend: [LegendSection] {
-    [LegendSection(title: "Message symbols (all tabs)", lines: diagramRowMarks)]
+    [LegendSection(title: "Message symbols (all tabs)", lines: messageSymbolLegend)]
   }
 
   /// The message symbols and their meanings, which are the same on every tab.
-  private var diagramRowMarks: [(mark: Span, meaning: String)] {
+  private var messageSymbolLegend: [(mark: Span, meaning: String)] {
     let deliveryGlyphs = glyphs.delivery
     let arrowheadEntries = deliverySymbols.map { mark in
       let leftGlyphText = mark.left == mark.right ? "" : text(mark.left)

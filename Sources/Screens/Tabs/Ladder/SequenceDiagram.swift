@@ -35,7 +35,7 @@ extension LadderDrawing {
       }
       guard row < diagram.diagramRows.count else { continue }
       let diagramRow = diagram.diagramRows[row]
-      let outcomes = diagramRow.copies.map {
+      let outcomes = diagramRow.recipientCopies.map {
         diagram.chunks.outcome(of: $0, diagramRow, upTo: world.step, inFlight: inFlight)
       }
       drawRow(
@@ -77,7 +77,7 @@ extension LadderDrawing {
     buffer.put(
       spans, at: Position(x: lanes.labelsRegion.x, y: y),
       maxWidth: availableWidth, ellipsis: glyphs.ellipsis)
-    if case .folded(let statusGroup) = diagramRow.content {
+    if case .collapsedStatusExchange(let statusGroup) = diagramRow.content {
       for lane in statusGroup.senders.compactMap(lanes.lane) {
         buffer[lanes.x(lane), y] = Cell(startGlyph(diagramRow), style.bold)
       }
@@ -93,13 +93,13 @@ extension LadderDrawing {
     }
     guard let senderLane = lanes.lane(of: from) else { return }
     drawPath(&buffer, diagramRow, outcomes, y, lanes, senderLane)
-    let deliveries = zip(diagramRow.copies, outcomes).compactMap { copy, outcome in
+    let deliveries = zip(diagramRow.recipientCopies, outcomes).compactMap { copy, outcome in
       lanes.lane(of: copy.to).map { (copy: copy, outcome: outcome, target: $0) }
     }.filter { $0.target != senderLane }
     for delivery in deliveries {
       drawArrowhead(
         &buffer, delivery.outcome, from: lanes.x(senderLane), to: lanes.x(delivery.target), y,
-        width: lanes.width, style: style, isNew: isNew, showsArrivalTime: showsArrivalTimes)
+        width: lanes.laneSpacing, style: style, isNew: isNew, showsArrivalTime: showsArrivalTimes)
     }
     for delivery in deliveries where delivery.outcome.category == .inFlight {
       guard let envelope = inFlight[delivery.copy.id] else { continue }
@@ -116,7 +116,7 @@ extension LadderDrawing {
   ) {
     // A message that its sender withheld from a recipient was never sent, so draw no line to that
     // recipient.
-    let recipientLanes = zip(diagramRow.copies, outcomes).compactMap { copy, outcome in
+    let recipientLanes = zip(diagramRow.recipientCopies, outcomes).compactMap { copy, outcome in
       outcome.category == .withheld ? nil : lanes.lane(of: copy.to)
     }
     guard let firstLane = recipientLanes.min(), let lastLane = recipientLanes.max() else { return }
@@ -185,7 +185,7 @@ extension LadderDrawing {
   func style(_ diagramRow: SequenceDiagramRow) -> Style {
     switch diagramRow.content {
     case .message(let message), .duplicate(let message, _): scene.style(message)
-    case .folded: Style(Role(.status))
+    case .collapsedStatusExchange: Style(Role(.status))
     case .event(.timerFired(_, let name)): name == .viewChange ? .fault : .muted
     case .event(.restart), .event(.observed(_, .rolledBack)): Style(.notice)
     case .event(.observed(_, .view)): Style(.viewChange, .bold)
@@ -205,7 +205,7 @@ extension LadderDrawing {
         $0.columns > $1.columns
       }
     case .event(let kind): return formatter.labels(of: kind, at: diagramRow.from)
-    case .folded(let statusGroup): return statusGroup.summaryTexts
+    case .collapsedStatusExchange(let statusGroup): return statusGroup.summaryTexts
     }
   }
 
@@ -241,7 +241,7 @@ extension LadderDrawing {
   /// Returns the symbol that marks a message's sender, or the node at which an event happened.
   func startGlyph(_ diagramRow: SequenceDiagramRow) -> Unicode.Scalar {
     switch diagramRow.content {
-    case .message, .folded: glyphs.received
+    case .message, .collapsedStatusExchange: glyphs.received
     case .duplicate: glyphs.delivery.duplicateStart
     case .event(.crash): glyphs.crashed
     case .event(.observed(_, .accepted)): glyphs.done

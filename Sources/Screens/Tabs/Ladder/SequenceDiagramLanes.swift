@@ -14,7 +14,7 @@ struct SequenceDiagramLanes {
   /// The screen area of the diagram's rows, including their timestamps and labels.
   let region: Region
   /// The distance between adjacent lanes, in screen columns.
-  let width: Int
+  let laneSpacing: Int
   /// The column of the first lane.
   private let firstLaneX: Int
 
@@ -41,15 +41,15 @@ struct SequenceDiagramLanes {
       Principal?.some(.client($0))
     }
     nodes = clientsWithOwnLane + sharedLane + replicas.map { .replica($0) }
-    self.width = min(max(width(nodes.count, labelWidth), 2), 30)
-    firstLaneX = region.x + Self.timeWidth + self.width / 2
-    let lanesEndX = min(region.x + Self.timeWidth + self.width * nodes.count + 1, region.endX)
+    self.laneSpacing = min(max(width(nodes.count, labelWidth), 2), 30)
+    firstLaneX = region.x + Self.timeWidth + self.laneSpacing / 2
+    let lanesEndX = min(region.x + Self.timeWidth + self.laneSpacing * nodes.count + 1, region.endX)
     labelsRegion = Region(
       x: lanesEndX, y: region.y, columns: region.endX - lanesEndX, rows: region.rows)
   }
 
   /// Returns the screen column of the lane with the given index.
-  func x(_ lane: Int) -> Int { firstLaneX + width * lane }
+  func x(_ lane: Int) -> Int { firstLaneX + laneSpacing * lane }
 
   /// Returns the index of the lane on which a replica or client is drawn.
   func lane(of principal: Principal) -> Int? {
@@ -64,7 +64,7 @@ extension LadderDrawing {
     var clients = Set(world.clients.filter { $0.lastTimestamp.number > 0 }.map(\.id))
     for diagramRow in diagramRows {
       for case .client(let client) in [diagramRow.from].compactMap({ $0 })
-        + diagramRow.copies.map(\.to)
+        + diagramRow.recipientCopies.map(\.to)
       {
         clients.insert(client)
       }
@@ -93,12 +93,12 @@ extension LadderDrawing {
 
   func drawLaneNames(_ buffer: inout CellBuffer, _ y: Int, _ lanes: SequenceDiagramLanes) {
     for (index, lane) in lanes.nodes.enumerated() {
-      let availableWidth = max(lanes.width - 1, 1)
+      let availableWidth = max(lanes.laneSpacing - 1, 1)
       let name = firstFitting(availableWidth, laneNames(lane, lanes))
       let isNew = lane.map { lane in scene.hasChanged { laneStatusFlags(lane, in: $0) } } ?? false
       let nameWidth = min(name.columns, availableWidth)
       let centre = min(nameWidth, max(lane?.description.columns ?? 2, 1)) / 2
-      let start = max(lanes.x(index) - centre, lanes.x(index) - lanes.width / 2)
+      let start = max(lanes.x(index) - centre, lanes.x(index) - lanes.laneSpacing / 2)
       let style: Style =
         if case .replica(let id) = lane, scene.isSelected(id) { laneStyle(lane).reverse } else {
           laneStyle(lane)

@@ -18,7 +18,7 @@ struct AlterationWindow: ListWindow {
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let items: [AlterationItem] = items(in: context.world)
     guard [.enter, .tab, .character(":")].contains(key) else {
-      return move(key, among: items.count)
+      return moveSelection(key, among: items.count)
     }
     guard items.indices.contains(choice) else { return true }
     let command: Command = items[choice].command
@@ -43,7 +43,7 @@ struct AlterationWindow: ListWindow {
             Span($0.reason, .muted),
           ]
         } ?? [Span("  "), Span(text.leftAligned(width), Style(.key)), Span(item.title)]
-      return Chooser.Line(spans: spans, choice: index)
+      return Chooser.Line(spans: spans, itemIndex: index)
     }
     let recipientSuffix =
       scene.world.inFlight.first { $0.id == messageID }.map { ", in flight to \($0.to)" } ?? ""

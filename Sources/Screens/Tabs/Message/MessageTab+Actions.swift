@@ -9,7 +9,7 @@ enum MessageAction: TabAction {
   /// If the details pane has the focus, scrolls that instead.
   case move(Int)
   /// Selects one recipient's copy of the message, by its ID.
-  case choose(Int)
+  case selectRecipientCopy(Int)
   /// Switches the focus between the list of recipients and the details pane.
   case switchPane
   /// Opens the window for altering the selected recipient's copy of the message.
@@ -19,7 +19,7 @@ enum MessageAction: TabAction {
     switch self {
     case .move(let distance) where tab.isDetailsFocused: tab.scrollDetails(by: distance, &context)
     case .move(let distance): tab.moveSelection(by: distance, &context)
-    case .choose(let id): tab.choose(id, &context)
+    case .selectRecipientCopy(let id): tab.selectMessage(id, &context)
     case .switchPane: tab.toggleDetailsFocus(&context)
     case .alter: tab.beginAltering(&context)
     }
@@ -53,7 +53,7 @@ extension MessageTab {
     return scene.world.copiesSent > 0 ? scene.world.copiesSent : nil
   }
 
-  fileprivate mutating func choose(_ id: Int, _ context: inout ActionContext) {
+  fileprivate mutating func selectMessage(_ id: Int, _ context: inout ActionContext) {
     (self.messageID, scrollOffset) = (id, 0)
     syncInFlightSelection(&context)
   }
@@ -94,7 +94,7 @@ extension MessageTab {
       // The selected message has not been sent yet, so moving up selects the most recently sent
       // message.
       if distance < 0, context.world.copiesSent > 0 {
-        return choose(context.world.copiesSent, &context)
+        return selectMessage(context.world.copiesSent, &context)
       }
       return context.showError(
         distance < 0
@@ -102,7 +102,7 @@ extension MessageTab {
           : "no later message has been sent yet; \(context.scene.hint(.continueStepping))")
     }
     if sentMessage.copies.indices.contains(currentIndex + distance) {
-      return choose(sentMessage.copies[currentIndex + distance].id, &context)
+      return selectMessage(sentMessage.copies[currentIndex + distance].id, &context)
     }
     let originalIDs = sentMessage.copies.filter { $0.original == nil }.map(\.id)
     guard let firstID = originalIDs.first, let lastID = originalIDs.last else { return }
@@ -115,7 +115,7 @@ extension MessageTab {
       if let other = context.history.sentMessage(of: id), other.copy(id)?.original == nil,
         other.copies.first?.id != firstID
       {
-        return choose(id, &context)
+        return selectMessage(id, &context)
       }
     }
     context.showError(
@@ -130,7 +130,7 @@ extension MessageTab {
     guard let messageID, context.world.inFlight.contains(where: { $0.id == messageID }) else {
       return
     }
-    context.cursor.message = messageID
+    context.cursor.selectedMessageID = messageID
   }
 
   /// Reloads the selected message and its effects from the history if they are out of date; called
@@ -146,9 +146,9 @@ extension MessageTab {
       cacheKey = currentKey
       sentMessage = context.history.sentMessage(of: messageID)
       futureSendStep = sentMessage == nil ? context.history.stepOfSending(messageID) : nil
-      consequences = findConsequences(in: context.scene)
+      causedEvents = findConsequences(in: context.scene)
     }
-    if selectedCopy?.status.isPending == true { context.cursor.message = messageID }
+    if selectedCopy?.status.isPending == true { context.cursor.selectedMessageID = messageID }
   }
 
   /// Returns the events that the selected message caused when it arrived, such as phase changes,
@@ -184,7 +184,7 @@ extension MessageTab {
     guard let messageID, let envelope = context.world.inFlight.first(where: { $0.id == messageID })
     else {
       return context.showError(
-        selection(in: context.scene).copies.first.map(context.scene.whyNotInFlight)
+        selection(in: context.scene).copies.first.map(context.scene.notInFlightReason)
           ?? "no message has been sent; \(context.scene.hint(.request))")
     }
     // Preselect the first available alteration. If the sender is not faulty, that is `corrupt`,

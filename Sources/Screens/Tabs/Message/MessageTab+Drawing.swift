@@ -43,7 +43,7 @@ struct MessageDrawing: ClickableDrawing {
     buffer.put(
       name, at: layout.divider.origin.moved(right: 2),
       style: isDetailsFocused ? Style(.focus) : .label)
-    let details = copyDetails(copy, layout)
+    let details = detailColumns(copy, layout)
     for (region, lines) in details {
       let list: ListViewport = ListViewport(region, count: lines.count, offset: tab.scrollOffset)
       scene.drawList(&buffer, list, usesEllipsis: false) { lines[$0].spans }
@@ -152,10 +152,10 @@ struct MessageDrawing: ClickableDrawing {
       return nil
     }
     if let row = layout.list.index(at: position) {
-      return .item(.onTab(MessageAction.choose(sentMessage.copies[row].id)))
+      return .item(.onTab(MessageAction.selectRecipientCopy(sentMessage.copies[row].id)))
     }
     if layout.divider.contains(position) { return .action(.onTab(MessageAction.switchPane)) }
-    for (region, lines) in copyDetails(selectedCopy, layout) {
+    for (region, lines) in detailColumns(selectedCopy, layout) {
       let list: ListViewport = ListViewport(region, count: lines.count, offset: tab.scrollOffset)
       if let line = list.index(at: position), lines[line].opensAlterationWindow {
         return .action(.onTab(MessageAction.alter))
@@ -338,8 +338,10 @@ extension MessageDrawing {
   private func verdictSpans(_ copy: SentCopy, _ sentMessage: SentMessage) -> [[Span]] {
     var notesSuffix = ""
     if copy.alteration != nil { notesSuffix += ", altered" }
-    if let original = copy.original { notesSuffix += ", duplicate of #\(original)" }
-    let mark = text(scene.glyph(of: copy.status.category))
+    if let originalMessageID = copy.original {
+      notesSuffix += ", duplicate of #\(originalMessageID)"
+    }
+    let statusSymbol = text(scene.glyph(of: copy.status.category))
     switch copy.status {
     case .judged(let result):
       return verdictWordings(result).flatMap { firstVerdict -> [[Span]] in
@@ -353,9 +355,9 @@ extension MessageDrawing {
       }
     case .lost(let loss):
       let reason = formatter.reason(loss, sentMessage.from, copy.to)
-      return [[Span("\(mark) \(reason)\(notesSuffix)", .fault)]]
-    case .held: return [[Span("\(mark) held back until released\(notesSuffix)", .muted)]]
-    default: return [[Span("\(mark) in flight\(notesSuffix)", .muted)]]
+      return [[Span("\(statusSymbol) \(reason)\(notesSuffix)", .fault)]]
+    case .held: return [[Span("\(statusSymbol) held back until released\(notesSuffix)", .muted)]]
+    default: return [[Span("\(statusSymbol) in flight\(notesSuffix)", .muted)]]
     }
   }
 
@@ -364,17 +366,24 @@ extension MessageDrawing {
   ///
   /// They are ordered from longest to shortest, so that the caller can pick one that fits.
   private func verdictWordings(_ result: RuleResult) -> [[Span]] {
-    let mark = scene.resultSymbol(result)
-    let style = mark.style
+    let verdictSymbol = scene.resultSymbol(result)
+    let style = verdictSymbol.style
     let notNeededSuffix = result.isSurplusVote ? ", not needed" : ""
     return [
       [
-        mark, Span(" \(result.verdict.label) by rule \(result.rule.name)\(notNeededSuffix)", style),
+        verdictSymbol,
+        Span(" \(result.verdict.label) by rule \(result.rule.name)\(notNeededSuffix)", style),
       ],
-      [mark, Span(" \(result.verdict.label) by \(result.rule.name)\(notNeededSuffix)", style)],
-      [mark, Span(" \(result.verdict.label)\(notNeededSuffix)", style)],
-      [mark, Span(" \(result.verdict == .accepted ? "accepted" : result.rule.name)", style)],
-      [mark, Span(" \(result.verdict.label)", style)],
+      [
+        verdictSymbol,
+        Span(" \(result.verdict.label) by \(result.rule.name)\(notNeededSuffix)", style),
+      ],
+      [verdictSymbol, Span(" \(result.verdict.label)\(notNeededSuffix)", style)],
+      [
+        verdictSymbol,
+        Span(" \(result.verdict == .accepted ? "accepted" : result.rule.name)", style),
+      ],
+      [verdictSymbol, Span(" \(result.verdict.label)", style)],
     ]
   }
 }

@@ -21,7 +21,7 @@ extension MessageDrawing {
   static let detailIndent = 11
 
   /// Returns the detail lines for each column, wrapped to the column's width.
-  func copyDetails(
+  func detailColumns(
     _ copy: SentCopy, _ layout: MessageLayout
   ) -> [(region: Region, lines: [MessageDetailLine])] {
     guard let sentMessage = tab.sentMessage else { return [] }
@@ -48,7 +48,7 @@ extension MessageDrawing {
   /// The maximum scroll offset of the details pane at the current screen size.
   var maxDetailsScroll: Int {
     guard let copy = tab.selectedCopy else { return 0 }
-    return maxScrollOffset(copyDetails(copy, messageLayout(BodyLayout(scene).tabArea)))
+    return maxScrollOffset(detailColumns(copy, messageLayout(BodyLayout(scene).tabArea)))
   }
 
   // MARK: The verdict
@@ -93,7 +93,7 @@ extension MessageDrawing {
   private func effectsSection(_ copy: SentCopy) -> MessageDetailSection {
     var section = MessageDetailSection("effects")
     var sentKinds: [String] = []
-    for traceEvent in tab.consequences {
+    for traceEvent in tab.causedEvents {
       if case .send(_, let message, copy.to, _, _) = traceEvent.kind {
         let kind = message.kind.rawValue
         if !sentKinds.contains(kind) { sentKinds.append(kind) }

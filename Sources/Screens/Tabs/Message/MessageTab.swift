@@ -22,7 +22,7 @@ struct MessageTab: TabDefinition {
   /// The step at which the selected message is sent, if that is after the current step.
   var futureSendStep: Int?
   /// The events that the selected message caused in the step in which it arrived.
-  var consequences: [TraceEvent] = []
+  var causedEvents: [TraceEvent] = []
   /// Identifies the state for which `sentMessage`, `futureSendStep` and `causedEvents` were
   /// computed.
   var cacheKey: CacheKey?

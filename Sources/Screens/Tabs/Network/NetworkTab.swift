@@ -32,7 +32,7 @@ struct NetworkTab: TabDefinition {
   ]
 
   static let listsMessages: Bool = true
-  static let messageHint: String = "press ↓ to select one"
+  static let messageSelectionHint: String = "press ↓ to select one"
 
   func selection(in scene: Scene) -> SelectedItem {
     guard let selectedLink, scene.cursor.focus == .replicas else {

@@ -29,7 +29,8 @@ struct QuorumsDrawing: ClickableDrawing {
       &buffer, layout.missingVotesArea, selectedVoteText == nil ? "now" : "vote",
       selectedVoteText ?? missingVotesText(content))
     scene.drawLabelled(
-      &buffer, layout.costArea, "cost", [Span(firstFitting(region.columns - 8, costTexts(content)))]
+      &buffer, layout.costArea, "cost",
+      [Span(firstFitting(region.columns - 8, messageCountTexts(content)))]
     )
   }
 
@@ -122,7 +123,7 @@ struct QuorumsDrawing: ClickableDrawing {
     for index in layout.visibleColumns {
       let column = table.columns[index]
       buffer.put(
-        name(column, width: layout.cellWidth - 1),
+        columnHeading(column, width: layout.cellWidth - 1),
         at: Position(x: layout.x(index), y: y), maxWidth: layout.cellWidth)
       guard layout.heading.rows > 1, let replica = world.replicaState(of: column) else { continue }
       let view = column.isActive ? "\(column.view)" : "\(column.view) to \(replica.view)"
@@ -145,7 +146,7 @@ struct QuorumsDrawing: ClickableDrawing {
 
   /// Returns a column's replica name and status symbols; the selected replica's name is in
   /// brackets.
-  private func name(_ column: QuorumColumn, width: Int) -> [Span] {
+  private func columnHeading(_ column: QuorumColumn, width: Int) -> [Span] {
     let id = column.replica
     let isFocused = id == scene.replica && !column.isTwin
     var spans = [

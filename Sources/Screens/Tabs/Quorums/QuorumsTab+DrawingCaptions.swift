@@ -137,7 +137,7 @@ extension QuorumsDrawing {
   ///
   /// Returns alternative texts, from longest to shortest, so that the caller can pick one that
   /// fits.
-  func costTexts(_ content: QuorumsContent) -> [String] {
+  func messageCountTexts(_ content: QuorumsContent) -> [String] {
     let table = content.table
     let requests = table.digests.flatMap { digest in
       table.batches.first { $0.digest == digest }?.requests ?? []
@@ -151,7 +151,7 @@ extension QuorumsDrawing {
       ]
     }
     let messageCostsByRequest = names.map {
-      ($0, scene.lookups.costs.cost(of: $0, upTo: world.step))
+      ($0, scene.lookups.messageCosts.cost(of: $0, upTo: world.step))
     }
     if let batchCost: Cost = messageCostsByRequest.first?.1, batchCost.batchSize > 1,
       batchCost.batchSize == messageCostsByRequest.count

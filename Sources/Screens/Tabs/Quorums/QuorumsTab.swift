@@ -26,10 +26,10 @@ struct QuorumsTab: TabDefinition {
       [.character("/")], "/", QuorumsAction.selectNextVote, "vote",
       "select and explain the next vote at the selected replica; after the last, show the missing votes",
       rank: 11
-    ).named("quorums-lamp"),
+    ).withSettingsName("quorums-lamp"),
   ]
 
-  static let messageHint: String = "press / to select a vote"
+  static let messageSelectionHint: String = "press / to select a vote"
 
   func selection(in scene: Scene) -> SelectedItem {
     guard scene.world.supports(.certificates) else { return .other(name: "a sequence number") }
@@ -87,7 +87,8 @@ struct QuorumsTab: TabDefinition {
     query(
       "quorums", as: "quorums 2", requiresPBFT: true, needs: [.costs],
       "show each replica's votes for one sequence number"
-    ) { tab, context, words in words.firstSequence.map { tab.lines(for: $0, in: context.scene) } },
+    ) { tab, context, words in words.sequenceArgument.map { tab.lines(for: $0, in: context.scene) }
+    },
     query(
       "cost", as: "cost [alice/1]", needs: [.costs],
       "count the message delays, messages, signatures and MACs of a request"
@@ -113,7 +114,7 @@ struct QuorumsTab: TabDefinition {
 extension [String] {
   /// The first word of the query's arguments, parsed as a sequence number; nil if it is not a valid
   /// one.
-  var firstSequence: SequenceNumber? {
+  var sequenceArgument: SequenceNumber? {
     firstNumber.flatMap {
       (1...TabQuery.maxNumericArgument).contains($0) ? SequenceNumber($0) : nil
     }
@@ -129,7 +130,7 @@ extension QuorumsDrawing {
     return plainTitle(content)
       + world.pbftReplicas.flatMap { plainLines($0, content) }
       + content.table.replies.compactMap(quorumFormatter(content).summary)
-      + ["message cost: \(costTexts(content)[0])"]
+      + ["message cost: \(messageCountTexts(content)[0])"]
   }
 
   private func plainLines(_ replica: Replica, _ content: QuorumsContent) -> [String] {

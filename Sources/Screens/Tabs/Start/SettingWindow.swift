@@ -154,14 +154,14 @@ struct SettingWindow: ListWindow {
     let width = (suggestedValues.map(\.text.columns).max() ?? 0) + 2
     var lines: [Chooser.Line] = []
     for (index, value) in suggestedValues.enumerated() {
-      lines.append(.init(spans: line(value, width, in: scene), choice: index))
+      lines.append(.init(spans: line(value, width, in: scene), itemIndex: index))
     }
     if acceptsTypedValue {
       let typedTextWithCursor = typedValue + text(scene.glyphs.cursor)
       lines.append(
         .init(
           spans: [Span("  other value: ", .label), Span(typedTextWithCursor, Style(.key))],
-          choice: suggestedValues.count))
+          itemIndex: suggestedValues.count))
     }
     return Chooser(
       title: name, lines: lines, selectedIndex: choice, detail: detail(in: scene),

@@ -83,7 +83,7 @@ extension StartTab {
   }
 
   private func allSections(in scene: Scene) -> [(title: String, rows: [StartRow])] {
-    let (demos, openFile): ([DemoFile], String?) = (scene.library.demos, scene.library.openFile)
+    let (demos, openFile): ([DemoFile], String?) = (scene.library.demos, scene.library.openFilePath)
     let isOpenFileADemo = demos.contains { $0.path == openFile }
     let openFileRows = openFile.flatMap { isOpenFileADemo ? nil : [StartRow.file($0)] } ?? []
     let exerciseIndices: [Int] = demos.indices.filter { demos[$0].kind == .exercise }

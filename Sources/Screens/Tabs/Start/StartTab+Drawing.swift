@@ -115,7 +115,7 @@ extension StartDrawing {
 extension StartDrawing {
   func spans(_ row: StartRow, _ width: Int) -> [Span] {
     switch row {
-    case .file(let path): return [Span("\(path)  ", Style(.key)), openNowLabel]
+    case .file(let path): return [Span("\(path)  ", Style(.key)), currentlyOpenLabel]
     case .demo(let index): return spans(scene.library.demos[index], width)
     case .topic(let topic, let index):
       let name = label(scene.library.demos[index])
@@ -136,17 +136,17 @@ extension StartDrawing {
     }
   }
 
-  private var openNowLabel: Span { Span("open now", .success) }
+  private var currentlyOpenLabel: Span { Span("open now", .success) }
 
   private func spans(_ demo: DemoFile, _ width: Int) -> [Span] {
     let name = Span(label(demo).leftAligned(12) + " ", Style(.key))
-    let isOpen = demo.path == scene.library.openFile
+    let isOpen = demo.path == scene.library.openFilePath
     let statusLabel =
       demo.kind == .exercise
         && (!isOpen || scene.library.solvedExercises.fewestCommands(for: demo) != nil)
       ? [exerciseStatus(demo)]
       : isOpen
-        ? [openNowLabel]
+        ? [currentlyOpenLabel]
         : demo.stopCount.map { [Span(pluralised($0, "stop"), .muted)] }
           ?? [Span("session", .muted)]
     let availableWidth = max(width - name.columns - statusLabel.columns - 2, 0)
@@ -225,7 +225,7 @@ extension StartDrawing {
       return [[Span("Enter restarts this file.")], commandLine("open again"), autosaveNote]
     case .demo(let index):
       let demo = scene.library.demos[index]
-      let isOpen = demo.path == scene.library.openFile
+      let isOpen = demo.path == scene.library.openFilePath
       let title = [Span(demo.title, Style(.plain, .bold))]
       let enterHint =
         isOpen

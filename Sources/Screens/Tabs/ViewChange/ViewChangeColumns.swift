@@ -11,11 +11,11 @@ struct ViewChangeColumns {
   ///
   /// In VR, the checkpoint column shows the last view in which the sender operated normally.
   let senderRange, checkpointRange: Range<Int>
-  let sequences: [(n: SequenceNumber, span: Range<Int>)]
+  let sequenceColumns: [(n: SequenceNumber, span: Range<Int>)]
   /// The horizontal range of a message's contents, from the checkpoint column to the vertical
   /// divider.
   let contentsRange: Range<Int>
-  let deliveries: [(column: ViewChangeTable.Column, span: Range<Int>)]
+  let deliveryColumns: [(column: ViewChangeTable.Column, span: Range<Int>)]
   /// Whether the sequence-number columns have space for the long forms: `seq 5` instead of `5`, and
   /// `A (0)` instead of `A(0)`.
   let isWide: Bool
@@ -68,11 +68,13 @@ struct ViewChangeColumns {
       centring: table.sequences.firstIndex { $0 == sequence } ?? sequenceCount - 1,
       of: sequenceCount,
       in: visibleSequenceCount)
-    sequences = table.sequences[firstSequenceIndex..<firstSequenceIndex + visibleSequenceCount]
-      .enumerated().map { index, n in
-        let x: Int = entriesStart + index * (entryWidth + gap)
-        return (n, x..<x + entryWidth)
-      }
+    sequenceColumns = table.sequences[
+      firstSequenceIndex..<firstSequenceIndex + visibleSequenceCount
+    ]
+    .enumerated().map { index, n in
+      let x: Int = entriesStart + index * (entryWidth + gap)
+      return (n, x..<x + entryWidth)
+    }
     let entriesWidth: Int = max(
       visibleSequenceCount * (entryWidth + gap),
       min(
@@ -83,7 +85,7 @@ struct ViewChangeColumns {
     let skippedColumnCount: Int = ListViewport.startIndex(
       centring: otherColumns.firstIndex { $0 == column } ?? 0, of: otherColumns.count,
       in: max(visibleDeliveryCount - 1, 0))
-    deliveries =
+    deliveryColumns =
       (table.deliveryColumns.prefix(1)
       + otherColumns.dropFirst(skippedColumnCount).prefix(max(visibleDeliveryCount - 1, 0)))
       .enumerated().map { index, column in

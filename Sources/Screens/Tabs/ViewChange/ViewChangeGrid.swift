@@ -94,9 +94,10 @@ struct ViewChangeGrid {
         columns: entryArea,
         spans: [Span(firstFitting(entryArea.count - 1, titles + [""]), headingStyle)]))
     for kind in table.deliveryColumns.map(\.kind).uniqued() {
-      let spans: [Range<Int>] = columns.deliveries.filter { $0.column.kind == kind }.map(\.span)
+      let spans: [Range<Int>] = columns.deliveryColumns.filter { $0.column.kind == kind }.map(
+        \.span)
       guard let first = spans.first, let last = spans.last else { continue }
-      let isLast: Bool = kind == columns.deliveries.last?.column.kind
+      let isLast: Bool = kind == columns.deliveryColumns.last?.column.kind
       let area: Range<Int> =
         first.lowerBound..<(isLast ? max(width, last.upperBound) : last.upperBound)
       let hiddenCount: Int = isLast ? columns.hiddenDeliveryCount : 0
@@ -109,13 +110,13 @@ struct ViewChangeGrid {
       lines[0].pieces.append(
         Piece(columns: area, spans: [Span(firstFitting(area.count, titles + [""]), headingStyle)]))
     }
-    lines[1].pieces += columns.sequences.map { n, span in
+    lines[1].pieces += columns.sequenceColumns.map { n, span in
       Piece(
         columns: span, spans: [Span(columns.isWide ? n.label : "\(n.number)", headingStyle)],
         target: clickTarget(.sequence(n)),
         isSelected: selectedItem == .sequence(n))
     }
-    lines[1].pieces += columns.deliveries.map { column, span in
+    lines[1].pieces += columns.deliveryColumns.map { column, span in
       let id: ReplicaID = column.recipient
       let marks: String = drawing.statusSymbols(of: id, in: table).joined()
       let name: String = firstFitting(
@@ -179,7 +180,7 @@ struct ViewChangeGrid {
   private func entries(of row: Row) -> [Piece] {
     let checkpointText: String =
       row.checkpoint.map { "\($0.number)" } ?? row.lastNormalView?.name ?? ""
-    let pieces: [Piece] = columns.sequences.map { n, span in
+    let pieces: [Piece] = columns.sequenceColumns.map { n, span in
       let spans: [Span] =
         row.entries[n].map { drawing.spans(of: $0, isWide: columns.isWide) } ?? [
           Span(Screens.text(scene.glyphs.empty), .muted)
@@ -204,7 +205,7 @@ struct ViewChangeGrid {
   }
 
   private func deliveries(of row: Row) -> [Piece] {
-    columns.deliveries.compactMap { column, span in
+    columns.deliveryColumns.compactMap { column, span in
       guard let delivery = row.deliveries[column] else { return nil }
       let (statusWord, category): (String, DeliveryStatus.Category) = (
         captions.statusLabel(for: delivery), delivery.record.status.category
@@ -242,7 +243,7 @@ struct ViewChangeGrid {
   func separator(remark: String) -> ViewChangeLine {
     let lineGlyphs: LineGlyphs = scene.glyphs.lightLines
     let text: String = remark.isEmpty ? "" : Screens.text(lineGlyphs.horizontal) + " \(remark) "
-    let voteCountPieces: [Piece] = columns.deliveries.compactMap { column, span in
+    let voteCountPieces: [Piece] = columns.deliveryColumns.compactMap { column, span in
       guard column.kind == table.deliveryColumns[0].kind,
         let votes = table.voteCounts[column.recipient]
       else {
@@ -284,7 +285,7 @@ struct ViewChangeGrid {
     let notSentText: String = firstFitting(
       area.count, (table.isAbandoned ? [] : ["not sent yet"]) + ["not sent"])
     let notSentPieces: [Piece] =
-      row.status == .sent || columns.deliveries.isEmpty || !row.deliveries.isEmpty
+      row.status == .sent || columns.deliveryColumns.isEmpty || !row.deliveries.isEmpty
       ? [] : [Piece(columns: area, spans: [Span(notSentText, .muted)])]
     return ViewChangeLine(
       [label, divider] + (row.hasEntries ? entries(of: row) : []) + deliveries(of: row)
@@ -307,7 +308,8 @@ struct ViewChangeGrid {
       derivation.decision == nil
     {
       pieces.append(Piece(columns: columns.checkpointRange, spans: [Span("min-s", .muted)]))
-      if let maxSColumn = columns.sequences.first(where: { $0.n == derivation.selection.maxS }),
+      if let maxSColumn = columns.sequenceColumns.first(where: { $0.n == derivation.selection.maxS }
+      ),
         maxSColumn.n > derivation.selection.minS
       {
         pieces.append(
@@ -316,18 +318,21 @@ struct ViewChangeGrid {
       }
     }
     var timerBars: [Piece] = []
-    for (column, span) in columns.deliveries
+    for (column, span) in columns.deliveryColumns
     where scene.world.summary(of: column.recipient).view == table.view {
       guard
         column
-          == columns.deliveries.last(where: { $0.column.recipient == column.recipient })?.column
+          == columns.deliveryColumns.last(where: { $0.column.recipient == column.recipient })?
+          .column
       else { continue }
       let bar: Span = scene.timerBar(column.recipient, width: span.count)
       if bar.columns > 0, bar.columns <= span.count {
         timerBars.append(Piece(columns: span, spans: [bar]))
       }
     }
-    if let first = columns.deliveries.first?.span, let bar = timerBars.first, bar.columns != first {
+    if let first = columns.deliveryColumns.first?.span, let bar = timerBars.first,
+      bar.columns != first
+    {
       let label: String = firstFitting(first.count, ["timeout in", "timer:", ""])
       pieces.append(Piece(columns: first, spans: [Span(label, .muted)]))
     }
@@ -337,7 +342,7 @@ struct ViewChangeGrid {
   /// The legend for the table's symbols; nil if the table uses none.
   var legend: [Span]? {
     let visibleDeliveries: [ViewChangeTable.Delivery] = table.rows.flatMap { row in
-      columns.deliveries.compactMap { row.deliveries[$0.column] }
+      columns.deliveryColumns.compactMap { row.deliveries[$0.column] }
     }
     var meanings: [String] = visibleDeliveries.filter {
       !columns.showsStatusWords && $0.record.status != .own && $0.record.status != .unsent

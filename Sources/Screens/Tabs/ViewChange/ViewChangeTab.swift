@@ -19,7 +19,7 @@ struct ViewChangeTab: TabDefinition {
   static let title: String = "View change"
   static let purpose: String = "timers, VIEW-CHANGE messages, and what the new primary re-proposes"
   static let requiresPBFT: Bool = true
-  static let messageHint: String = "press ↓ to select one"
+  static let messageSelectionHint: String = "press ↓ to select one"
 
   static let keys: [KeyBinding] = [
     key(

@@ -62,10 +62,10 @@ struct Equivocator: Adversary {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [OutgoingMessage] {
-    altered(message, to: recipient, from: replica).map { [OutgoingMessage($0)] } ?? []
+    alteredMessage(message, to: recipient, from: replica).map { [OutgoingMessage($0)] } ?? []
   }
 
-  private func altered(
+  private func alteredMessage(
     _ message: Message, to recipient: Principal, from replica: Replica
   ) -> Message? {
     if let sentProposals {

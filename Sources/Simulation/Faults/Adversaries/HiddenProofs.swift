@@ -8,7 +8,9 @@ struct HiddenProofs: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let viewChange = replica.ownViewChange(in: message) else { return nil }
     let strippedViewChange: ViewChange =
-      viewChange.claims.map { viewChange.withClaims($0.withoutProgress, by: replica.signer) }
+      viewChange.claims.map {
+        viewChange.withClaims($0.withOnlyStableCheckpoint, by: replica.signer)
+      }
       ?? viewChange.withoutProofs(by: replica.signer)
     return .viewChange(strippedViewChange)
   }

@@ -7,7 +7,7 @@ struct SkippedSequenceNumber: Adversary {
   /// The range in which a sequence number may be skipped; nil allows any.
   let sequences: ClosedRange<SequenceNumber>?
   /// The skipped sequence number and its view.
-  private var gap: Position?
+  private var skippedPosition: Position?
   /// The primary's last assigned sequence number as of the previous step, before this adversary
   /// shifted it.
   private var lastAssigned: Position?
@@ -26,14 +26,16 @@ struct SkippedSequenceNumber: Adversary {
       return [OutgoingMessage(message)]
     }
     let n = prePrepare.sequence
-    if gap?.view != prePrepare.view {
+    if skippedPosition?.view != prePrepare.view {
       // Skip a sequence number only for a new proposal, never for a retransmission.
       guard n > lastAssignedSequence(by: replica), sequences?.contains(n) ?? true else {
         return [OutgoingMessage(message)]
       }
-      gap = Position(view: prePrepare.view, sequence: n)
+      skippedPosition = Position(view: prePrepare.view, sequence: n)
     }
-    guard let gap, n >= gap.sequence else { return [OutgoingMessage(message)] }
+    guard let skippedPosition, n >= skippedPosition.sequence else {
+      return [OutgoingMessage(message)]
+    }
     return [OutgoingMessage(message.altered(.sequence(n.next), by: replica.signer))]
   }
 
@@ -48,6 +50,7 @@ struct SkippedSequenceNumber: Adversary {
   }
 
   func combineState(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(gap?.view, gap?.sequence, lastAssigned?.view, lastAssigned?.sequence)
+    fingerprint.combine(
+      skippedPosition?.view, skippedPosition?.sequence, lastAssigned?.view, lastAssigned?.sequence)
   }
 }

@@ -58,13 +58,13 @@ struct DiffReport {
       return [earlyEndLine(sideA, sideB, describe(extraEntry))] + contextLines
     case (let extraEntry?, nil):
       return [earlyEndLine(sideB, sideA, describe(extraEntry))] + contextLines
-    case (nil, nil): return trailingStepsDifference
+    case (nil, nil): return lengthMismatchLines
     }
   }
 
   private func mismatchLines(_ first: DiffSide.Entry, _ second: DiffSide.Entry) -> [String] {
     let locations = [(sideA, first), (sideB, second)].compactMap { side, entry in
-      entry.line.map { "\(side.name) line \($0)" }
+      entry.lineNumber.map { "\(side.name) line \($0)" }
     }
     let stepsText =
       first.step == second.step
@@ -96,7 +96,7 @@ struct DiffReport {
   /// The report lines for two runs that have the same events but different lengths.
   ///
   /// The longer run ends with extra steps in which only time passes.
-  private var trailingStepsDifference: [String]? {
+  private var lengthMismatchLines: [String]? {
     guard let steps = sideA.stepCount, let otherSteps = sideB.stepCount, steps != otherSteps else {
       return nil
     }

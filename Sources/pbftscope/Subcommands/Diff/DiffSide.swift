@@ -23,7 +23,7 @@ struct DiffSide {
     let bytes: [UInt8]
     let step: Int
     /// The number of the trace line, or of the scenario line that caused the event.
-    let line: Int?
+    let lineNumber: Int?
     /// The event as `run --plain` prints it; nil for an entry from a trace file.
     let plainText: String?
     /// The line's JSON fields; nil unless the line had to be parsed to find its step.
@@ -82,7 +82,7 @@ struct DiffSide {
     case .trace(let reader):
       guard let bytes = try reader.nextTraceLine() else { return nil }
       if let step: Int = Self.leadingStep(of: bytes) {
-        return Entry(bytes: bytes, step: step, line: reader.lineNumber, plainText: nil)
+        return Entry(bytes: bytes, step: step, lineNumber: reader.lineNumber, plainText: nil)
       }
       let fields: TraceFields = try parse(bytes, line: reader.lineNumber)
       guard let step: Int = fields.number("step") else {
@@ -91,13 +91,14 @@ struct DiffSide {
         )
       }
       return Entry(
-        bytes: bytes, step: step, line: reader.lineNumber, plainText: nil, parsedFields: fields)
+        bytes: bytes, step: step, lineNumber: reader.lineNumber, plainText: nil,
+        parsedFields: fields)
     case .scenario(var playback):
       let traceEvent = playback.next()
       source = .scenario(playback)
       return traceEvent.map {
         Entry(
-          bytes: Array(Trace.line($0).utf8), step: $0.step, line: playback.line(of: $0.step),
+          bytes: Array(Trace.line($0).utf8), step: $0.step, lineNumber: playback.line(of: $0.step),
           plainText: playback.plainText($0))
       }
     }
@@ -105,7 +106,7 @@ struct DiffSide {
 
   /// Returns the JSON fields of an entry, parsing its line if necessary.
   func fields(of entry: Entry) throws -> TraceFields {
-    try entry.parsedFields ?? parse(entry.bytes, line: entry.line ?? 0)
+    try entry.parsedFields ?? parse(entry.bytes, line: entry.lineNumber ?? 0)
   }
 
   private func parse(_ bytes: [UInt8], line: Int) throws -> TraceFields {

@@ -33,7 +33,7 @@ struct SearchStart {
       !text.allSatisfy(\.isWhitespace)
     {
       world = World(configurationOnly.configuration)
-      try disable(rulesOff)
+      try disableRules(rulesOff)
       return
     }
     let loadedRun: SessionFile.LoadedRun = try SessionFile.loadOrExit(file, text: text)
@@ -44,7 +44,7 @@ struct SearchStart {
     }
     world = history.world
     statements = Self.statements(leadingTo: history, of: loadedRun.scenario)
-    try disable(rulesOff)
+    try disableRules(rulesOff)
   }
 
   /// Plays a scenario and returns its history.
@@ -64,7 +64,7 @@ struct SearchStart {
     return player.history
   }
 
-  private mutating func disable(_ names: [String]) throws {
+  private mutating func disableRules(_ names: [String]) throws {
     var configuration: Configuration = world.configuration
     configuration.settings.rulesOff = world.rulesOff
     try configuration.disableRules(names)

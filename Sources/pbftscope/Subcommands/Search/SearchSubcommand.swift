@@ -45,9 +45,9 @@ struct SearchSubcommand: ParsableCommand {
   var byzantine: Int?
 
   @Option(help: "The most faults and view changes in one plan.")
-  var moves: Int = SearchLimits.defaultMoveLimit
+  var moves: Int = SearchLimits.defaultMaxMovesPerPlan
 
-  @Option(help: "The time limit. Default: \(SearchLimits.defaultSeconds), or none with --plans.")
+  @Option(help: "The time limit. Default: \(SearchLimits.defaultMaxSeconds), or none with --plans.")
   var seconds: Int?
 
   @Option(help: "How many plans to try, counted over all shards.")
@@ -68,7 +68,8 @@ struct SearchSubcommand: ParsableCommand {
     let scenarioFile: OutputFile? = try output.map(outputFile)
     let start: SearchStart = try SearchStart(file: file, settings: world, rulesOff: without)
     let limits: SearchLimits = SearchLimits(
-      maxByzantine: byzantine, moveLimit: moves, planLimit: plans, maxSeconds: seconds, seed: seed)
+      maxByzantine: byzantine, maxMovesPerPlan: moves, planLimit: plans, maxSeconds: seconds,
+      seed: seed)
     var search: AttackSearch = try makeSearch(from: start.world, limits)
     let elapsedSeconds: Double = runToCompletion(
       &search, shard: shard, jobs: jobs, seconds: limits.maxSeconds)

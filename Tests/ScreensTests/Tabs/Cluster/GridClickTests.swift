@@ -109,7 +109,7 @@ import Testing
 
 extension ScreenDriver {
   fileprivate mutating func click(_ position: Position) {
-    _ = model.update(.mouse(Mouse(.left, at: position)))
+    _ = model.update(.mouse(MouseEvent(.left, at: position)))
   }
 
   /// Returns the first position of `text` on the screen, searching from the first row that contains

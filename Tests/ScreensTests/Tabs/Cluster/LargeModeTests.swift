@@ -32,8 +32,8 @@ import Testing
     let end = driver.model.history.step
     _ = driver.model.update(.resize(Size(columns: 55, rows: 17)))
     func drag(_ driver: inout ScreenDriver) {
-      _ = driver.model.update(.mouse(Mouse(.left, .press, at: Position(x: 30, y: 15))))
-      _ = driver.model.update(.mouse(Mouse(.left, .drag, at: Position(x: 26, y: 15))))
+      _ = driver.model.update(.mouse(MouseEvent(.left, .press, at: Position(x: 30, y: 15))))
+      _ = driver.model.update(.mouse(MouseEvent(.left, .drag, at: Position(x: 26, y: 15))))
     }
     var tooSmallDriver = driver
     _ = tooSmallDriver.model.update(.resize(Size(columns: 43, rows: 17)))
@@ -42,8 +42,8 @@ import Testing
     drag(&driver)
     let step = driver.model.history.step
     #expect(step > 0 && step < end)
-    _ = driver.model.update(.mouse(Mouse(.left, .release, at: Position(x: 26, y: 15))))
-    _ = driver.model.update(.mouse(Mouse(.wheelUp, at: Position(x: 26, y: 15))))
+    _ = driver.model.update(.mouse(MouseEvent(.left, .release, at: Position(x: 26, y: 15))))
+    _ = driver.model.update(.mouse(MouseEvent(.wheelUp, at: Position(x: 26, y: 15))))
     #expect(driver.model.history.step < step)
   }
 
@@ -146,7 +146,7 @@ import Testing
     _ = driver.model.update(.resize(Size(columns: 83, rows: 22)))
     let pane = try #require(driver.pane(of: ReplicaID(2), 83, 22))
     let position = Position(x: pane.x + 3, y: pane.y + 3)
-    _ = driver.model.update(.mouse(Mouse(.left, at: position)))
+    _ = driver.model.update(.mouse(MouseEvent(.left, at: position)))
     #expect(driver.model.replica == ReplicaID(2))
   }
 }

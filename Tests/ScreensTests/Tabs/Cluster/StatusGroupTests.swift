@@ -92,7 +92,7 @@ import Testing
         $0.diagramRow.position == position
       }?
       .diagramRow
-      guard case .folded? = diagramRow?.content else { continue }
+      guard case .collapsedStatusExchange? = diagramRow?.content else { continue }
       driver.press(.enter, .enter)
       #expect(!driver.model.display.collapsesStatusMessages && driver.model.tab == .ladder)
       #expect(driver.model.ladder.selectedPosition == position)
@@ -101,7 +101,9 @@ import Testing
     Issue.record("no line was folded")
   }
 
-  @Test func `a replica's log collapses STATUS messages but lists the resent messages it accepted`() throws {
+  @Test func `a replica's log collapses STATUS messages but lists the resent messages it accepted`()
+    throws
+  {
     var driver = try driver()
     driver.press(.character("3"), .character("z"))
     let text = driver.render(120, 120).text

@@ -61,8 +61,10 @@ import Testing
     let firstVisibleEnvelope = try #require(
       inFlight.first { envelope in lines.contains { $0.contains("#\(envelope.id) ") } })
     let y = try #require(lines.firstIndex { $0.contains("#\(firstVisibleEnvelope.id) ") })
-    _ = driver.model.update(.mouse(Mouse(.left, at: Position(x: 8, y: y))))
-    #expect(driver.model.cursor.message == firstVisibleEnvelope.id && driver.model.display.isZoomed)
+    _ = driver.model.update(.mouse(MouseEvent(.left, at: Position(x: 8, y: y))))
+    #expect(
+      driver.model.cursor.selectedMessageID == firstVisibleEnvelope.id
+        && driver.model.display.isZoomed)
   }
 
   @Test func `the zoom key is inactive while a window or a searchable list is open`() throws {
@@ -73,7 +75,8 @@ import Testing
     #expect(!driver.model.display.isZoomed && driver.model.activeFilter?.text == "z")
   }
 
-  @Test func `zooming enlarges the timeline and sequence diagram without hiding status messages`() throws
+  @Test func `zooming enlarges the timeline and sequence diagram without hiding status messages`()
+    throws
   {
     for tabKey: Key in [.character("T"), .character("L")] {
       var driver = try GoldenState.changing.driver()

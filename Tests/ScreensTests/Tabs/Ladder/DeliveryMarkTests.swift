@@ -47,7 +47,7 @@ import Testing
           first
         }
         for diagramRow in diagram.diagramRows {
-          for copy in diagramRow.copies where copy.id == id {
+          for copy in diagramRow.recipientCopies where copy.id == id {
             let outcome = diagram.chunks.outcome(
               of: copy, diagramRow, upTo: step, inFlight: inFlight)
             #expect(text(scene.glyph(of: outcome.category)) == logMark, "#\(id) at step \(step)")
@@ -120,7 +120,7 @@ import Testing
           driverAtStep.model.goTo(step: shownStep)
           driverAtStep.press(.character("L"))
           let outcomes = driverAtStep.model.visibleLadderRows(200).flatMap { diagramRow, outcomes in
-            zip(diagramRow.copies, outcomes).filter {
+            zip(diagramRow.recipientCopies, outcomes).filter {
               diagramRow.message == message && $0.0.to == .replica(replica)
             }.map(\.1.category)
           }

@@ -37,7 +37,7 @@ import Testing
     rows: Int = 40, _ seed: UInt64
   ) {
     for (diagramRow, outcomes) in model.visibleLadderRows(rows) {
-      for (copy, outcome) in zip(diagramRow.copies, outcomes) {
+      for (copy, outcome) in zip(diagramRow.recipientCopies, outcomes) {
         let expectedDelivery = expectedDeliveries[copy.id]
         #expect(
           outcome.category == expectedDelivery?.status && copy.to == expectedDelivery?.to
@@ -68,7 +68,7 @@ import Testing
     var driver = try driver(fuzzer.history)
     let expectedDeliveries = SequenceDiagramFuzzer.expectedDeliveries(of: fuzzer.history)
     let diagramRows = selectEveryRow(&driver)
-    let messageIDs = diagramRows.flatMap { $0.copies.map(\.id) }
+    let messageIDs = diagramRows.flatMap { $0.recipientCopies.map(\.id) }
     #expect(
       messageIDs.count == expectedDeliveries.count
         && Set(messageIDs) == Set(expectedDeliveries.keys),
@@ -79,7 +79,7 @@ import Testing
     while driver.model.ladder.selectedPosition != nil {
       expectVisibleRowsMatch(driver.model, expectedDeliveries, seed)
       shownIDs.formUnion(
-        driver.model.visibleLadderRows(40).flatMap { $0.diagramRow.copies.map(\.id) })
+        driver.model.visibleLadderRows(40).flatMap { $0.diagramRow.recipientCopies.map(\.id) })
       for _ in 0..<20 where driver.model.ladder.selectedPosition != nil { driver.press(.down) }
     }
     #expect(shownIDs == Set(expectedDeliveries.keys), "seed \(seed)")
@@ -125,9 +125,9 @@ import Testing
     driver.press(.character("C"))
     driver.command("goto 3000")
     driver.press(.character("L"))
-    #expect(driver.model.ladder.cache.chunks.count <= LadderRows.chunksPerInput)
+    #expect(driver.model.ladder.cache.chunks.count <= LadderRows.maxChunksPerInput)
     driver.command("goto 7000")
-    #expect(driver.model.ladder.cache.chunks.count <= 2 * LadderRows.chunksPerInput)
+    #expect(driver.model.ladder.cache.chunks.count <= 2 * LadderRows.maxChunksPerInput)
     expectVisibleRowsMatch(
       driver.model, SequenceDiagramFuzzer.expectedDeliveries(of: driver.model.history), 9)
     driver.press(.character("/"), .down, .right, .escape)
@@ -137,7 +137,7 @@ import Testing
       #expect(driver.model.tickInterval != nil)
       _ = driver.model.update(.tick)
       let chunkCount = driver.model.ladder.cache.chunks.count
-      #expect(chunkCount <= previousChunkCount + LadderRows.chunksPerInput)
+      #expect(chunkCount <= previousChunkCount + LadderRows.maxChunksPerInput)
       (previousChunkCount, tickCount) = (chunkCount, tickCount + 1)
       if tickCount > 10 { break }
     }
@@ -183,7 +183,8 @@ import Testing
     expectOnly { diagramRow in
       (diagramRow.message?.kind == .prepare || diagramRow.message?.kind == .commit)
         && diagramRow.message?.sequence?.number == 2
-        && (diagramRow.from == replica3 || diagramRow.copies.contains { $0.to == replica3 })
+        && (diagramRow.from == replica3
+          || diagramRow.recipientCopies.contains { $0.to == replica3 })
     }
     #expect(driver.shows("only PREPARE, COMMIT for seq 2 at R3: "))
     try choose(.everything)
@@ -245,7 +246,7 @@ import Testing
     driver.press(.character("L"))
     let inFlightIDs = driver.model.world.inFlight.map(\.id)
     let row = driver.model.visibleLadderRows(9).last {
-      $0.diagramRow.copies.contains { inFlightIDs.contains($0.id) }
+      $0.diagramRow.recipientCopies.contains { inFlightIDs.contains($0.id) }
     }
     let diagramRow = try #require(row?.diagramRow)
     driver.model.tabs[LadderTab.self].rows.selectedPosition = diagramRow.position
@@ -253,7 +254,7 @@ import Testing
     #expect(driver.model.tab == .message)
     #expect(
       driver.model.messageTab.messageID
-        == inFlightIDs.first(where: diagramRow.copies.map(\.id).contains))
+        == inFlightIDs.first(where: diagramRow.recipientCopies.map(\.id).contains))
     driver.press(.escape)
     #expect(driver.model.tab == .ladder)
     // Click every "►" and "○" on the screen.
@@ -262,13 +263,13 @@ import Testing
     for y in 0..<28 {
       for x in 0..<100 where screen[x, y].glyph == "►" || screen[x, y].glyph == "○" {
         var clickedDriver = driver
-        _ = clickedDriver.model.update(.mouse(Mouse(.left, at: Position(x: x, y: y))))
+        _ = clickedDriver.model.update(.mouse(MouseEvent(.left, at: Position(x: x, y: y))))
         guard case .copy(let copy) = clickedDriver.model.selection, let id = copy.id else {
           continue
         }
         selectingClickCount += 1
         let visibleRow = driver.model.visibleLadderRows(20).first {
-          $0.diagramRow.copies.contains { $0.id == id }
+          $0.diagramRow.recipientCopies.contains { $0.id == id }
         }
         #expect(visibleRow != nil)
       }

@@ -60,7 +60,7 @@ extension MessageTabTests {
       }
       if let envelope = driver.model.world.inFlight.first(where: { $0.id == id }) {
         #expect(row.contains(envelope.isHeld ? "held" : "arrives"), "seed \(seed): \(row)")
-        #expect(driver.model.cursor.message == id)
+        #expect(driver.model.cursor.selectedMessageID == id)
       }
       for (columns, rows) in [(60, 18), (80, 24), (300, 100)] {
         let text = driver.render(columns, rows).text

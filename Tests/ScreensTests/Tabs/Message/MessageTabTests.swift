@@ -168,7 +168,9 @@ import Testing
   }
 
   @Test
-  func `Enter jumps to the step that sends the displayed message if that step is in the future`() throws {
+  func `Enter jumps to the step that sends the displayed message if that step is in the future`()
+    throws
+  {
     var driver = try GoldenState.request.driver()
     driver.press(.character("M"))
     let id = try #require(driver.model.messageTab.messageID)
@@ -195,7 +197,7 @@ import Testing
       #expect(driver.model.tab == previousTab)
     }
     driver.press(.down, .down)
-    let selectedID = driver.model.cursor.message
+    let selectedID = driver.model.cursor.selectedMessageID
     driver.press(.character("M"))
     #expect(driver.model.messageTab.messageID == selectedID)
     while !driver.model.world.inFlight.isEmpty { driver.press(.right) }
@@ -260,7 +262,7 @@ fileprivate extension ScreenDriver {
 
   @discardableResult
   mutating func click(_ position: Position) -> UpdateEffect {
-    model.update(.mouse(Mouse(.left, at: position)))
+    model.update(.mouse(MouseEvent(.left, at: position)))
   }
 
   /// Returns the position of the first occurrence of `text` below the given row.

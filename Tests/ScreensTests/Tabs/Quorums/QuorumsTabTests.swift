@@ -48,7 +48,9 @@ import Testing
   }
 
   @Test(arguments: Fixture.allCases)
-  func `every vote and vote count on the screen matches the underlying QuorumTable`(_ fixture: Fixture) throws {
+  func `every vote and vote count on the screen matches the underlying QuorumTable`(
+    _ fixture: Fixture
+  ) throws {
     for (columns, rows) in [(160, 45), (160, 60), (300, 100)] {
       try expectVotesMatchTable(try fixture.driver(), columns, rows)
     }
@@ -210,7 +212,10 @@ import Testing
         || driver.quorumStatusContains("R1 has executed seq 1"))
   }
 
-  @Test func `for a garbage-collected sequence number, the Quorums tab shows only the checkpoint proof`() throws {
+  @Test
+  func `for a garbage-collected sequence number, the Quorums tab shows only the checkpoint proof`()
+    throws
+  {
     var driver = try ScreenDriver()
     for letter in "bcdef" {
       driver.command("run 1s")
@@ -272,7 +277,7 @@ import Testing
       }
       guard isVote else { continue }
       let screen = driver.render(160, 45)
-      #expect(!screen.marks(in: Region(x: 0, y: 2, columns: 160, rows: 20)).isEmpty)
+      #expect(!screen.changeMarks(in: Region(x: 0, y: 2, columns: 160, rows: 20)).isEmpty)
       checkedStepCount += 1
     }
     #expect(checkedStepCount > 3)

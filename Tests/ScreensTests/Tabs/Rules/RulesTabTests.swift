@@ -143,11 +143,11 @@ import Testing
     driver.press(.character("R"))
     let rows = driver.text.split(separator: "\n", omittingEmptySubsequences: false)
     let y = try #require(rows.firstIndex { $0.contains(" request-at-primary ") })
-    _ = driver.model.update(.mouse(Mouse(.left, at: Position(x: 30, y: y))))
+    _ = driver.model.update(.mouse(MouseEvent(.left, at: Position(x: 30, y: y))))
     #expect(
       driver.model.tabs[RulesTab.self].selectedIndex
         == Rule.allCases.firstIndex(of: .requestAtPrimary))
-    _ = driver.model.update(.mouse(Mouse(.wheelUp, at: Position(x: 30, y: y))))
+    _ = driver.model.update(.mouse(MouseEvent(.wheelUp, at: Position(x: 30, y: y))))
     #expect(Rule.allCases[driver.model.tabs[RulesTab.self].selectedIndex] == .requestNewest)
   }
 

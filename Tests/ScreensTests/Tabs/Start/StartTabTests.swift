@@ -47,7 +47,8 @@ import Testing
     }
   }
 
-  @Test func `pressing Enter opens the selected demo, or restarts it if it is already open`() throws {
+  @Test func `pressing Enter opens the selected demo, or restarts it if it is already open`() throws
+  {
     var driver = try ScreenDriver.onStartTab()
     #expect(
       driver.shows("►crash") && driver.shows("open now") && driver.shows("Enter restarts this demo")
@@ -60,7 +61,9 @@ import Testing
     #expect(driver.press(.enter) == .open("demos/rules/one-vote.pbft"))
   }
 
-  @Test func `the Tab key jumps between the Start tab's sections and wraps around at both ends`() throws {
+  @Test func `the Tab key jumps between the Start tab's sections and wraps around at both ends`()
+    throws
+  {
     var driver: ScreenDriver = try ScreenDriver.onStartTab()
     for row in ["Rule demo    Without one-vote", "Rule demo    Without join", "n ", "normal"] {
       driver.press(.tab)
@@ -77,7 +80,8 @@ import Testing
     #expect(driver.press(.enter) == .open("/lectures/monday.pbft"))
   }
 
-  @Test func `with no demos, the Start tab shows a message, and pressing "/" asks for a file to open`()
+  @Test
+  func `with no demos, the Start tab shows a message, and pressing "/" asks for a file to open`()
     throws
   {
     var driver = try ScreenDriver()
@@ -137,7 +141,8 @@ import Testing
     let modelBefore = driver.model
     driver.press(.enter)
     #expect(
-      driver.model.windowState == modelBefore.windowState && driver.model.notice?.isError == true)
+      driver.model.windowStateDump == modelBefore.windowStateDump
+        && driver.model.notice?.isError == true)
     driver.press(.escape)
     driver.goToRow("Start the new cluster")
     #expect(driver.press(.enter) == .startCluster(driver.model.world.configuration))
@@ -167,7 +172,10 @@ import Testing
     #expect(driver.model.preferences.speed == .fast && driver.shows("pace           x2"))
   }
 
-  @Test func `the simulation can be stepped from the Start tab, and Esc returns to the Cluster tab`() throws {
+  @Test
+  func `the simulation can be stepped from the Start tab, and Esc returns to the Cluster tab`()
+    throws
+  {
     var driver = try ScreenDriver.onStartTab()
     driver.press(.right, .right)
     #expect(driver.model.history.step == 3 && driver.model.tab == .start)
@@ -293,7 +301,7 @@ extension ScreenDriver {
 
   @discardableResult
   fileprivate mutating func click(_ position: Position) -> UpdateEffect {
-    model.update(.mouse(Mouse(.left, at: position)))
+    model.update(.mouse(MouseEvent(.left, at: position)))
   }
 
   /// Returns the position of the first occurrence of `text` below the tab bar.

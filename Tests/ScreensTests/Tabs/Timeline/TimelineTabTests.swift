@@ -5,7 +5,9 @@ import Simulation
 import Testing
 
 @Suite struct `The Timeline tab` {
-  @Test func `each history branch is drawn as a bar below its parent, on the same step axis`() throws {
+  @Test func `each history branch is drawn as a bar below its parent, on the same step axis`()
+    throws
+  {
     let driver = try ScreenDriver.withBranches()
     for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
       try expectGolden(driver.render(columns, rows), "timeline-\(columns)x\(rows)")
@@ -13,11 +15,11 @@ import Testing
       let names = driver.model.history.branches.map(\.name)
       try #require(bars.map(\.name).sorted() == names.sorted(), "at \(columns)x\(rows)")
       let mainBar = try #require(bars.first)
-      #expect(mainBar.name == "main" && mainBar.start == 0)
+      #expect(mainBar.name == "main" && mainBar.startOffset == 0)
       for bar in bars.dropFirst() {
         let branch = try #require(driver.model.history.branches.first { $0.name == bar.name })
         let parent = try #require(bars.first { $0.name == names[branch.parent ?? 0] })
-        #expect(bar.start > parent.start && bar.start <= parent.end)
+        #expect(bar.startOffset > parent.startOffset && bar.startOffset <= parent.end)
       }
       let lastSteps = bars.sorted { $0.end < $1.end }.map { bar in
         driver.model.history.branches.first { $0.name == bar.name }?.end ?? 0
@@ -31,7 +33,10 @@ import Testing
     try expectGolden(screen, "timeline-80x24-ascii")
   }
 
-  @Test func `a history branch's row shows its last step, view, execution progress and safety status`() throws {
+  @Test
+  func `a history branch's row shows its last step, view, execution progress and safety status`()
+    throws
+  {
     let driver = try ScreenDriver.withBranches()
     let rows = driver.render(100, 36).text.split(separator: "\n")
     for (index, branch) in driver.model.history.branches.enumerated() {
@@ -81,13 +86,15 @@ import Testing
   }
 
   @Test
-  func `clicking a branch's bar jumps to the clicked step; clicking its name selects the branch`() throws {
+  func `clicking a branch's bar jumps to the clicked step; clicking its name selects the branch`()
+    throws
+  {
     for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
       let driver = try ScreenDriver.withBranches()
       for bar in driver.bars(columns, rows) {
         let index = try #require(driver.model.history.branches.firstIndex { $0.name == bar.name })
         let branch = driver.model.history.branches[index]
-        for x in [bar.start, (bar.start + bar.end) / 2, bar.end] {
+        for x in [bar.startOffset, (bar.startOffset + bar.end) / 2, bar.end] {
           var clickedDriver = driver
           clickedDriver.resize(columns, rows)
           clickedDriver.mouse(.press, bar.x + x, bar.y)
@@ -215,7 +222,7 @@ extension ScreenDriver {
     let x: Int
     let y: Int
     /// The bar's first cell, as an offset from column `x`.
-    let start: Int
+    let startOffset: Int
     let end: Int
   }
 
@@ -238,7 +245,8 @@ extension ScreenDriver {
         let end = cells.indices.last(where: { $0 > start && "┤●".contains(cells[$0]) })
       else { return nil }
       return Bar(
-        name: name, x: originColumn, y: y, start: start - originColumn, end: end - originColumn)
+        name: name, x: originColumn, y: y, startOffset: start - originColumn,
+        end: end - originColumn)
     }
   }
 }

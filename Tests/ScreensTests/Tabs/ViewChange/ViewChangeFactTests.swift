@@ -111,7 +111,7 @@ import Testing
             under: world.settings)
           // Recompute O independently: each sequence number gets the digest prepared in the highest
           // view in V.
-          let expectedO = referenceO(newView.content.viewChanges)
+          let expectedO = referenceProposals(newView.content.viewChanges)
           let derivedO = derivation.selection.rows.map { "\($0.sequence) \($0.digest)" }
           #expect(derivedO == expectedO, context)
           let sentO = newView.content.prePrepares.map { "\($0.sequence) \($0.digest)" }
@@ -156,7 +156,7 @@ import Testing
     return 1
   }
 
-  private func referenceO(_ viewChanges: [ViewChange]) -> [String] {
+  private func referenceProposals(_ viewChanges: [ViewChange]) -> [String] {
     let minS = viewChanges.map(\.stable.sequence.number).max() ?? 0
     let proofs = viewChanges.flatMap(\.prepared)
     let maxS = max(proofs.map(\.sequence.number).max() ?? minS, minS)

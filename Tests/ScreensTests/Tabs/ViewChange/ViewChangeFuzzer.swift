@@ -8,7 +8,7 @@ import Testing
 struct ViewChangeFuzzer {
   private(set) var history: History
   private(set) var traceEvents: [TraceEvent] = []
-  private var lastEvents: [Principal: [ViewChange: TraceEvent.Kind]] = [:]
+  private var lastDeliveryEvents: [Principal: [ViewChange: TraceEvent.Kind]] = [:]
   private var random: SplitMix64
   let seed: UInt64
 
@@ -64,7 +64,7 @@ struct ViewChangeFuzzer {
       switch event.kind {
       case .receive(_, .viewChange(let content), _, let to, _),
         .drop(_, .viewChange(let content), _, let to, _):
-        lastEvents[to, default: [:]][content] = event.kind
+        lastDeliveryEvents[to, default: [:]][content] = event.kind
       default: break
       }
     }
@@ -96,7 +96,7 @@ extension ViewChangeFuzzer {
 
   /// Returns the latest delivery or loss of a VIEW-CHANGE addressed to a replica.
   func lastEvent(of content: ViewChange, at replica: ReplicaID) -> TraceEvent.Kind? {
-    lastEvents[.replica(replica)]?[content]
+    lastDeliveryEvents[.replica(replica)]?[content]
   }
 }
 
