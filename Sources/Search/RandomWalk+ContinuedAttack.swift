@@ -14,9 +14,10 @@ extension RandomWalk {
     attempt(.run(duration))
   }
 
-  /// Makes Byzantine replicas send VIEW-CHANGEs for the next few views.
+  /// Makes a random subset of the Byzantine replicas send VIEW-CHANGEs for the next few views.
   ///
-  /// Then, with probability 80 %, fires the view-change timers of the correct replicas.
+  /// Then, with probability 80 %, fires the view-change timer of each correct replica that is
+  /// active in its view.
   mutating func attackViewChange() {
     for attacker in byzantineReplicas where randomSource.chance(70) {
       sendViewChangesAhead(attacker)

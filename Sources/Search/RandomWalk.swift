@@ -23,7 +23,7 @@ package struct RandomWalk: Sendable {
   /// Sets up a randomised run without starting it.
   ///
   /// The protocol rules in `rulesOff` are disabled. If `mixed` is true, the run combines optional
-  /// protocol features. These include MACs and the optimisations of §5, unless `optimised` is
+  /// protocol features. These may include MACs and the optimisations of §5, unless `optimised` is
   /// false. If `release` is given, the replicas behave as they did in that PBFTScope release.
   package init(
     seed: UInt64, rulesOff: RuleSet = [], changingMembers changesMembers: Bool = false,

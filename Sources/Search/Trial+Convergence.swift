@@ -5,7 +5,7 @@ internal import Simulation
 extension Trial {
   /// A legitimate reason why two correct replicas can end in different states.
   enum DivergenceCause: Hashable, Sendable {
-    /// A message to the replica was dropped.
+    /// A message from or to the replica was dropped.
     ///
     /// The replica has no pending request, so it cannot detect the loss.
     case messageLoss
@@ -83,8 +83,9 @@ extension Trial {
   /// Checks that the correct replicas converge within a simulated minute after all links are
   /// healed.
   ///
-  /// The replicas at both ends of a healed link announce that it works again. Requests that are
-  /// still in progress after the minute are covered by the separate liveness check.
+  /// No new request is needed, because the replicas at both ends of a healed link are notified.
+  /// Requests that are still in progress after the minute are covered by the separate liveness
+  /// check.
   mutating func checkConvergence(until isOver: () -> Bool = { false }) {
     // Replicas request missing messages when the resend timer fires, so they need not converge if
     // resending is disabled.

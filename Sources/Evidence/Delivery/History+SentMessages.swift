@@ -47,7 +47,7 @@ extension History {
     let originalID: Int?
     /// All trace events of the step.
     let traceEvents: [TraceEvent]
-    /// The trace events of any following steps that are already available without another replay.
+    /// The trace events of the steps after `step` that were read while searching for the message.
     var laterEvents: [[TraceEvent]] = []
 
     init?(_ id: Int, in traceEvents: [TraceEvent]) {

@@ -131,8 +131,8 @@ package struct DiagramIndex: Sendable {
     recordIndices[subject, default: []].append(index)
   }
 
-  /// Chooses the diagram to show: the latest view change if there is one, otherwise the oldest
-  /// active diagram.
+  /// Chooses which of the active diagrams to show: the latest view change if there is one,
+  /// otherwise the oldest diagram.
   ///
   /// The diagrams of requests that have not been proposed yet are skipped.
   package static func choose(among activeSubjects: [Subject]) -> Subject? {

@@ -4,9 +4,9 @@ package import Simulation
 /// The recent messages of a run with their delivery states, from which a ``MessageDiagram`` is
 /// built.
 ///
-/// The log is a cache: its results depend only on the history's current step, not on how that step
-/// was reached. For exports, a ``DiagramSource`` fills a log that keeps all messages instead (see
-/// `keepsAllMessages`).
+/// The log is a cache. A query's result depends only on the history's current step, not on how that
+/// step was reached. For exports, a ``DiagramSource`` fills a log that keeps all messages instead
+/// (see `keepsAllMessages`).
 package struct MessageLog: Sendable {
   /// A message to one recipient, with the history of its delivery.
   struct Record: Sendable {

@@ -10,10 +10,8 @@ package enum MissingRequirement: Hashable, Sendable {
   /// Nothing is missing: this stable checkpoint covers the sequence number, so its messages are
   /// discarded (§4.3).
   case discarded(StableProof)
-  /// Nothing is missing.
-  ///
-  /// The replica executed the given digest, and later accepted another digest for the same sequence
-  /// number.
+  /// Nothing is missing: the replica has executed the given digest, although it has accepted
+  /// another digest for the same sequence number.
   case executedOtherDigest(Digest)
   case nothing
   /// The replica has executed the sequence number, but the next checkpoint is not stable yet.

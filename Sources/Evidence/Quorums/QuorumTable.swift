@@ -16,8 +16,8 @@ public struct QuorumTable: Hashable, Sendable {
   public let prepares: QuorumBlock
   public let commits: QuorumBlock
   public let checkpoints: QuorumBlock
-  /// A row of replies for each request at this sequence number, followed by a row for each client's
-  /// latest read-only request.
+  /// A row of replies for each request accepted at this sequence number, followed by a row for each
+  /// client whose latest request is an unordered read (§5.1).
   public let replies: [ReplyRow]
   /// Every digest seen for the sequence number, sorted by request label (A, B, …), with unlabelled
   /// digests last.
@@ -143,8 +143,8 @@ public struct QuorumTable: Hashable, Sendable {
     }
     usedSequences.sort()
     let firstSequence = usedSequences[0].number
-    // List every sequence number in the range, even unused ones. Then add any forged sequence
-    // numbers far above the range, without filling the gaps.
+    // List every sequence number in the range, even unused ones. Then add any used sequence numbers
+    // far above the range, such as forged ones, without filling the gaps.
     let lastNearbySequence =
       usedSequences.last { $0.number <= firstSequence + 8_000 }?.number ?? firstSequence
     return (firstSequence...lastNearbySequence).map { SequenceNumber($0) }

@@ -185,8 +185,8 @@ extension World {
 extension Replica {
   /// Returns the unverified PRE-PREPARE for `n`, if any.
   ///
-  /// The replica cannot authenticate its requests, and buffers it until other backups vouch for
-  /// them.
+  /// The replica cannot authenticate the requests in such a message, and buffers the message until
+  /// other backups vouch for them.
   package func unverifiedProposal(at n: SequenceNumber) -> UnverifiedProposal? {
     unverifiedProposals.first { $0.prePrepare.sequence == n }
   }

@@ -43,8 +43,8 @@ extension World {
       && ReplyCount(client.replies, at: client, isRead: client.isReading).hasOnlyDigests
   }
 
-  /// Returns the size of the largest group of matching replies that a client holds for its request,
-  /// and the size needed (§4.1, §5.1).
+  /// Returns how many matching replies a client holds for its request, and how many it needs (§4.1,
+  /// §5.1).
   package func replyVotes(at client: Client) -> VoteCount {
     if settings.hasOptimisations {
       let replyCount: ReplyCount = ReplyCount(client.replies, at: client, isRead: client.isReading)

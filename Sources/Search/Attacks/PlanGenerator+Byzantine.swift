@@ -156,7 +156,7 @@ extension PlanGenerator {
       assignments.map { replica, requestIndex in
         let name: RequestName = startingState.competingRequests[requestIndex].name
         // If both conflicting requests are from the same client, use the null request in place of
-        // the second. A client cannot have two requests pending.
+        // the second, which is still queued behind the first.
         let isQueued: Bool =
           requestIndex > 0 && name.client == startingState.competingRequests[0].name.client
         let digest: DigestName = isQueued ? .null : .requests([name])

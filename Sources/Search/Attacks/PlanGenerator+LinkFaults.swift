@@ -5,8 +5,8 @@ internal import Simulation
 extension PlanGenerator {
   /// Adds random link faults to one stage of the attack plan; each stage covers one view.
   ///
-  /// - Returns: The replicas that still receive all votes, or an empty array if no votes are
-  ///   blocked.
+  /// - Returns: The replicas that are exempt when one kind of vote is blocked; empty if no kind of
+  ///   vote is blocked.
   mutating func addLinkFaults(in stage: Int) -> [ReplicaID] {
     // The last view rarely gets faults, so that it can commit a request.
     let isLastView: Bool = stage == viewChangeCount && stage > 0

@@ -113,8 +113,8 @@ struct PlanGenerator {
   ///
   /// - Parameters:
   ///   - stage: The stage of the new view.
-  ///   - unblockedReplicas: The only replicas that received all votes of the old view. The view
-  ///     change is most likely to go wrong if one of them is cut off.
+  ///   - replicasReceivingAllVotes: The only replicas that received all votes of the old view. The
+  ///     view change is most likely to go wrong if one of them is cut off.
   private mutating func addViewChange(to stage: Int, replicasReceivingAllVotes: [ReplicaID]) {
     let (view, primary): (View, ReplicaID) = (
       startingState.view(at: stage), startingState.primary(at: stage)

@@ -149,8 +149,8 @@ extension FaultSpecification {
     switch kind {
     // An adversary that skips a sequence number must also shift all later ones.
     case .skipNumber: FaultTarget(to: target.recipients, views: target.views)
-    // Do not filter by recipient. Every receiver gets the same list of MACs, including the invalid
-    // MACs meant for other receivers.
+    // Do not filter by recipient, because every receiver must get the same authenticator, including
+    // the invalid MACs meant for others.
     case .badMAC: FaultTarget(numbers: target.sequences, views: target.views)
     default: target
     }

@@ -6,7 +6,7 @@ internal import PBFT
 /// cluster talk to different copies. This produces attacks without attack-specific code (Bano et
 /// al., Twins).
 struct Twin: Equatable, Sendable {
-  /// The second copy's replica state under PBFT; other protocols use `anyNode` instead.
+  /// The second copy's state under PBFT; nil under other protocols, which use `anyNode` instead.
   var replica: Replica?
   var anyNode: AnyNode?
   /// Two groups of participants: the first is connected only to the original replica, and the

@@ -36,11 +36,10 @@ extension World {
     activeFaults[replica.index] = []
   }
 
-  /// Sends a faulty replica's message after letting each of the replica's faults (adversaries)
-  /// alter it in turn.
+  /// Sends a faulty replica's message after letting each of the replica's active faults alter it in
+  /// turn.
   ///
-  /// `author` is the index of the adversary that created the message, if any; that adversary is
-  /// skipped.
+  /// `author` is the index of the fault that created the message, if any; that fault is skipped.
   mutating func sendThroughAdversaries(
     _ message: Message, of replica: ReplicaID, to: Principal, author: Int?,
     _ traceEvents: inout [TraceEvent]

@@ -17,7 +17,8 @@ extension World {
     return machines.filter { !isCrashed($0) && equivocation(of: $0)?.partner == primary }
   }
 
-  /// Sends the unprompted messages of a Byzantine replica and of any replicas that collude with it.
+  /// Sends the extra messages that a Byzantine replica's faults create, and those of any replicas
+  /// that collude with it.
   mutating func sendAdversaryMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let primary: ReplicaID = equivocation(of: replica)?.partner ?? replica
     guard equivocation(of: primary) != nil, !isCrashed(primary) else {

@@ -115,7 +115,8 @@ extension World {
   /// request.
   ///
   /// The number is copied from another reply with the same result, so that the client counts the
-  /// two as matching. Returns nil if the client is not waiting for such a reply.
+  /// two as matching; it is zero if no such reply exists. Returns nil unless the client is waiting
+  /// for the result of this read-only request.
   private func forgedReadSequence(of name: RequestName, for result: String) -> SequenceNumber? {
     guard name.client.index < clients.count, clients[name.client.index].isReading,
       clients[name.client.index].outstandingRequest?.timestamp == name.timestamp

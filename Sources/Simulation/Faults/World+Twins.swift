@@ -2,16 +2,17 @@ public import PBFT
 
 /// Twins: replicas that run as two copies with the same ID and key.
 extension World {
-  /// Returns the second instance (the twin) of a replica that runs twice; nil for any other
+  /// Returns the second instance (the twin) of a PBFT replica that runs twice; nil for any other
   /// replica.
   public func twin(of replica: ReplicaID) -> Replica? { twins[replica.index]?.replica }
 
   /// Whether a replica runs as two copies.
   public func hasTwin(_ replica: ReplicaID) -> Bool { twins[replica.index] != nil }
 
-  /// Returns whether a replica or client can exchange messages with `replica`.
+  /// Returns whether a participant is connected to one instance of a replica that runs twice;
+  /// `isTwin` selects the second instance.
   ///
-  /// If `replica` runs as two instances, `isTwin` selects the second instance.
+  /// Returns true for any other replica. Network faults are not considered.
   public func isConnected(_ participant: Principal, to replica: ReplicaID, isTwin: Bool) -> Bool {
     twins[replica.index]?.connects(participant, toSecondCopy: isTwin) ?? true
   }
@@ -109,10 +110,9 @@ extension World {
     actsAsTwin ? twins[replica.index]?.replica ?? replicas[replica.index] : replicas[replica.index]
   }
 
-  /// Returns whether the sender is connected to the recipient.
+  /// Returns whether the sender's currently active instance is connected to the recipient.
   ///
-  /// If the sender runs as two instances, this checks the instance that is handling the current
-  /// event.
+  /// This is always true unless the sender is a replica that runs as two instances.
   func activeCopyCanSend(from: Principal, to: Principal) -> Bool {
     guard case .replica(let replica) = from, let twin = twins[replica.index] else { return true }
     return twin.connects(to, toSecondCopy: actsAsTwin)

@@ -17,8 +17,8 @@ package struct BranchBuilder: Sendable {
   private var commandIndex: Int = 0
   private var operation: ResumableOperation?
 
-  /// The length of the wait that is recorded as a filler step when a branch must be extended but
-  /// has no pending event.
+  /// The duration of the wait that is recorded to extend a branch by one step when no event is
+  /// pending.
   package static let idleWaitDuration: Duration = .milliseconds(1)
 
   /// A note to attach to the step that is `offset` steps after the start of one of the commands.
@@ -66,9 +66,9 @@ package struct BranchBuilder: Sendable {
     return true
   }
 
-  /// Attaches each note to its step in the history.
+  /// Attaches each note to its step in the history, joining the notes for the same step.
   ///
-  /// Notes for the same step are joined, and an existing note is kept.
+  /// A step that already has a note is left unchanged.
   private mutating func addNotes() {
     let lastStep: Int = history.step
     let textsByStep: [Int: String] = Dictionary(

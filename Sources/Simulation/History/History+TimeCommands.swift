@@ -16,10 +16,9 @@ extension History {
     try resumableOperation.finish(in: &self)
   }
 
-  /// Performs a quick command to completion.
+  /// Performs a command that needs no lengthy search or simulation.
   ///
-  /// The command must seek to another step at most once. Slower commands run incrementally through
-  /// `ResumableOperation`.
+  /// Slower commands must run incrementally through `ResumableOperation`, and trap here.
   mutating func performAtOnce(_ command: TimeCommand) throws(CommandError) {
     switch command {
     case .back(let count): try back(count)

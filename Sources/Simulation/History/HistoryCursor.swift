@@ -2,8 +2,7 @@ internal import PBFT
 
 /// Tracks which steps of a branching history a caller has already processed.
 ///
-/// After a switch of branch, the caller can keep its results for the steps that both branches
-/// share.
+/// After a switch of branch, the caller need not process again the steps that both branches share.
 public struct HistoryCursor: Sendable {
   /// The visited step ranges, each with the stable ID of its branch.
   private var visitedSegments: [(id: Int, first: Int, last: Int)] = []

@@ -68,9 +68,9 @@ public struct ResumableOperation: Sendable {
 
   /// Creates an operation that replays a command from a saved session.
   ///
-  /// A replayed `run` always adds a step to the history, even if no event is due, so that it
-  /// recreates the saved session's branches. An ordinary `run` with no event due stays on the
-  /// existing branch.
+  /// If no event is due during a replayed `run`, the wait is still recorded as a step, so that the
+  /// saved session's branches are recreated. An ordinary `run` would stay on the existing branch
+  /// instead.
   public init(again command: Command) { stage = .savedCommand(command) }
 
   /// Creates a forward search for a step at which one of the conditions becomes true.
@@ -108,10 +108,10 @@ public struct ResumableOperation: Sendable {
     while !(try proceed(in: &history, for: &steps, onEvents)) {}
   }
 
-  /// Continues the operation for at most `steps` steps, and returns whether it has finished.
+  /// Continues the operation for about `steps` steps, and returns whether it has finished.
   ///
-  /// The number of steps taken is subtracted from `steps`, and their trace events are passed to
-  /// `onEvents`. No other code may change the history between calls.
+  /// The number of steps taken is subtracted from `steps`. Except during a search, their trace
+  /// events are passed to `onEvents`. No other code may change the history between calls.
   /// - Throws: `CommandError`, as `History.perform` does.
   public mutating func proceed(
     in history: inout History, for steps: inout Int, _ onEvents: ([TraceEvent]) -> Void = { _ in }

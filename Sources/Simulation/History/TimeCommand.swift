@@ -7,7 +7,7 @@ public indirect enum TimeCommand: Hashable, Sendable {
   case forward(Int)
   /// `back`, `back 12`: moves back one step, or twelve.
   case back(Int)
-  /// `back 500ms`: moves back by at least this much simulated time, to the nearest such step; the
+  /// `back 500ms`: moves to the latest step that is at least this much simulated time earlier; the
   /// reverse of `run 500ms`.
   case backFor(Duration)
   /// `back until CONDITION`: moves to the latest earlier step at which the condition became true.

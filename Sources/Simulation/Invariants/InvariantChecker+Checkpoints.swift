@@ -74,6 +74,8 @@ extension InvariantChecker {
 
   /// Checks that `n`, which the replica has accepted or executed, lies between the replica's
   /// watermarks (§4.2, §4.3).
+  ///
+  /// The low watermark is checked only if `discardsLog` is true.
   mutating func checkWatermarks(
     _ n: SequenceNumber, _ view: View, _ replica: ReplicaID, discardsLog: Bool
   ) -> [Violation] {

@@ -28,13 +28,11 @@ struct KeyHistory: Equatable, Sendable {
     case acceptance(of: Int)
   }
 
-  /// The maximum number of writes with unknown results that the linearization search considers at
+  /// The maximum number of writes with pending results that the linearization search considers at
   /// once.
   static let maxPendingWrites: Int = 4
-  /// The limit on concurrent operations in the linearization search.
-  ///
-  /// At this limit, the search includes another operation only once that operation's result is
-  /// known.
+  /// The number of concurrent operations at which the linearization search stops adding operations
+  /// whose results are still pending.
   static let maxConcurrentCalls: Int = 16
 
   let key: String

@@ -65,8 +65,8 @@ struct ServiceInvariantChecker: Equatable, Sendable {
 
   /// Marks a client as faulty.
   ///
-  /// The checker then allows that client to accept any result, and to have signed requests that it
-  /// never submitted.
+  /// The checker then ignores the results that the client accepts, and treats every request signed
+  /// by the client as genuine.
   mutating func markFaulty(_ client: ClientID) { faultyClientMask |= 1 << UInt64(client.index) }
 
   func isFaulty(_ client: ClientID) -> Bool { faultyClientMask & (1 << UInt64(client.index)) != 0 }

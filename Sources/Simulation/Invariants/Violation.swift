@@ -18,8 +18,10 @@ public struct Violation: Hashable, Sendable {
   public let acceptedResult: String?
   /// The replica's watermarks, if the violation is a sequence number outside them.
   public let window: Window?
-  /// The kind of message in which a restarted replica contradicted what it sent before the restart;
-  /// nil if that message was a vote.
+  /// The kind of message in which a restarted replica contradicted what it sent before the restart.
+  ///
+  /// It is nil for other invariants and for a vote. For a VIEW-CHANGE, it is set only if the set Q
+  /// omits an entry.
   public let contradictingMessageKind: Message.Kind?
   /// The operation whose accepted result is not linearizable.
   public private(set) var operation: Operation?

@@ -174,7 +174,10 @@ package struct Links: Hashable, Sendable {
     return faults.contains { $0.affectedLinks[linkIndex] && $0.effect.blocksAllMessages }
   }
 
-  /// Adds a fault to the selected links, replacing any fault of the same kind on those links.
+  /// Adds a fault to the selected links.
+  ///
+  /// On those links it replaces each fault of the same kind whose messages all match the filter
+  /// `only`.
   mutating func add(
     _ effect: LinkEffect, only: MessageFilter = .everything, by command: Command,
     where isSelected: (Link) -> Bool

@@ -1,6 +1,7 @@
 internal import PBFT
 
-/// Sending: a message passes through the adversary, over the link and into the event queue.
+/// Sends messages: each one is subject to the sender's faults and the link's faults, and then
+/// enters the event queue.
 extension World {
   /// Sends a message from a replica or client to all replicas except the sender.
   mutating func broadcast(
@@ -41,7 +42,7 @@ extension World {
     }
   }
 
-  /// Sends a message, first passing it through the sender's adversaries if the sender is faulty.
+  /// Sends a message, first applying the sender's Byzantine faults, if it has any.
   mutating func send(
     _ message: Message, from: Principal, to: Principal, isBroadcast: Bool = false,
     _ traceEvents: inout [TraceEvent]

@@ -21,7 +21,7 @@ struct RunRecord: Equatable, Sendable {
   var coverages: [Coverage]
   /// The log of sent messages, filled only if the recording option `.memory` is on.
   var sentMessages = SentMessageLog()
-  /// The last VIEW-CHANGE that each replica produced, before any adversary changed it.
+  /// The last VIEW-CHANGE that each replica produced, before any Byzantine fault altered it.
   var lastViewChanges: [ViewChange?]
   /// The tentative executions and rollbacks of each sequence number.
   var tentativeRecords: SequenceTable<TentativeRecord> = SequenceTable()

@@ -43,8 +43,8 @@ extension World {
 
 extension Violation: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    // If the violation only records the view in which it was detected, hash view 0 instead. This
-    // keeps the hashes in session files of format 1 valid.
+    // Hash view 0 for a violation that is not tied to a view. This keeps the hashes in session
+    // files of format 1 valid.
     fingerprint.combine(
       invariant.name, sequence, isLabelledWithDetectionView ? View(0) : view, witnesses)
     fingerprint.combine(request, acceptedResult, window?.low, window?.high)

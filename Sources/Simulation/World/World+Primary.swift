@@ -4,8 +4,8 @@ extension World {
   /// The current primary, as shown in the status line and as meant by the word `primary` in
   /// commands.
   ///
-  /// During a view change this is the old primary until it stops leading, and then the next
-  /// primary.
+  /// During a view change this is the old primary until it stops leading, and then the primary of
+  /// the highest requested view.
   package var currentPrimary: ReplicaID? {
     guard `protocol` != nil else { return runningLeaders.count == 1 ? runningLeaders[0] : nil }
     let (requestedView, enteredView): (View, View?) = highestViews
