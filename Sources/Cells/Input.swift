@@ -9,7 +9,7 @@ package enum Input: Hashable, Sendable {
   case paste(String)
   /// The terminal has reported its background colour: a light one, or a dark one.
   case background(isLight: Bool)
-  /// No input arrived before the timeout.
+  /// The timeout for waiting on input has passed.
   case tick
   /// A signal asks the program to quit; the program may still save first.
   case quit(QuitReason)

@@ -1,6 +1,6 @@
 internal import Cells
 
-/// Decodes a terminal's mouse reports into `Mouse` events.
+/// Decodes a terminal's mouse reports into `MouseEvent` values.
 struct MouseDecoder {
   /// The last pressed button, kept because legacy reports do not say which button was released.
   private var lastPressedButton = MouseEvent.Button.left

@@ -5,8 +5,8 @@ struct ArrowShape {
   let start: Point
   let end: Point
   let ending: ArrowEnding
-  /// When a diagram shows conflicting requests, the index of the one that this message refers to; 0
-  /// for the first or only request.
+  /// The index of this message's request among the diagram's conflicting requests; 0 for the first
+  /// or only request.
   ///
   /// The index selects the dash pattern.
   var conflictIndex: Int = 0

@@ -5,7 +5,7 @@ internal import Simulation
 
 /// One simulation step as shown in an exported web page or screen recording.
 struct Frame {
-  /// The index into `ExportPlan.parts` for this frame; each part is a range of exported steps.
+  /// The index of the range of exported steps, in `ExportPlan.parts`, that contains this frame.
   let partIndex: Int
   let moment: Moment
   /// The index of the lesson pause that this frame shows, if any.

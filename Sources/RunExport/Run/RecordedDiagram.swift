@@ -41,9 +41,10 @@ struct RecordedDiagram {
         && view.epoch == requestedView.numberInEpoch
   }
 
-  /// The step at which the replicas begin to order the request.
+  /// The step at which the replicas begin to order the request, or the diagram's first step if it
+  /// shows no ordering.
   ///
-  /// It is the step of the first message that is not a client's REQUEST or READ.
+  /// Ordering begins with the first message that is not a REQUEST, a READ or a reply to a READ.
   var proposalStep: Int {
     guard case .sequence = diagram.subject else { return steps.lowerBound }
     let firstOrderingArrow: ArrowHistory? = arrowHistories.first {

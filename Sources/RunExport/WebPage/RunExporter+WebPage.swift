@@ -9,7 +9,7 @@ internal import Simulation
 
 /// Exports a run as one self-contained HTML file.
 extension RunExporter {
-  /// The maximum number of animation frames in an exported web page.
+  /// The maximum number of frames (displayed steps) in an exported web page.
   ///
   /// The limit keeps the file to about 15 MB.
   private static let maxWebPageFrames: Int = 20_000
@@ -67,7 +67,7 @@ extension RunExporter {
           ? "" : ", \(shownStopIndices.count) of \(pluralised(lessonStopCount, "stop"))"))
   }
 
-  /// Returns HTML templates for one cluster's legend and sequence diagrams.
+  /// Returns HTML templates for one cluster's legend and space-time diagrams.
   ///
   /// A diagram's template draws each message arrow in all of its delivery states.
   private static func diagramTemplates(ofCluster index: Int, _ parts: [RecordedCluster]) -> [String]

@@ -16,8 +16,8 @@ package struct Attempt: Sendable {
   /// For a goal that must hold throughout the run, the entry is instead the step at which the goal
   /// was first violated.
   package private(set) var goalSteps: [Int?]
-  /// For each of the assignment's feedback messages, the step that triggered it, or nil if it has
-  /// not been triggered.
+  /// For each of the assignment's remarks, the step at which its condition first held, or nil if it
+  /// has not held yet.
   package private(set) var remarkSteps: [Int?]
   /// The student's commands that count towards the command limit.
   package private(set) var commands: [Command] = []

@@ -5,9 +5,9 @@ internal import Simulation
 /// The timeline branches of a saved session, reconstructed from the file without running the
 /// simulation.
 ///
-/// The file determines the number of steps: `step N` takes N steps, and every other command takes
-/// one. The running time therefore depends only on the file's length, not on the cluster or the
-/// engine version.
+/// The file determines the number of steps: `step N` takes N steps, and every other command to the
+/// cluster takes one. The time to build the tree therefore depends only on the file's length, not
+/// on the cluster or the engine version.
 struct SessionTree {
   private struct Branch {
     let parent: Int?

@@ -30,8 +30,8 @@ package struct SubmittedSession: Sendable {
   package private(set) var moves: [Move] = []
   /// The step at which the session was saved, which may be before the end of its branch.
   package private(set) var savedStep: Int = 0
-  /// An error if the session could not be read completely or the student never started the task;
-  /// otherwise nil.
+  /// An error if the session could not be read completely, or was saved on a branch where the task
+  /// has not started; otherwise nil.
   package private(set) var problem: LanguageError?
 
   /// The maximum size in bytes of the scenario text that precedes the `session` line.

@@ -31,9 +31,10 @@ package struct ScenarioPlayer: Sendable {
   let replayPlan: SessionReplay.Plan
   package internal(set) var report: ReplayReport = ReplayReport()
 
-  /// The result of checking one assertion in a scenario, or the reason why a command was skipped.
+  /// The result of checking one line of a scenario, or the reason why a command was rejected.
   ///
-  /// The assertions are the `expect`, `control`, `run until` and `check` lines.
+  /// The checked lines include `expect`, `control` and `run until`, a lesson's answers and tasks,
+  /// and a saved session's hashes.
   package struct Outcome: Hashable, Sendable {
     /// The line number, counted from one.
     package let line: Int

@@ -57,8 +57,8 @@ package struct SessionWriter: Sendable {
   /// The lines produced by the current call of `lines(_:reached:)`.
   var lines: [String] = []
   private var checksum: TextChecksum = TextChecksum()
-  /// The heading to write before the first new line, if another version of the simulator last wrote
-  /// the file.
+  /// The heading to write before the first new line, if another revision of the simulation engine
+  /// last wrote the file.
   private var pendingHeading: Session.Heading?
 
   /// Creates a writer for a new session, with nothing written yet.

@@ -22,8 +22,8 @@ extension Model {
     if topic == "commands" { return Self.commandList }
     let firstWord: String = String(topic.prefix { $0 != " " })
     let guide: CommandGuide? = CommandGuide(meaning: topic) ?? CommandGuide(meaning: firstWord)
-    // If the topic names both a key binding and a command alias, show help for the key binding. The
-    // line-based `--plain` mode shows help for the command instead.
+    // If the topic is both a command alias and the name of a key binding that has no command, show
+    // help for the key binding. The line-based `--plain` mode shows help for the command instead.
     if guide?.name != topic, !display.isPlainMode || guide == nil,
       let binding = keyBinding(named: topic),
       binding.command == nil || guide == nil
@@ -46,7 +46,7 @@ extension Model {
     "there is no help for \(topic); try `help \(CommandGuide.nearestVerb(to: topic) ?? "commands")`"
   }
 
-  /// Finds a key binding of the current tab by name.
+  /// Finds a key binding by name, among those that work on the current tab.
   ///
   /// `words` may be the binding's on-screen hint or its name in the settings file.
   func keyBinding(named words: String) -> KeyBinding? {

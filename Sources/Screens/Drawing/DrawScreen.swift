@@ -68,7 +68,7 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
 /// The smallest screen on which the tabs are usable in the normal layout.
 package let minimumScreenSize = Size(columns: 60, rows: 18)
 
-/// The smallest screen for big mode, the simplified display for projectors; it fits 1024x768 pixels
+/// The smallest screen for big mode, the enlarged layout for projectors; it fits 1024x768 pixels
 /// with a 28-point font.
 package let minimumBigModeSize = Size(columns: 44, rows: 16)
 

@@ -37,7 +37,8 @@ extension Scene {
 
   /// Returns the name of the request's phase as coloured text.
   ///
-  /// The colour for success is used only once the request has committed.
+  /// A tentative execution does not get the colour for success, because the request has not
+  /// committed yet.
   func phaseLabel(_ progress: SequenceProgress) -> Span {
     let word: String = formatter.phaseWord(progress)
     guard progress.earlierView == nil else { return Span(word, .muted) }
@@ -230,7 +231,7 @@ extension Scene {
       + String(repeating: text(empty), count: count - filled)
   }
 
-  /// The sequence number shown in big mode, the large display for projectors.
+  /// The sequence number shown in big mode, the enlarged layout for projectors.
   var bigModeSequence: SequenceNumber {
     lessonHighlightedSequence ?? world.sequenceInConflict ?? world.sequenceInProgress
   }

@@ -4,7 +4,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Draws the view number in block digits for big mode, the large display for projectors.
+/// Draws the view number in block digits for big mode, the enlarged layout for projectors.
 extension Scene {
   /// The view to display for the whole cluster.
   ///

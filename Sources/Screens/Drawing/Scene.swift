@@ -37,8 +37,7 @@ final class Scene: SharedState {
   /// The displayed time, which lies between two events during an animation.
   private(set) lazy var now: Instant = shownInstant ?? world.now
 
-  /// The simulation of a protocol that is being compared with the main one, for a scene that draws
-  /// that protocol.
+  /// The simulation of another protocol, which a scene can draw in place of the main simulation.
   typealias ComparedSimulation = (history: History, messages: MessageLog, previousWorld: World?)
 
   /// Creates a scene.

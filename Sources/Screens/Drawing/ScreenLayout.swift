@@ -92,8 +92,9 @@ struct BodyLayout {
       scene.display.showsDetails || scene.tab == .ladder
       || scene.tab != .network
         && (scene.cursor.focus == .messages || !scene.highlightedMessageIDs.isEmpty)
-    // When a message is selected, show the list of messages in flight. The Network tab and the
-    // zoomed Cluster tab need no list, because they already show the message.
+    // When a message is selected, show the list of messages in flight even in big mode or when
+    // zoomed. The Network tab and the zoomed Cluster tab need no list, because they already show
+    // the message.
     let showsSelectedMessage: Bool =
       scene.cursor.focus == .messages && scene.tab != .network
       && !(scene.tab == .cluster && scene.display.isZoomed)

@@ -18,7 +18,7 @@ extension Exercise {
 
   /// Grades a session's commands up to the step that was current when the session was saved.
   ///
-  /// If the student solved the task and then rewound before saving, the solved run is graded
+  /// If the student solved the task and then rewound before saving, the whole branch is graded
   /// instead.
   func grade(_ session: SubmittedSession, named name: String) -> Grade {
     guard matchesScenario(of: session) else {

@@ -36,7 +36,7 @@ struct SubmissionRun {
     }
   }
 
-  /// Keeps running the simulation while an unmet goal of the exercise can still be reached.
+  /// Runs the simulation until the score is final, or until time or steps run out.
   mutating func runUntilSettled() { attempt.runUntilSettled(in: &history, atMost: stepsLeft) }
 
   /// Performs the action, and returns an error message if it fails.
@@ -70,11 +70,12 @@ struct SubmissionRun {
     }
   }
 
-  /// Returns an error if the command forges a sequence number so high that a view change would run
+  /// Returns an error if the command forges a sequence number so high that a view change could run
   /// out of memory.
   ///
   /// A view change fills every gap below that number. Watermarks normally limit the gap, so the
-  /// check applies only if the protocol has no watermarks or the watermarks can be disabled.
+  /// check applies only if the protocol has no watermarks, or if they are disabled or the student
+  /// may disable them.
   private func sequenceGapError(for command: Command) -> String? {
     guard let forgedSequence = command.highestForgedSequence else { return nil }
     let world: World = history.world

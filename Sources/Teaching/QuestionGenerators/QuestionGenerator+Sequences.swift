@@ -58,8 +58,8 @@ extension QuestionGenerator {
       kind == .prepare ? slot.prepares : slot.commits
     }
     func votesNeeded(_ slot: SlotSummary) -> Int { tally(slot).need - tally(slot).have }
-    /// Returns whether the replica is still collecting votes for the slot, which must belong to the
-    /// current view and not be executed yet (§4.2).
+    /// Returns whether the replica is active, the slot's PRE-PREPARE belongs to the current view,
+    /// and the slot is not executed yet (§4.2).
     func isCollectingVotes(_ replica: Replica, _ slot: SlotSummary) -> Bool {
       replica.isActive && slot.prePrepare?.view == replica.view
         && slot.sequence > replica.lastExecuted

@@ -78,7 +78,8 @@ struct EventLoop {
 
   /// Loads the list of demos.
   ///
-  /// Loading is slow, so it happens after the first frame has been drawn.
+  /// Loading is slow, so the full-screen interface draws its first frame before calling this
+  /// method.
   mutating func loadDemoList() {
     model.library.demos = findDemos(beside: launchFile)
     model.openFile = launchFile.map { demoPath(of: $0, among: model.library.demos) }

@@ -32,8 +32,8 @@ extension Bench {
     model.finishHistoryScans()
     var (drawTimes, updateTimes): ([Double], [Double]) = ([], [])
     var cellCount = 0
-    // The `l` key normally steps forward. On the Rules and Start tabs it starts a search, so use
-    // the right arrow there.
+    // The `l` key normally steps forward. On the Rules and Start tabs, typing a letter filters the
+    // list, so use the right arrow there.
     let stepKey: Key = tab == .rules || tab == .start ? .right : .character("l")
     for _ in 0..<frames {
       let updateStart = ContinuousClock.now

@@ -41,9 +41,9 @@ struct Roster {
     qualifyNames { $0.name = $0.rootEntry.path }
   }
 
-  /// Returns the submissions in a folder.
+  /// Returns the submissions in a folder; nil if the folder cannot be read.
   ///
-  /// If the folder has a single subfolder that holds a Canvas or Moodle download, returns the
+  /// If the folder merely wraps one subfolder that holds a Canvas or Moodle download, returns the
   /// submissions in that subfolder.
   private mutating func submissionEntries(of folder: ListedFile) -> [ListedFile]? {
     guard let allEntries = folder.contents else { return nil }
@@ -100,9 +100,9 @@ struct Roster {
   /// Entries whose Canvas or Moodle file names identify the same person are grouped together. Every
   /// other entry counts as a separate student.
   private mutating func groupByStudent(_ entries: [ListedFile], _ folderArguments: Set<[UInt8]>) {
-    // Canvas file names contain a student's name and an upload number. Treat a file name as one of
-    // them only if that pair is unique. Otherwise `week_10_2024_anna` and `week_10_2024_bob` would
-    // be grouped as one student.
+    // Canvas file names contain a student's name and an upload number. Treat a file as a Canvas
+    // upload only if that pair is unique. Otherwise `week_10_2024_anna` and `week_10_2024_bob`
+    // would be grouped as one student.
     var uploadCounts: [[String]: Int] = [:]
     for case let upload? in entries.map(\.canvasUpload) {
       uploadCounts[[upload.student, String(upload.number)], default: 0] += 1

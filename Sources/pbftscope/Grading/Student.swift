@@ -8,7 +8,8 @@ struct Student: Sendable {
     /// The file's folder names and its name without the extension, joined by hyphens, as in
     /// `anna-answer`.
     ///
-    /// The label determines the student's random seed and the name of the result file.
+    /// The label names the result file and, with `--seed-from file`, determines the student's
+    /// random seed.
     let label: String
   }
 
@@ -79,8 +80,9 @@ struct Student: Sendable {
     {
       let submission: Submission = Self.read(file.entry, for: exercise)
       var resemblance: Exercise.Resemblance = exercise.resemblance(of: submission)
-      // Give a README or similar file the lowest rank. If the student also submitted an unreadable
-      // `answer.docx`, an error about `answer.docx` is more helpful than one about the README.
+      // Give a README or similar file the lowest rank, unless it looks like an answer. If the
+      // student also submitted an unreadable `answer.docx`, an error about `answer.docx` is more
+      // helpful than one about the README.
       if file.entry.isAuxiliaryFile, resemblance != .answer { resemblance = .unreadable }
       if bestCandidate.map({ resemblance > $0.resemblance }) ?? true {
         bestCandidate = (file, submission, resemblance)

@@ -36,7 +36,7 @@ struct Journal {
   private var needsSync = false
   private var lastSyncTime = ContinuousClock.now
 
-  /// Creates a journal for a model that was loaded from the scenario or session `opened`.
+  /// Creates a journal for a model that was loaded from a scenario or session.
   ///
   /// The file is not created until there is a change to record.
   init(of model: Model, from opened: SessionFile.LoadedRun, in folder: StateFolder) {

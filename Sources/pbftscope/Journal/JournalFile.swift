@@ -9,7 +9,7 @@ final class JournalFile {
   /// The file's length in bytes after the last complete write.
   private(set) var length: Int
   private let descriptor: Int32
-  /// Whether the file does not end with a line break; if so, the next `append` writes one first.
+  /// Whether the file's last line lacks its line break, which the next `append` then writes first.
   var lacksLineBreak: Bool = false
 
   /// Creates and locks a new file that only its owner can access.

@@ -81,8 +81,8 @@ struct Run: ParsableCommand {
     let configuration = player.history.world.configuration
     traceFile?.write(
       Trace.header(configuration.adapted(to: tracedProtocol), program: PBFTScope.version) + "\n")
-    // A trace cannot represent branches. If the scenario rewinds, write the trace after the run,
-    // and cover only the final branch.
+    // A trace cannot represent branches. If the scenario needs its history, for example to rewind,
+    // write the trace after the run and cover only the final branch.
     let tracesWhileRunning = !scenario.needsHistory
     var labeller = DigestLabeller(configuration)
     var lastCommentedLine = 0
@@ -189,10 +189,10 @@ struct Run: ParsableCommand {
     return mirroredSimulation.history
   }
 
-  /// Returns the comment that the `--plain` option prints for a statement.
+  /// Returns the comment that the `--plain` option prints for a statement, if any.
   ///
-  /// The comment is the text of a `say` statement, or the command itself for a history command such
-  /// as `back`.
+  /// The comment is the text of a narration, question, answer or assignment. For a history command
+  /// such as `back`, it is the command itself.
   private static func comment(_ statement: Scenario.Statement) -> String? {
     switch statement {
     case .say(let text): text

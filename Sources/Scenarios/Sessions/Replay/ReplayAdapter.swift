@@ -1,7 +1,7 @@
 internal import Language
 internal import Simulation
 
-/// Replays a saved session without losing branches or notes, even though the simulation engine has
+/// Replays a saved session without losing branches or notes, even if the simulation engine has
 /// changed since the save.
 ///
 /// Every saved step becomes at least one replayed step. If a saved command is rejected, or a saved

@@ -8,9 +8,8 @@ struct SessionReplay: Sendable {
   struct Plan: Sendable {
     /// The earlier release whose behaviour to reproduce; nil for the current behaviour.
     var release: Release?
-    /// A line number in the session file.
-    ///
-    /// After that line, a difference from the saved run is reported but does not stop the replay.
+    /// The line of the session file after which a difference from the saved run is reported but
+    /// does not stop the replay.
     var toleratesDifferencesAfterLine: Int = .max
 
     func apply(to settings: inout Settings) {
