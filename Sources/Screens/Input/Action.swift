@@ -79,7 +79,7 @@ package enum Action: Hashable, Sendable {
   // Appearance
   /// Toggles between showing only the selected pane and showing all panes.
   case zoom
-  /// Switches to the large display for projectors, or back to the normal display.
+  /// Switches to big mode (the enlarged layout for projectors), or back to the normal layout.
   case enterBigMode, leaveBigMode
   /// Collapses consecutive STATUS messages and their responses into one line, or expands them
   /// again.

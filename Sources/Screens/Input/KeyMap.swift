@@ -105,8 +105,8 @@ extension KeyMap {
 extension KeyBinding {
   /// The binding's name in the settings file.
   ///
-  /// The name is usually `hint` with its spaces replaced by hyphens. A binding that belongs to one
-  /// tab has the tab's name as a prefix. The name is nil for the digits and for a tab's list
+  /// The name is usually `hint` in lower case, with hyphens for spaces. A binding that belongs to
+  /// one tab has the tab's name as a prefix. The name is nil for the digits and for a tab's list
   /// navigation keys, which cannot be rebound separately.
   package var name: String? {
     if let explicitSettingsName { return explicitSettingsName }

@@ -6,7 +6,7 @@ internal import Simulation
 extension Model {
   mutating func handle(_ mouse: MouseEvent) -> UpdateEffect {
     if mouse.action == .press { playback.skippedEventCount = 0 }
-    // The terminal might not report that a mouse button was released, so a new press also ends the
+    // The terminal might not report that the left button was released, so a new press also ends the
     // previous drag.
     if mouse.button == .left, mouse.action != .drag { playback.isScrubbing = false }
     guard !isPromptOpen else { return .none }

@@ -115,8 +115,8 @@ struct LessonDrawing: Drawing {
         narrationRows), totalLimit)
   }
 
-  /// A phrase such as ` (look at R1)`, which replaces the lesson's highlights on displays that
-  /// cannot show them.
+  /// A phrase such as ` (look at R1)`, which names the lesson's highlighted items for displays that
+  /// cannot show highlights.
   var highlightDescription: String {
     let highlights = scene.highlightTargets
     return highlights.isEmpty

@@ -90,9 +90,9 @@ package struct Lesson: Sendable {
   let stopLineIndices: [Int]
   /// The user's responses, keyed by the index of the scenario line that asks the question.
   var answers: [Int: QuestionResponse] = [:]
-  /// The user's progress on the current exercise task.
+  /// The user's progress on the current assignment.
   ///
-  /// `stop` is the index of the lesson pause that introduced the task.
+  /// `stop` is the index of the lesson pause that introduced the assignment.
   var attempt: (stop: Int, attempt: Attempt)?
   /// The index of the pause that the user is jumping ahead to; non-nil while the lesson is being
   /// played up to that pause.
@@ -271,9 +271,8 @@ extension Model {
   /// experimenting or solving an assignment.
   mutating func runToStop() -> Bool {
     guard playback.direction == nil, let lesson else { return false }
-    // While an exercise task is unsolved, the user controls the cluster, so playback must not
-    // advance the lesson. The user can skip the task only with the key that jumps to the next
-    // pause.
+    // While an assignment is unsolved, the user controls the cluster, so playback must not advance
+    // the lesson.
     if let attempt = lesson.attempt?.attempt, !attempt.isSolved { return false }
     let currentStopIndex = lesson.lastPassedStop(in: history)
     let nextStopIndex = currentStopIndex.map { $0 + 1 } ?? 0

@@ -9,19 +9,18 @@ internal import Simulation
 /// early. The scenario is therefore played all the way to the pause, and then rewound to the step
 /// that hit the breakpoint.
 struct LessonSegment: Sendable {
-  /// The point in the history at which this part of the lesson began.
+  /// The point in the history from which the lesson began playing towards its next pause.
   fileprivate let start: Moment
-  /// The stable ID of the branch that was current when this part of the lesson began.
+  /// The stable ID of the branch from which the lesson began playing towards its next pause.
   fileprivate let startBranchID: Int?
   /// The breakpoints set by the user rather than by the scenario.
   fileprivate let userBreakpoints: [Condition]
-  /// All breakpoints that were set when this part of the lesson began.
+  /// The breakpoints that were active when the lesson began playing towards its next pause.
   fileprivate let initialBreakpoints: [Condition]
   /// Whether the user added steps after the lesson's previous pause; those steps stay on a separate
   /// branch.
   fileprivate let hasUserSteps: Bool
-  /// Whether this part of the lesson is shown event by event, instead of jumping straight to its
-  /// end.
+  /// Whether the lesson is shown event by event, instead of jumping straight to its next pause.
   fileprivate var isAnimated = false
   /// The index of the next scenario line to run.
   fileprivate var nextLineIndex: Int

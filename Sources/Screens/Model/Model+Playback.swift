@@ -69,7 +69,7 @@ extension Model {
 
   /// Shows the last note among the steps that playback has just moved through.
   ///
-  /// The note stays on screen until the next key press.
+  /// The note is shown as a notice, so it stays on screen while playback continues.
   private mutating func showPassedNote(from step: Int, to nextStep: Int) {
     let notes = history.notes(along: history.path(of: history.branch))
     let passedNote =

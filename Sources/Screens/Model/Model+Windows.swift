@@ -55,8 +55,8 @@ extension Model {
 
   /// Undoes the next recorded command, by replaying the history branch without it.
   ///
-  /// If no command follows the current step, opens a list of the earlier faults, from which the
-  /// user can pick one to undo.
+  /// If the next step is not a command, opens a list of the earlier faults, from which the user can
+  /// pick one to undo.
   mutating func retractCommandOrListFaults() {
     guard upcomingCommand == nil else { return beginSearch(.retract(step: nil)) }
     let faults: [PastFault] = history.faults.reversed()
@@ -91,9 +91,10 @@ extension Model {
     return WhyCell(for: replica, in: world)
   }
 
-  /// Opens the Values window for the selected sequence number.
+  /// Opens the Values window, which lists the selected replica's variables.
   ///
-  /// If the Why window is open, its sequence number is used instead.
+  /// The cursor starts on the phase of the selected sequence number, or of the one that the open
+  /// Why window shows.
   mutating func openValuesWindow() {
     let n: SequenceNumber? = (window as? WhyWindow)?.cell.sequence ?? cursor.sequence
     let expressions: [WatchExpression] = ValuesWindow.expressions(of: replica, in: world)

@@ -1,6 +1,6 @@
 internal import Cells
 
-/// Controls zooming and the large display mode, which shows fewer but bigger items.
+/// Controls zooming and big mode, the enlarged layout for projectors.
 extension Model {
   /// Toggles between showing only the focused pane and showing all panes.
   mutating func toggleZoom() {
@@ -17,7 +17,7 @@ extension Model {
     notice = Notice("zoomed in on \(zoomedName); press z or Esc to go back")
   }
 
-  /// Switches the large display, which shows fewer but bigger items, on or off.
+  /// Switches big mode, the enlarged layout for projectors, on or off.
   mutating func setLargeDisplay(_ isLarge: Bool) {
     guard display.wantsLargeDisplay != isLarge else {
       return showError(

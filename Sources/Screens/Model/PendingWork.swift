@@ -128,7 +128,9 @@ extension Model {
     return true
   }
 
-  /// Records finished work in the undo log, then shows its result or continues the lesson.
+  /// Shows the result of finished work, or continues the lesson.
+  ///
+  /// A command that changes or advances the simulation is also recorded in the undo log.
   private mutating func conclude(_ work: PendingWork) {
     switch work.origin {
     case .command, .time(.forward), .time(.next):

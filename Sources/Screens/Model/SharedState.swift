@@ -53,9 +53,7 @@ extension SharedState {
   /// It is always false in the line-based `--plain` mode, which has no playback.
   var isSolvingExercise: Bool { !display.isPlainMode && hasOpenTask }
 
-  /// Whether an unsolved exercise is open.
-  ///
-  /// On-screen hints must not suggest commands while it is.
+  /// Whether an unsolved exercise is open, in which case on-screen hints must not suggest commands.
   var hasOpenTask: Bool {
     lesson?.attempt.map { $0.attempt.assignment.isTask && !$0.attempt.isSolved } == true
   }

@@ -84,8 +84,8 @@ extension Model {
 
   /// Switches to the history branch that replays the run without the command that the user removed.
   ///
-  /// The new position has the same simulated time, but is at least one step past the fork. If the
-  /// user was at the end of the old branch, the new position is the end of the new branch.
+  /// If the user was at the end of the old branch, moves to the end of the new branch. Otherwise
+  /// keeps the simulated time where possible, but moves at least one step past the fork.
   private mutating func show(retraction summary: String, after fork: Int, on newHistory: History) {
     let (now, isAtEnd, isBeforeFork): (Instant, Bool, Bool) = (
       world.now, history.step == history.end, history.step <= fork

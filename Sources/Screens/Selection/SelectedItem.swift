@@ -14,7 +14,7 @@ enum SelectedItem: Hashable, Sendable {
   ///
   /// A selected vote is represented by the message that carries it.
   case copy(MessageCopy)
-  /// A message together with all its recipients, as shown in one row of the sequence diagram.
+  /// A message together with all its recipients, as shown in one row of the Ladder tab.
   case message([MessageCopy])
   /// An item into which no fault can be injected, such as `seq 5` or `a branch`.
   case other(name: String)

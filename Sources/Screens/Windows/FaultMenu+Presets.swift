@@ -42,7 +42,8 @@ extension FaultMenu {
       }, appliesTo: { $0.hasCheckpoints }),
   ]
 
-  /// Returns one fault menu item for each message type that replicas receive.
+  /// Returns one fault menu item for each normal-case, view-change or checkpoint message type that
+  /// replicas receive.
   ///
   /// Each item restricts delivery of that message type to the replicas that the user chooses.
   static func selectiveDeliveryTemplates(in world: World) -> [FaultMenuTemplate] {

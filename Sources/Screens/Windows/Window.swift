@@ -50,9 +50,9 @@ extension Window {
 
   /// Returns whether an action may run while the window is open.
   ///
-  /// The user may run global actions such as quitting, open another window, or change the replica
-  /// or step that this window describes. Actions that would change the tab behind the window are
-  /// not allowed.
+  /// Global actions such as quitting are allowed, as is changing the replica or step that this
+  /// window describes. Every window except the help also allows switching to another window.
+  /// Actions on the tab behind the window are not allowed.
   func allows(_ action: Action) -> Bool {
     switch action {
     case .close, .quit, .help, .legend, .palette, .nextTheme, .toggleASCII, .redraw, .toggleMouse,

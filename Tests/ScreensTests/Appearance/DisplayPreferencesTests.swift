@@ -87,7 +87,7 @@ import Testing
     }
   }
 
-  @Test func `an action may lose its key on one settings line if a later line gives it a new key`() {
+  @Test func `reassigning an action's only key is allowed if another line gives that action a new key`() {
     #expect(DisplayPreferences(parsing: "key k up\nkey K state").parseErrors.isEmpty)
     #expect(DisplayPreferences(parsing: "key K state\nkey k up").parseErrors.isEmpty)
   }

@@ -33,7 +33,7 @@ import Testing
     #expect(attributes.foreground == .terminalDefault && attributes.emphasis == .bold)
   }
 
-  @Test func `the t key cycles through all themes`() throws {
+  @Test func `pressing "t" cycles through all themes`() throws {
     var driver = try ScreenDriver()
     var themeNames: [String] = []
     for _ in Themes.all {

@@ -38,7 +38,7 @@ import Testing
     #expect(notes.count > 2 && notes.joined(separator: " ") == sentences.joined(separator: " "))
   }
 
-  @Test func `repeating an attack search from an earlier step adds only one history branch`() throws {
+  @Test func `running the same attack search twice adds only one history branch`() throws {
     var driver = try ScreenDriver("without=committed", "run 100ms", "crash R3", "run 2s")
     let originalEndStep = driver.model.history.end
     for _ in 0..<2 {
@@ -122,7 +122,7 @@ import Testing
     ("search view 2 --depth 3", "expected an option"), ("search --moves", "a number after --moves"),
     ("needed view 1", "does not become true on this branch"),
   ])
-  func `an invalid command to find an attack or the necessary faults only shows an error`(
+  func `an invalid "search" or "needed" command shows an error and adds no steps`(
     line: String, expectedError: String
   ) throws {
     var driver = try ScreenDriver("")
@@ -141,7 +141,7 @@ import Testing
     ("search alice/1 accepted seed", "search alice/1 accepted seed"),
     ("needed", "needed violated agreement"),
   ])
-  func `a search command is normalised so that its options follow its goal condition`(
+  func `a search command is rewritten in a standard form that parses to the same command`(
     line: String, canonicalText: String
   ) throws {
     let command = try PromptCommand(parsing: line, in: Vocabulary())

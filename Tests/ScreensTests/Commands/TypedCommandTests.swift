@@ -40,14 +40,14 @@ import Testing
     #expect(driver.shows(alternative))
   }
 
-  @Test func `the run command starts playback even during the introductory tour`() throws {
+  @Test func `the "run" command starts playback even during the introductory tour`() throws {
     var driver = try ScreenDriver()
     driver.command("tour")
     driver.command("run")
     #expect(driver.shows("running"))
   }
 
-  @Test func `the text-only mode prints the standard form of a command typed as a synonym`() throws {
+  @Test func `--plain mode prints the standard form of a command typed as a synonym`() throws {
     var conversation = `Plain mode`.Conversation(try ScreenDriver())
     for (line, echo) in [
       ("kill primary", "crash R0"), ("state 1", "state R1"), ("tab 2", "show network"),
@@ -130,7 +130,7 @@ import Testing
     ("save lecture", .save("lecture.pbft")),
     ("lesson 6", .open("6")), ("screenshot", .screenshot),
   ])
-  func `the quit, save, lesson and screenshot commands request the right side effect`(
+  func `typed commands can quit, save the session, open a lesson and take a screenshot`(
     line: String, effect: UpdateEffect
   ) throws {
     var driver = try ScreenDriver()

@@ -143,7 +143,7 @@ import Testing
     #expect(driver.text == unanimatedDriver.text)
   }
 
-  @Test func `the countdown bars of timers shrink steadily during playback of an idle cluster`()
+  @Test func `a timer's countdown bar shrinks gradually while playback waits for a timeout`()
     throws
   {
     var driver = try ScreenDriver("", "crash R0", "run 1200ms")

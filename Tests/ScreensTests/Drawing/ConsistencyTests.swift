@@ -8,7 +8,7 @@ import Testing
 
 @Suite struct `Consistent behaviour across tabs and windows` {
   @Test
-  func `the large-print display is used automatically only on small terminals`() throws {
+  func `big mode (the layout for projectors) turns on automatically only on small terminals`() throws {
     var driver = try GoldenState.changed.driver()
     driver.press(.function(12))
     var largeDisplayDriver = driver
@@ -105,7 +105,7 @@ import Testing
   }
 
   @Test
-  func `the guided tour also advances if the user types a command instead of pressing its key`()
+  func `the guided tour advances on typed commands as well as on the suggested key presses`()
     throws
   {
     var driver = try ScreenDriver()

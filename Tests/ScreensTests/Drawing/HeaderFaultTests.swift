@@ -24,7 +24,7 @@ import Testing
     )
   }
 
-  @Test func `the header says 'no guarantee' while a protocol rule is disabled`() throws {
+  @Test func `with the quorum rule off and two crashes, the header says 'no guarantee'`() throws {
     try ScreenDriver("", "rule quorum off", "crash R0", "crash R1").expect("no guarantee")
   }
 

@@ -64,7 +64,7 @@ struct
   }
 
   @Test
-  func `cached query results stay correct after the user rewinds and starts a new branch`()
+  func `the Quorums tab's cached data stays correct after rewinding and starting a new branch`()
     throws
   {
     var driver = try driver()

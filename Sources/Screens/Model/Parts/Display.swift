@@ -7,12 +7,11 @@ package struct Display: Sendable {
   /// Whether the program runs in the line-based `--plain` mode, whose hints name commands instead
   /// of keys.
   package var isPlainMode: Bool = false
-  /// Whether the user asked for the large display, which shows fewer but bigger items; see
-  /// ``usesLargeDisplay``.
+  /// Whether the user asked for big mode, the enlarged layout for projectors.
   package internal(set) var wantsLargeDisplay: Bool = false
   /// Whether the user wants extra details, such as the state hash and the seed.
   ///
-  /// If nil, the details are shown when the screen is tall enough.
+  /// If nil, the screen's size and layout decide.
   var wantsDetails: Bool?
   /// Whether the Cluster tab shows the sequence diagram rather than the network when only one of
   /// them fits.
@@ -33,8 +32,8 @@ package struct Display: Sendable {
       prefersDiagram: prefersDiagram)
   }
 
-  /// Whether the large display (fewer but bigger items) is in use, either by the user's choice or
-  /// because the normal layout does not fit.
+  /// Whether big mode (the enlarged layout for projectors) is on, by the user's choice or because
+  /// the normal layout does not fit.
   package var usesLargeDisplay: Bool { wantsLargeDisplay || fitsOnlyLargeDisplay }
 
   var showsDetails: Bool { wantsDetails ?? (size.rows >= 44 && !usesLargeDisplay) }

@@ -4,10 +4,10 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Draws the Cluster tab in large-display mode, which shows each replica's request and phase for a
-/// single sequence number.
+/// Draws the Cluster tab in big mode (the layout for projectors), which shows each replica's
+/// request and phase for one sequence number.
 extension ClusterDrawing {
-  /// The minimum size of a replica's box in large-display mode.
+  /// The minimum size of a replica's box in big mode (the layout for projectors).
   ///
   /// The box has a border and three lines of text, and is wide enough for the longest phase name.
   private static let minimumLargeCardSize: Size = Size(columns: 16, rows: 5)

@@ -47,8 +47,8 @@ extension ClusterDrawing {
       extraProgressLabels($0, width: width).map { ReplicaCard.Line(spans: [$0]) }
     }
     let extraRows: Int = extraLines.map(\.count).max() ?? 0
-    // The list of sequence numbers may shrink the log, but the log keeps two rows: its heading and
-    // its newest line.
+    // The list of sequence numbers may shrink the log. Unless the box is very short, the log keeps
+    // two rows: its heading and its newest line.
     let (blocks, hiddenCount): ([ReplicaCard.Block], Int) = blocks(
       width: width,
       rows: (availableRows < 6 ? availableRows : min(availableRows - 2, max(availableRows / 2, 6)))
@@ -137,8 +137,8 @@ extension ClusterDrawing {
     return Span(firstFitting(width, stateTexts.map { "\(rangeText) \($0)" }), style)
   }
 
-  /// The sequence numbers that every replica's box shows, even if they are at or below a stable
-  /// checkpoint.
+  /// The sequence numbers that are in conflict or highlighted by the lesson; they can be shown even
+  /// at or below a stable checkpoint.
   private var pinnedSequences: [SequenceNumber] {
     scene.lessonHighlightedSequences + [world.sequenceInConflict].compactMap { $0 }
   }

@@ -41,7 +41,7 @@ extension CompareTab {
 
   /// Returns an error message if `action` is not allowed at present.
   ///
-  /// The tab is read-only while it is expanded to show one of the other protocols.
+  /// The tab is read-only while a protocol other than the main simulation's fills it.
   func rejection(of action: Action) -> String? {
     guard isExpanded, selectedIndex > 0 else { return nil }
     let isInspection: Bool =

@@ -3,9 +3,9 @@ internal import Simulation
 
 /// The sequence diagram of a whole branch, computed on demand in chunks of consecutive steps.
 ///
-/// Computing a chunk is as slow as jumping to another step. A chunk is therefore computed only if
-/// it is on screen, or if it contains the arrival or loss of a message on screen. Chunks stay
-/// cached while the user moves along the branch.
+/// Computing a chunk is as slow as jumping to another step. A chunk is therefore computed only when
+/// it is needed: for the rows near the selection, for the arrival or loss of their messages, or to
+/// count a filter's matches. Chunks stay cached while the user moves along the branch.
 struct SequenceDiagramCache: Sendable {
   /// The number of steps per chunk, chosen so that each chunk begins at a history snapshot.
   static let stepsPerChunk = History.snapshotInterval

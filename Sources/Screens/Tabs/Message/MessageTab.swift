@@ -23,8 +23,8 @@ struct MessageTab: TabDefinition {
   var futureSendStep: Int?
   /// The events that the selected message caused in the step in which it arrived.
   var causedEvents: [TraceEvent] = []
-  /// Identifies the state for which `sentMessage`, `futureSendStep` and `causedEvents` were
-  /// computed.
+  /// The message and history position for which `sentMessage`, `futureSendStep` and `causedEvents`
+  /// were computed.
   var cacheKey: CacheKey?
 
   /// The message and the position in the history for which the details were computed.

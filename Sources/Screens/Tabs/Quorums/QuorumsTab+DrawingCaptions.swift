@@ -120,7 +120,7 @@ extension QuorumsDrawing {
     let formatter: QuorumFormatter = quorumFormatter(content)
     let rows: [ReplyRow] = content.table.replies
     let row: ReplyRow? = rows.last { !$0.isAccepted } ?? rows.last
-    // Summarise the replies only after the first reply has arrived. Until then, use the space to
+    // Summarise the replies only after the client has counted one. Until then, use the space to
     // describe the missing votes.
     let repliesText: String? = row.flatMap { $0.tally.have > 0 ? formatter.summary(of: $0) : nil }
     return [

@@ -69,7 +69,7 @@ struct TimelineDrawing: ClickableDrawing {
 
   /// Returns the action for a mouse click, which selects the clicked branch.
   ///
-  /// A click on the branch's timeline bar also selects the step under the pointer.
+  /// A click on the branch's timeline bar also jumps to the step under the pointer.
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     let tree = BranchTree(history.branches)
     let layout = timelineTabLayout(region, tree)

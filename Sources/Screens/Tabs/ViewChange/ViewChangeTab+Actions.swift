@@ -156,7 +156,7 @@ extension ViewChangeTab {
 
   /// Shows the view change that leads to `view`.
   ///
-  /// If it is the latest view change, the tab will switch to each new view change as it begins.
+  /// Choosing the latest view change makes the tab switch to each new one as it begins.
   fileprivate mutating func show(_ view: View, in scene: Scene) {
     let latestView: View = ViewChangeTable(
       of: nil, viewChangeEvents.pastEvents(of: scene.history), in: scene.world
