@@ -34,7 +34,7 @@ import Testing
   ///
   /// `from 0: 1:A` means that the view starts from checkpoint 0, and that sequence number 1 gets
   /// request A. `2 of 3 for n1` means that sequence number 1 is undecided, with two of the three
-  /// VIEW-CHANGE messages that it needs.
+  /// supporting VIEW-CHANGE messages that it needs.
   private func selectionSummary(_ claims: [Claims], replicaCount n: Int = 4) -> String {
     let fixture = ReplicaFixture()
     let members = (0..<n).map { ReplicaID($0) }

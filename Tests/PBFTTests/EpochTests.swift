@@ -45,7 +45,7 @@ import Testing
       restoring: disk, as: ReplicaID(1), settings: fixture.settings, signer: fixture.key(1))
   }
 
-  @Test func `the state digest changes when R0 is appended to the membership`() {
+  @Test func `the state digest changes when replica 0 is added as the last member`() {
     func digest(_ members: [Int]) -> Digest {
       var state = Snapshot()
       state.memberships = [

@@ -20,7 +20,7 @@ import Testing
     }
   }
 
-  @Test func `a request with a prepared certificate in some VIEW-CHANGEs is re-proposed`() {
+  @Test func `a request is re-proposed even if only some VIEW-CHANGEs carry its certificate`() {
     let proof = fixture.preparedProof(0, 1, fixture.batchA, from: [1, 2])
     let viewChanges = [
       fixture.viewChange(1, from: 1, [proof]), fixture.viewChange(1, from: 2, [proof]),

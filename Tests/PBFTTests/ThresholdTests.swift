@@ -66,7 +66,7 @@ import Testing
     #expect((0..<4).contains(settings.primary(of: View(-1)).index))
   }
 
-  @Test func `rule coverage statistics count passed and failed checks, but not disabled rules`() {
+  @Test func `rule coverage counts passed and failed checks, and ignores disabled rules`() {
     var coverage = Coverage()
     let rejection = RuleResult.refused(.withinWatermarks, Values(.n, 14))
     coverage.count(rejection, of: .commit)

@@ -141,7 +141,7 @@ extension RealProgram {
       try await mirror.terminal.waitForText("step 1/1")
     }
 
-    @Test func `loading ignores saved lesson progress that skips a pause in the lesson`()
+    @Test func `saved lesson progress is ignored if it records the second pause but not the first`()
       async throws
     {
       let mirror = try await MirroredTerminal.started()
@@ -182,7 +182,7 @@ extension RealProgram {
       #expect(remainingFiles.filter { $0 != "pbftscope" } == ["page.pbft"])
     }
 
-    @Test func `saving never overwrites a file that does not belong to the session`() async throws {
+    @Test func `saving does not overwrite unrelated or externally modified files`() async throws {
       var mirror = try await MirroredTerminal.started(columns: 160, rows: 30)
       try mirror.press(.right, "Right")
       let notesPath = try mirror.scratchFile("mine.txt")

@@ -19,7 +19,7 @@ extension RealProgram {
     }
 
     @Test(arguments: [(64, 20), (80, 24), (120, 36)])
-    func `each tab opens with its letter key, handles navigation keys and closes with Esc`(
+    func `each tab opens with its letter key and is drawn correctly as the user navigates`(
       columns: Int, rows: Int
     ) async throws {
       var mirror = try await startCrashDemo(columns, rows)
@@ -68,7 +68,7 @@ extension RealProgram {
     }
 
     @Test
-    func `each tab opens with a click on its name and handles clicks and scrolling`()
+    func `each tab opens with a click on its name and is drawn correctly after mouse input`()
       async throws
     {
       var mirror = try await startCrashDemo(80, 24)

@@ -68,7 +68,7 @@ import Testing
     #expect(!key.verifies(key.mac(over: [1, 2]), over: [1, 3]))
   }
 
-  @Test func `each of 16 replicas gets one MAC, even with the highest session key number`() {
+  @Test func `a sender in a 16-replica cluster makes 15 MACs for its peers, or one for a client`() {
     let allReplicas = (0..<16).map { ReplicaID($0) }
     var signer = Signer(owner: .replica(allReplicas[15]), seed: 1, scheme: .ideal).usingMACs(
       for: allReplicas)

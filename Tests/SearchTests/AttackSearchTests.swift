@@ -33,7 +33,7 @@ import Testing
   @Test(arguments: [
     ("", 2), ("auth=macs", 2), ("protocol=vr", 1), ("protocol=paxos", 1), ("n=7", 3),
   ])
-  func `the attack search finds an agreement violation with f + 1 Byzantine replicas`(
+  func `one more Byzantine replica than tolerated lets the attack search break agreement`(
     settings: String, byzantineCount: Int
   ) throws {
     let world = try playScenario(settings).world
@@ -50,7 +50,7 @@ import Testing
     ("auth=macs primaries=random", ["request alice put x 1", "run 1s"]),
     ("spare=1", ["request admin members 0: +R4", "run 5s"]),
   ])
-  func `the search can start in the middle of a run`(settings: String, lines: [String]) throws {
+  func `the attack search can start in the middle of a run`(settings: String, lines: [String]) throws {
     let world = try playScenario(settings, lines.joined(separator: "\n"), "rule committed off")
       .world
     #expect(try world.expectReplays(#require(world.search().attack)) <= 1)

@@ -30,7 +30,7 @@ import Testing
   private let writeRequest = Command.request(alice, .append(key: "x", value: "a"))
 
   @Test
-  mutating func `replicas refresh their MAC keys once, ten seconds after the keys are first used`()
+  mutating func `after one request, replicas refresh their MAC keys exactly once and then stay idle`()
     throws
   {
     try perform(.run(.seconds(30)), writeRequest, .run(.seconds(9)))

@@ -157,7 +157,7 @@ extension RealTerminal {
       }
     }
 
-    @Test func `a program sent to the background takes over the terminal again in the foreground`()
+    @Test func `a background program takes over the terminal again when brought to the foreground`()
       async throws
     {
       let terminal = try Tmux()

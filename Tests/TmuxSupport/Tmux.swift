@@ -132,7 +132,8 @@ public final class Tmux: Sendable {
     }
   }
 
-  /// The error thrown when an expected state does not appear in time.
+  /// The error thrown when an expected state does not appear in time, or when a shell command
+  /// fails.
   public struct TimeoutError: Error, CustomStringConvertible {
     let expected: String
     let found: String

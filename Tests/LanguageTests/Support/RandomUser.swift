@@ -12,7 +12,7 @@ struct RandomUser {
   ///
   /// Each entry has the stop's number, and the branch ID and step at which it was reached.
   private var stops: [(number: Int, branch: Int, step: Int)] = []
-  /// An optional helper that splits the execution of each command into parts of random size.
+  /// A helper that splits the execution of each command into parts of random size.
   ///
   /// If nil, each command runs without interruption.
   var executionSplitter: RandomSlicer?

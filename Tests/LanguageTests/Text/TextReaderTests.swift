@@ -88,7 +88,7 @@ import Testing
       (Array("%PDF-1.7".utf8), "PDF"), ([0x50, 0x4b, 3, 4, 0], "zip"),
       ([1, 2, 0, 0, 7], "not a text"),
     ] as [([UInt8], String)])
-  func `the error for a UTF-32, RTF, PDF, zip or binary file names the format`(
+  func `the error for a UTF-32, RTF, PDF, zip or binary file says what kind of file it is`(
     bytes: [UInt8], name: String
   ) {
     let problem = #expect(throws: TextProblem.self) { try DecodedText(bytes) }

@@ -32,7 +32,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a client reaches only its side of a partition, and gets its result once that heals`()
+  @Test func `a client's request stalls in a partition and completes once the partition heals`()
     throws
   {
     var testCluster = TestCluster()
@@ -60,7 +60,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a replica that times out alone waits in view 1 while the others continue`() throws {
+  @Test func `a replica that times out alone waits for view 1 while the others stay in view 0`() throws {
     var testCluster = TestCluster()
     try testCluster.forceTimeout(at: r3)
     try testCluster.request(alice, "a")

@@ -85,7 +85,7 @@ import Testing
       timerEvents == [r1, r2].map { .timerSet(.replica($0), .viewChange, for: timers[2].due) })
   }
 
-  @Test func `when timers are staggered, two running copies of one replica share a deadline`()
+  @Test func `staggering timers gives both copies of a cloned replica the same deadline`()
     throws
   {
     var testCluster = try clusterWithRunningTimers()

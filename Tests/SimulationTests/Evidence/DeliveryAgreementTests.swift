@@ -6,7 +6,7 @@ import Testing
 @testable import Evidence
 
 @Suite struct `The delivery status of a message` {
-  @Test func `the Message tab, the Ladder tab and the exports show the same delivery status`()
+  @Test func `all three ways of tracking a message agree on its delivery status`()
     throws
   {
     var seenCategories: Set<DeliveryStatus.Category> = []

@@ -15,7 +15,7 @@ import Testing
   static let seedCount = 96
 
   @Test(arguments: 0..<partCount)
-  func `every pending request and every phase not yet reached has an explanation`(part: Int) {
+  func `the program can explain every pending request and every phase not yet reached`(part: Int) {
     var reasonCount = 0
     for seed in Seeds.part(part, of: Self.partCount, outOf: Self.seedCount) {
       var walk = RandomWalk(seed: seed)

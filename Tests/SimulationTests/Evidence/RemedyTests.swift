@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: FaultyCluster.allCases)
-  func `commands suggested for a blocked request work under reconfiguration, VR and Multi-Paxos`(
+  func `suggested commands have an effect under reconfiguration, VR and Multi-Paxos`(
     cluster: FaultyCluster
   ) {
     // With seed 185 two VR replicas recover at once.

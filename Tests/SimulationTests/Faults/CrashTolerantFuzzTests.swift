@@ -8,7 +8,7 @@ import Testing
 /// their input only lightly.
 @Suite struct `Fuzzing VR and Multi-Paxos replicas` {
   @Test(arguments: [ReplicationProtocol.vr, .paxos])
-  func `fuzzed messages never make a VR or Multi-Paxos replica trap or execute past its log`(
+  func `fuzzed VR and Multi-Paxos replicas never trap or execute beyond the end of their log`(
     replicationProtocol: ReplicationProtocol
   ) throws {
     var verdicts: Set<Verdict> = []

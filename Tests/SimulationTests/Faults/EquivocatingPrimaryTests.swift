@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test
-  func `after equivocation, the new view first executes the request that two backups prepared`()
+  func `after equivocation, the request that two backups prepared keeps its sequence number`()
     throws
   {
     var testCluster = try clusterWithSplitProposals()
@@ -72,7 +72,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `one backup's VIEW-CHANGE has no effect until the client broadcasts its request`()
+  @Test func `a lone VIEW-CHANGE changes no view until a client's retry makes others time out`()
     throws
   {
     // The long client timeout delays bob's broadcast.

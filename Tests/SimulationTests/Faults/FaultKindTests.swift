@@ -168,7 +168,7 @@ import Testing
     }
   }
 
-  @Test func `assigning a primary-only fault to a backup reports the view in which it will start`()
+  @Test func `a primary-only fault given to a backup names the view in which the fault will start`()
   {
     let world = TestCluster().world
     #expect(
@@ -229,7 +229,7 @@ import Testing
   }
 
   @Test
-  func `a primary-only fault starts in its replica's view even if the primary order is shuffled`()
+  func `a primary-only fault names the right starting view when the primary order is shuffled`()
     throws
   {
     for seed in UInt64(1)...8 {

@@ -54,7 +54,7 @@ import Testing
     try expectHarmless(&testCluster)
   }
 
-  @Test func `if backups do not relay requests, a request sent only to a backup makes it time out`()
+  @Test func `without request relaying, a backup that alone receives a request times out`()
     throws
   {
     var testCluster = try testCluster(.onlyTo(r2), rulesOff: [.relayRequest])

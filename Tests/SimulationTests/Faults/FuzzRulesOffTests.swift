@@ -51,7 +51,7 @@ import Testing
   }
 
   @Test(arguments: [0, 1, 2, 3, 4, 5])
-  func `a replica fetches and adopts a checkpoint near the maximum sequence number`(
+  func `with the interval check off, a replica adopts a checkpoint near the integer maximum`(
     distanceFromMax: Int
   )
     throws

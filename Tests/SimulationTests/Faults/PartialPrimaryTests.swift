@@ -33,7 +33,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `two backups cannot commit if the primary withholds its COMMIT and the third PRE-PREPARE`()
+  @Test func `the primary can block a commit by withholding its COMMITs and one backup's PRE-PREPARE`()
     throws
   {
     var testCluster = TestCluster(clientTimeout: .seconds(10))

@@ -32,7 +32,7 @@ import Testing
     #expect(testCluster.world.faultCount == 1)
   }
 
-  @Test func `when two copies of a primary conflict, the request that reaches more backups wins`()
+  @Test func `if two copies of the primary conflict, the request sent to two backups gets seq 1`()
     throws
   {
     var testCluster = TestCluster()
@@ -137,7 +137,7 @@ import Testing
     #expect(testCluster.world.violations.contains { $0.invariant == .agreement })
   }
 
-  @Test func `duplicating a replica fails if it is already duplicated, crashed or given invalid peers`()
+  @Test func `duplicating a replica is rejected if it has crashed or its peer groups are invalid`()
     throws
   {
     var testCluster = TestCluster()

@@ -52,7 +52,7 @@ import Testing
     #expect(history.step == expectedStep && history.stoppedAt == breakpoint)
   }
 
-  @Test func `a breakpoint interrupts a run towards a condition, whether forwards or backwards`()
+  @Test func `a breakpoint stops a forward or backward run before its end condition is met`()
     throws
   {
     var history = try historyWithTwoRuns()

@@ -75,7 +75,7 @@ import Testing
       ])
   }
 
-  @Test func `an accepted result is not valid merely because a faulty replica executed it tentatively`() {
+  @Test func `a client must not accept a result that only faulty replicas executed tentatively`() {
     var serviceChecker = checkerAfterTentativeExecutions()
     for replica in [r1, r2] { serviceChecker.markFaulty(replica, at: .start) }
     #expect(
@@ -85,7 +85,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `with MACs, the checker matches an executed request to the client's by digest alone`(
+  func `with MACs, the checker ignores a request's bad signature unless signing is required`(
     signsRequests: Bool
   ) {
     var serviceChecker = checker { ($0.usesMACs, $0.signsRequests) = (true, signsRequests) }

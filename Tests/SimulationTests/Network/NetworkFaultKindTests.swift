@@ -245,7 +245,7 @@ struct ScenarioHarness {
   }
 
   @Test
-  func `a partition limits a listed client to its groups, but not an unlisted client`()
+  func `a partition restricts only the clients that it names`()
     throws
   {
     var harness = try ScenarioHarness(

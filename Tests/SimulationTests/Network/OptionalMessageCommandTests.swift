@@ -4,7 +4,7 @@ import Scenarios
 import Simulation
 import Testing
 
-@Suite struct `Commands on in-flight messages that the words "if any" make optional` {
+@Suite struct `Message commands made optional by the suffix "if any"` {
   @Test(arguments: ["deliver", "drop", "duplicate", "hold", "release", "alter"])
   func `a command marked optional does nothing only when no message matches`(verb: String)
     throws
@@ -28,7 +28,7 @@ import Testing
   }
 
   @Test
-  func `optional hold and release commands skip messages that are already in that state`()
+  func `optional hold and release commands skip messages that are already held or released`()
     throws
   {
     var harness = try ScenarioHarness()
@@ -51,7 +51,7 @@ import Testing
   }
 
   @Test
-  func `once a wait for a condition has failed, an invalid command does not stop the scenario`()
+  func `after "run until" times out, a rejected command does not abort the scenario`()
     throws
   {
     let scenario = try Scenario(

@@ -211,8 +211,8 @@ struct ReferenceHistory {
 
   /// Returns whether an event is of the kind that `target` describes.
   ///
-  /// An event that enters a phase or view matches only if no replica has entered that phase or view
-  /// before.
+  /// An event that enters a view, or a phase for a given request, matches only at the first replica
+  /// that does so.
   private func eventMatches(
     _ kind: TraceEvent.Kind, _ target: NavigationTarget, _ seenEventKeys: inout Set<[String]>
   ) -> Bool {

@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test(arguments: 0..<2)
-  func `states hash alike exactly if they differ only in event order, time or randomness`(
+  func `two states share a key exactly if they differ only in event order, time or randomness`(
     part: Int
   )
     throws

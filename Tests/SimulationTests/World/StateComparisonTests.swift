@@ -147,8 +147,9 @@ import Testing
     let samples = Self.statesByRun.map { $0.flatMap(\.clients) }
     #expect(fields.unlistedProperties(of: samples[0][0]) == [])
     // The state hash and the search key (a hash that identifies equivalent states) both ignore
-    // `signer`, which is derived from the client's ID. The search key also ignores `settings`,
-    // which the replicas' hashes already cover.
+    // `signer`, which is derived from the client's ID. The search key also ignores the last
+    // accepted reply, the timer token and `settings`. The replicas' hashes already cover the
+    // settings.
     #expect(fields.ignoredFields(in: samples, by: hash) == ["signer"])
     #expect(
       fields.ignoredFields(in: samples, by: \.situation) == [

@@ -87,7 +87,7 @@ extension Exercise {
     ("delay R0>R3 1s", 4), ("delay R0>R3 1s\nrun 5s", 4),
     ("delay R0>R3 1s\nrun 5s\nrule quorum off", 4), ("delay *>R1 2s\nrun 5s", 3),
   ])
-  func `an exercise stops enforcing a must-hold condition once its goals are reached`(
+  func `a condition that a student must maintain is checked only until the goals are reached`(
     lines: String, points: Int
   ) throws {
     let exercise = try Exercise(

@@ -162,7 +162,7 @@ struct ReferenceAnswers {
     sequences.isEmpty ? "nothing" : sequences.map { "seq \($0.number)" }.joined(separator: ", ")
   }
 
-  /// The set O of a NEW-VIEW.
+  /// A description of the set O of a NEW-VIEW.
   ///
   /// Each sequence number between the latest stable checkpoint and the highest certificate gets the
   /// request prepared in the highest view, or null.
