@@ -1,8 +1,7 @@
 internal import PBFT
 
-/// The three timers of VR and Multi-Paxos.
-///
-/// One starts a view change, one resends messages, and one makes an idle leader send a COMMIT.
+/// The timers of VR and Multi-Paxos replicas, which start a view change, resend messages, and make
+/// an idle leader send a COMMIT.
 extension CrashTolerantReplica {
   /// How long a leader waits after executing a request before it sends a separate COMMIT.
   ///

@@ -56,7 +56,7 @@ extension ViewstampedReplica {
     _ effects: inout [Effect]
   ) -> RuleResult {
     // Once a replica has left a view, it acknowledges no more PREPAREs of that view, unless the
-    // rule `viewChangingSilent` is disabled (VR Revisited §4.1, §8.1).
+    // rule `view-changing-silent` is disabled (VR Revisited §4.1, §8.1).
     let acceptsLatePrepare =
       status == .viewChange && message.view == lastNormalView && isOff(.viewChangingSilent)
     guard acceptsLatePrepare || isInActiveView(message) else {

@@ -56,7 +56,7 @@ extension Client {
     return nil
   }
 
-  /// Returns the largest group of received replies that supports the result of `reply`.
+  /// Returns the received replies that count towards the same quorum as `reply`.
   @inline(__always)
   public func replyGroup(of reply: Reply, among receivedReplies: [Reply]) -> ReplyGroup {
     if settings.hasOptimisations {

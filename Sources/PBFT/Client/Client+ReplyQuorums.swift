@@ -105,7 +105,8 @@ extension Client {
       where: \.isEnough)
   }
 
-  /// Returns whether enough digests agree but the full result is wrong or overdue.
+  /// Returns whether enough replies agree on the result's digest, but the reply with the full
+  /// result is wrong or overdue.
   private func needsFullReplies(for request: Request, _ receivedReplies: [Reply]) -> Bool {
     guard settings.usesDigestReplies, digestQuorum(among: receivedReplies) != nil else {
       return false

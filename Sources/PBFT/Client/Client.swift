@@ -118,7 +118,7 @@ public struct Client: Hashable, Sendable {
     )
   }
 
-  /// Retransmits the outstanding request to all replicas, because its replies did not arrive in
+  /// Retransmits the outstanding requests to all replicas, because the replies did not arrive in
   /// time (§4.1).
   private mutating func retry(_ token: Int, _ effects: inout [Effect]) {
     guard let request = outstandingRequest,

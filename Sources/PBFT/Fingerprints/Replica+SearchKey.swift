@@ -150,8 +150,8 @@ extension Client {
     return Fingerprint.bits {
       $0.combine(id, outstandingRequest, repliesHash, queue, lastTimestamp, view)
       if isReading { $0.combine(true) }
-      // When replicas reply with digests (§5.1), the client handles timeouts and digests
-      // differently once it has retried.
+      // When replicas reply with digests (§5.1), the client's behaviour depends on whether it has
+      // retried, so hash that too.
       if settings.usesDigestReplies { $0.combine(retryCount > 0) }
       for pipelinedRequest in pipelinedRequests {
         $0.combine(pipelinedRequest.request, pipelinedRequest.replies)

@@ -38,8 +38,8 @@ extension Settings: Fingerprintable {
     if maxOutstanding > 1 { fingerprint.combine(maxOutstanding, keepsOrder) }
     if let clockBound { fingerprint.combine(clockBound) }
     if hasOptimisations {
-      // The read-only optimisation implies `.replyQuorum`, so hash that option as enabled whether
-      // it was set explicitly or implied.
+      // Read-only requests imply the option `.replyQuorum` (clients wait for 2f + 1 replies). The
+      // hash must be the same whether that option is explicit or implied.
       let effectiveOptimisations: Optimisations = optimisations.union(
         hasFastReads ? .replyQuorum : [])
       fingerprint.combine(

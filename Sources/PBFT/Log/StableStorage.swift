@@ -40,8 +40,8 @@ public indirect enum StableRecord: Hashable, Sendable {
     }
   }
 
-  /// A record of the fact that this write satisfies its durability rule, with the sequence number
-  /// and view concerned.
+  /// A report that names the protocol rule requiring this disk write, with the record's sequence
+  /// number and view.
   ///
   /// The value is nil if no rule requires the write.
   public var ruleResult: RuleResult? {

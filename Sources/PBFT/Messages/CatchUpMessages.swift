@@ -27,8 +27,10 @@ public struct Status: Signed {
   /// *h*, the last stable checkpoint.
   public let lowWatermark: SequenceNumber
   public let lastExecuted: SequenceNumber
-  /// A summary of the messages held for each sequence number that the sender has logged but not
-  /// committed in its view.
+  /// One entry for each sequence number that the sender has logged but not committed in its view.
+  ///
+  /// Each entry lists the messages that the sender already holds, so that receivers can resend the
+  /// rest.
   public let missing: [MissingMessages]
   /// The number of times that the sender's resend timer has expired since the sender last made
   /// progress.

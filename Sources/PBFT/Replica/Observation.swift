@@ -11,7 +11,7 @@ public enum Observation: Hashable, Sendable {
   /// The result of an additional protocol check, such as whether a quorum is reached or a timer
   /// must start.
   ///
-  /// The main result of handling a message is `judged` instead.
+  /// The case `judged` carries the main result of handling a message.
   case held(RuleResult)
   /// A sequence number reached a phase, such as prepared.
   ///

@@ -81,10 +81,10 @@ extension Replica {
     }
   }
 
-  /// Returns whether a message is a PRE-PREPARE, PREPARE or COMMIT signed by a cluster member;
-  /// always false after a reconfiguration.
+  /// Returns whether a message is a PRE-PREPARE, PREPARE or COMMIT signed by a cluster member.
   ///
-  /// This is the fast path: nearly all messages qualify, and need no further check of their sender.
+  /// This is the fast path: such a message needs no further check of its sender. The result is
+  /// always false with MACs or after a reconfiguration.
   @inline(__always)
   private func isVoteSignedByMember(_ message: Message) -> Bool {
     let (sender, signature): (ReplicaID, Signature)

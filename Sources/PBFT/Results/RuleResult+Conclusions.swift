@@ -1,8 +1,8 @@
 /// Derives the results of related protocol rules from the result of one rule.
 extension RuleResult {
-  /// Calls `report` with this result, and then with the results that it implies for other rules.
+  /// Calls `report` for this result's rule, and then for each other rule whose result it implies.
   ///
-  /// The implied results share this result's `values`. For example, counting the second of three
+  /// All reported results share this result's `values`. For example, counting the second of three
   /// required COMMITs implies the verdict "not yet" for the rules `committed` and `quorum`.
   public func forEachConclusion(of kind: Message.Kind? = nil, _ report: (RuleResult) -> Void) {
     let isAccepted = verdict == .accepted
@@ -15,8 +15,8 @@ extension RuleResult {
       report(RuleResult(rule, isSatisfied ? .accepted : unsatisfiedVerdict, values))
     }
     switch rule {
-    // The verdict for a reply is "accepted" only once its quorum is complete. The verdict for a
-    // STATUS is "accepted" only if it caused messages to be resent.
+    // Report a reply or VIEW-CHANGE-ACK as "accepted" only once enough of them match. Report a
+    // STATUS as "accepted" only if it caused messages to be resent.
     case .replyQuorum, .tentativeQuorum, .readQuorum, .writeQuorum, .viewChangeAck:
       reportImplied(rule, isAccepted && hasRequiredCount)
     case .statusHelps: reportImplied(rule, isAccepted && actualCount > 0)

@@ -38,7 +38,8 @@ public struct Coverage: Hashable, Sendable {
         add(rule, true, rulesOff)
       }
     }
-    // If a rule buffered the message for later, count that rule's verdict as "not accepted".
+    // Count the result and the results that it implies. Every verdict other than `accepted`, even
+    // for a buffered message, counts as "not accepted".
     result.forEachConclusion(of: kind) { conclusion in
       add(conclusion.rule, conclusion.verdict == .accepted, rulesOff)
       if conclusion.verdict == .notYet { rulesWithNotYetVerdict.insert(conclusion.rule) }
@@ -126,7 +127,8 @@ extension Rule {
     case .viewChangeAck: CheckOrder.senderChecks + [.viewChangeAck]
     case .newKey: CheckOrder.senderChecks + [.keyCurrent]
     case .decided: CheckOrder.senderChecks + [.decisionVouched]
-    // VR and Multi-Paxos check each message with a single rule, so there is no order to list.
+    // The remaining message kinds belong to VR and Multi-Paxos, for which no order of checks is
+    // listed.
     default: []
     }
   }

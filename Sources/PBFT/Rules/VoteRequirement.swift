@@ -78,9 +78,9 @@ public struct VoteRequirement: Hashable, Sendable {
   /// Whether the threshold is unchanged by disabled rules.
   public var isStandard: Bool { effectiveCount == standardCount }
 
-  /// The threshold as text, such as `2f + 1 = 3`; only the number if n is not 3f + 1.
+  /// The threshold as text, such as `2f + 1 = 3`, to complete a phrase such as "2 of …".
   ///
-  /// It completes a phrase such as "2 of …".
+  /// A PBFT quorum is shown without its formula if n exceeds 3f + 1.
   public var thresholdText: String {
     let standardText =
       eligibleVoterCount == nil ? "\(formula) = \(standardCount)" : "\(standardCount)"

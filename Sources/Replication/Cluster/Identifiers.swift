@@ -37,7 +37,8 @@ public struct ClientID: Hashable, Comparable, Sendable, CustomStringConvertible 
   /// Whether this client may change the cluster's membership.
   public var isAdministrator: Bool { number & 0x80 != 0 }
 
-  /// The client's zero-based number, with the administrator flag (the top bit) cleared.
+  /// The client's zero-based number without its top bit, which marks the client that may
+  /// reconfigure the cluster.
   ///
   /// Equality and order depend only on this index.
   @inlinable public var index: Int { Int(number & 0x7F) }

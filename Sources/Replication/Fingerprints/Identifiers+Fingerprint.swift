@@ -33,9 +33,7 @@ extension Digest: Fingerprintable {
 }
 
 extension Signature: Fingerprintable {
-  /// Adds the verified signer, if any, and the MAC entries to the fingerprint.
-  ///
-  /// The signature's bytes are left out because they are not stored.
+  /// Adds the verified signer, if any, and the MACs' receivers and key numbers to the fingerprint.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(Int(normalisedBits))
     if !storedAuthenticator.isEmpty { fingerprint.combine(storedAuthenticator) }

@@ -130,7 +130,8 @@ public struct ReplyTable: Hashable, Sendable {
     /// skipped.
     public let timestamp: Timestamp
     public let result: String
-    /// The replies to the client's executed requests other than the one at `timestamp`.
+    /// The replies to the client's recently executed requests, other than the request at
+    /// `timestamp`.
     ///
     /// They are kept because a client with several outstanding requests may still retransmit those
     /// requests.

@@ -18,8 +18,8 @@ public struct Authenticator: Hashable, Sendable {
 
   /// The authenticator of a REPLY, which has a single MAC for the client.
   ///
-  /// It is encoded with all bits set. No other authenticator has that value, because a replica has
-  /// no entry for itself.
+  /// It is encoded with all bits set. A replica's other authenticators never have that value,
+  /// because a replica has no MAC for itself.
   static var addressedToClient: Authenticator { Authenticator(bits: .max) }
 
   @inlinable init(bits: UInt64) {

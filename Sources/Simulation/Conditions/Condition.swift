@@ -27,8 +27,8 @@ public indirect enum Condition: Hashable, Sendable {
   case rolledBack(SequenceNumber, DigestName?, Scope)
   /// `executed 3 at all correct`: the last executed sequence number is at least 3.
   ///
-  /// `R1 executed 1 alice/1` also requires that the batch executed at sequence number 1 is the
-  /// named one.
+  /// `R1 executed 1 alice/1` instead requires that the replica executed the named batch at sequence
+  /// number 1.
   case executed(SequenceNumber, DigestName?, Scope)
   /// `view 1 at all correct`: the replica is active in view 1 or later.
   case view(View, Scope)

@@ -12,8 +12,8 @@ public struct Envelope: Hashable, Sendable {
   /// The real sender, which may differ from the sender named in the message.
   public let from: Principal
   public let to: Principal
-  /// Whether the message is held back because its whole link is on hold; false if only this message
-  /// was held.
+  /// Whether the message is held back by a hold on its link, rather than by a `hold` command for
+  /// this one message.
   package let heldByLink: Bool
   /// Whether the message is addressed to the recipient's twin (a second copy of that replica).
   public internal(set) var toTwin = false

@@ -22,8 +22,8 @@ protocol Adversary: Equatable, Sendable {
   /// Returns the messages that the adversary sends unprompted after the replica has taken a step.
   mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage]
 
-  /// Returns extra replies to a message, which are sent in addition to the replies that the
-  /// protocol requires.
+  /// Returns the extra messages that the adversary sends in response to `message`, besides those
+  /// that the protocol requires.
   func answers(to message: Message, at replica: Replica) -> [AddressedMessage]
 
   /// Returns the messages to send in place of `message` under VR or Multi-Paxos.
@@ -145,9 +145,10 @@ extension Replica {
       PrePrepare(view: view, sequence: n, digest: batch.digest, replica: id, by: signer), batch)
   }
 
-  /// Returns whether the recipient is in the higher-numbered half of the replicas.
+  /// Returns whether the recipient is a replica whose ID is above n / 2: only R3 in a cluster of
+  /// four.
   ///
-  /// Adversaries send the false version of a message to that half.
+  /// Adversaries send the false version of a message to these replicas.
   func isInUpperHalf(_ recipient: Principal) -> Bool {
     guard case .replica(let recipientID) = recipient else { return false }
     return recipientID.index > cluster.replicaCount / 2

@@ -17,10 +17,11 @@ public struct ClaimDecision: Hashable, Sendable {
   public struct Candidate: Hashable, Sendable {
     public let entry: Claims.Entry
     public let claimants: [ReplicaID]
-    /// The replicas that report no conflict with this candidate.
+    /// The replicas whose low watermark is below this sequence number and that report no
+    /// conflicting batch.
     ///
-    /// A conflict is a batch prepared at this sequence number in a later view, or a different batch
-    /// prepared in the same view. Choosing the candidate needs a quorum of these replicas
+    /// A batch conflicts if it prepared at this sequence number in a later view, or in the same
+    /// view with a different digest. Choosing the candidate needs a quorum of these replicas
     /// (condition A1 of TOCS 2002).
     public let nonConflictingReplicas: [ReplicaID]
     /// The replicas that pre-prepared this batch in the claimed view or later.
@@ -45,7 +46,8 @@ public struct ClaimDecision: Hashable, Sendable {
     /// The first eligible batch is chosen. This is safe because, if two batches are eligible,
     /// neither has committed.
     public let candidates: [Candidate]
-    /// The replicas that prepared nothing at this sequence number.
+    /// The replicas that prepared nothing at this sequence number and whose low watermark is below
+    /// it.
     ///
     /// Choosing the null request needs a quorum of these replicas (condition B of TOCS 2002).
     public let unpreparedReplicas: [ReplicaID]

@@ -25,10 +25,9 @@ struct KeyRefreshState: EmptyByDefault {
   /// The value of `lastExecuted` at the last key refresh, if the replica was missing messages then;
   /// otherwise nil.
   var stalledAtSequence: SequenceNumber?
-  /// The replicas to which this replica may send its STATUS (a retransmission request) one more
-  /// time.
+  /// The replicas to which this replica may resend its STATUS (a retransmission request) once.
   ///
-  /// It does so if a key change may have invalidated the MACs on the STATUS or on the responses.
+  /// The STATUS is resent if a key change may have invalidated its MACs or those of the responses.
   var pendingStatusReceivers: ReplicaSet = ReplicaSet()
 }
 

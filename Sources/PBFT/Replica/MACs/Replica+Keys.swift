@@ -49,9 +49,10 @@ extension Replica {
     .newKey(NewKey(counter: keyCounter, replica: id, by: signer))
   }
 
-  /// Starts the key-refresh timer.
+  /// Starts the key-refresh timer unless it is running.
   ///
-  /// This happens only when a key is first used, so that an idle cluster has no timer running.
+  /// The timer starts only when a received message uses the current key, so that an idle cluster
+  /// has no timer running.
   private mutating func startKeyTimer(_ effects: inout [Effect]) {
     guard let period = settings.keyRefresh, keyRefreshState.value.timerToken == nil else { return }
     // A key change invalidates the messages in flight, so on slow links repeated changes could
@@ -115,9 +116,8 @@ extension Replica {
     return .accepted(.keyCurrent, values)
   }
 
-  /// Records which replicas were sent a one-off STATUS (a retransmission request).
-  ///
-  /// The replica can then repeat the STATUS if its MAC key turns out to be outdated.
+  /// Records which replicas were sent a STATUS (a retransmission request), so that it can be resent
+  /// once if a MAC key turns out to be outdated.
   mutating func recordPendingStatus(to receivers: [ReplicaID]) {
     guard settings.usesMACs, !settings.usesLegacy(.recoveringOnlyByTimer) else { return }
     for receiver in receivers { keyRefreshState.value.pendingStatusReceivers.insert(receiver) }

@@ -71,8 +71,8 @@ extension Replica {
     -> Outcome?
   {
     let (o, t, c) = (request.operation, request.timestamp, request.client)
-    // Execute each request exactly once: skip it unless its timestamp is above that of the last
-    // reply to its client (§4.2).
+    // Execute each request exactly once: skip a request that the last-reply table shows as executed
+    // or superseded (§4.2).
     if isOn(.exactlyOnce), state.replies.hasExecuted(request), let lastReply = state.replies[c] {
       return (lastReply.result(of: t) ?? lastReply.result, isSkipped: true)
     }

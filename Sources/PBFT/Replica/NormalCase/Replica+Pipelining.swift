@@ -92,10 +92,10 @@ extension Replica {
       }
   }
 
-  /// Returns whether sequence number n has already been executed; always false unless clients may
-  /// have several requests outstanding.
+  /// Returns whether sequence number n has already been executed, so that a request still waiting
+  /// at n needs a new sequence number.
   ///
-  /// A request that was assigned n but was skipped during execution needs a new sequence number.
+  /// The result is always false unless clients may have several requests outstanding.
   func isSequenceConsumed(_ n: SequenceNumber) -> Bool {
     settings.maxOutstanding > 1 && n <= lastExecuted
       && !settings.usesLegacy(.waitingOnUnexecutableRequests)

@@ -103,7 +103,8 @@ extension Replica {
     optimisations = trimmedState
   }
 
-  /// Restores `executedBatches` and `minExecutedForReads` from disk after a crash.
+  /// Restores from disk the batches kept for lagging replicas, and the sequence number that
+  /// read-only requests must wait for.
   mutating func restoreOptimisations(from disk: StableStorage) {
     if settings.forwardsDecisions {
       optimisations.executedBatches = disk.entries.compactMap { entry in
@@ -121,8 +122,9 @@ extension Replica {
     trimOptimisationState()
   }
 
-  /// Executes a committed batch unless it has already executed tentatively, and keeps the batch for
-  /// forwarding to lagging replicas.
+  /// Executes a committed batch, or confirms its tentative execution.
+  ///
+  /// If forwarding is enabled, the replica also keeps the batch to send to lagging replicas.
   mutating func executeWithOptimisations(
     _ batch: Batch, at n: SequenceNumber, wasForwarded: Bool, _ effects: inout [Effect]
   ) {

@@ -90,10 +90,10 @@ extension Replica {
     @inline(__always) _modify { yield &epochState.newView }
   }
 
-  /// The number of consecutive views that the replica has left without executing a new request.
+  /// The number of view-change timeouts since the back-off (§4.5.2) was last reset, for example by
+  /// executing a new request.
   ///
-  /// The count determines the timeout's back-off (§4.5.2). It includes the replica's own timeouts,
-  /// and the first time that it joins a view change started by other replicas.
+  /// Joining a view change that other replicas started counts as the first timeout.
   public internal(set) var consecutiveTimeouts: Int {
     @inline(__always) get { epochState.consecutiveTimeouts }
     @inline(__always) _modify { yield &epochState.consecutiveTimeouts }

@@ -13,8 +13,8 @@ extension Replica {
     if canServeEpoch { effects.append(.broadcast(epochMessage)) }
   }
 
-  /// The next membership, if the replica has proof of the reconfiguration but has not yet executed
-  /// all requests before it.
+  /// The next membership, if the replica has proof of a reconfiguration but has not finished the
+  /// current epoch yet.
   package var provenNextMembers: Membership? {
     epochState.deferredProofs.first { $0.members.epoch == view.epoch + 1 }?.members
   }
@@ -43,9 +43,8 @@ extension Replica {
     _ = reconcileEpoch(messageEpoch, of: message.author, &effects)
   }
 
-  /// Records that the replica may have missed messages.
-  ///
-  /// The flag makes the replica repeat its request for retransmissions after each reconfiguration.
+  /// Records that the replica has asked for missed messages, so that it asks again after each
+  /// reconfiguration.
   mutating func recordCatchUpRequest() {
     if settings.isReconfigurable, !settings.usesLegacy(.noRecoveryAcrossEpochs) {
       hasRequestedCatchUp = true

@@ -21,9 +21,9 @@ extension Replica {
       // f + 1 matching CHECKPOINTs include one from a correct replica (TOCS 2002, §4.4), whereas
       // the 1999 paper's proof needs 2f + 1.
       let checkpointThresholds = thresholds(at: checkpoint.sequence)
-      // If replicas forward committed batches to lagging replicas, f + 1 CHECKPOINTs always
-      // suffice. The other ways to catch up can fail: MACs cannot prove a stable checkpoint to a
-      // third replica, and a replica that fetched its state has no batches to forward.
+      // If forwarding of committed batches is enabled, f + 1 CHECKPOINTs always suffice, because
+      // the other ways to catch up can fail. MACs cannot prove a stable checkpoint to a third
+      // replica, and a replica that fetched its state has no batches to forward.
       let requiredCount =
         isAboveWindow(checkpoint.sequence) || settings.forwardsDecisions
         ? checkpointThresholds.stateTransfer : checkpointThresholds.stableCheckpoint
@@ -55,9 +55,9 @@ extension Replica {
         highWatermark.number)
       reportDetail(.notYet(.checkpointVouched, values), &effects)
     }
-    // With MACs, also fetch the state after the resend timer has expired once without progress. Key
-    // refreshes lose messages even in a healthy cluster. Waiting for the timer to expire again
-    // would take long enough to trigger a view change.
+    // With MACs, also fetch a checkpoint within the watermarks once the resend timer has expired
+    // without progress. Key refreshes lose messages even in a healthy cluster, and waiting for a
+    // second expiry would trigger a view change.
     let hasWaited: Bool = settings.usesMACs && periodsWithoutProgress > 0
     guard let (n, digest) = checkpointAhead, isAboveWindow(n) || hasWaited else { return }
     startStateTransfer(n, digest, &effects)
@@ -266,8 +266,8 @@ extension Replica {
       sequence: n, digest: digest, replica: id, in: members(at: n).epoch, by: checkpointSigner)
     publishCheckpoint(checkpoint, snapshot, &effects)
     if !epochProofs.isEmpty { announceEpoch(&effects) }
-    // A reconfiguration may have been waiting for this state, because its checkpoint became stable
-    // first. If so, complete it.
+    // Complete a pending reconfiguration whose checkpoint is already stable and that was waiting
+    // only for the fetched state.
     if epochEnd <= lowWatermark { completeReconfiguration(&effects) }
     execute(&effects)
     updateTimer(&effects)

@@ -3,8 +3,8 @@ internal import PBFT
 /// The fault `two-faced`: a replica sends conflicting VIEW-CHANGEs.
 ///
 /// The false version has an empty prepared set P. It goes to the recipients listed in the fault
-/// command or, if none are listed, to the higher-numbered half of the replicas. The others get the
-/// true version.
+/// command or, if none are listed, to the replicas whose ID is above n / 2. The others get the true
+/// version.
 struct ConflictingViewChanges: Adversary {
   /// Whether the fault command lists recipients.
   ///

@@ -4,8 +4,8 @@ internal import PBFT
 ///
 /// As primary, it withholds its PRE-PREPAREs until it has two authentic requests, and proposes them
 /// to different backups at the same sequence number. It then falls silent, or sends each backup a
-/// vote for that backup's proposal. As a backup, it sends its true vote to the lower half of the
-/// replicas and a vote for a bogus digest to the rest.
+/// vote for that backup's proposal. As a backup, it sends a vote for a bogus digest to the replicas
+/// whose ID is above n / 2, and its true vote to the rest.
 struct Equivocator: Adversary {
   /// A request and the backups to which it is proposed.
   private typealias RequestAssignment = (request: Request, replicas: [ReplicaID])
@@ -15,8 +15,8 @@ struct Equivocator: Adversary {
   var sentProposals: SentProposals?
   /// The backups that collude with this primary.
   ///
-  /// They are left out when the backups are split into two groups for the conflicting proposals. A
-  /// primary with accomplices always sends COMMITs.
+  /// By default they get the first of the two conflicting proposals, and only the other backups are
+  /// split in half. A primary with accomplices always sends COMMITs.
   var accomplices: [ReplicaID] = []
   /// Whether the primary has sent its COMMITs for the conflicting proposals.
   private var hasVoted: Bool = false

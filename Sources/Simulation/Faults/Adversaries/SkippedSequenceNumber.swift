@@ -8,8 +8,8 @@ struct SkippedSequenceNumber: Adversary {
   let sequences: ClosedRange<SequenceNumber>?
   /// The skipped sequence number and its view.
   private var skippedPosition: Position?
-  /// The primary's last assigned sequence number as of the previous step, before this adversary
-  /// shifted it.
+  /// The last sequence number that the primary's protocol code had assigned at the previous
+  /// simulation step.
   private var lastAssigned: Position?
 
   private struct Position: Equatable {

@@ -3,8 +3,8 @@ internal import PBFT
 /// A primary that starts its view with two different valid NEW-VIEWs.
 ///
 /// In the second NEW-VIEW, the primary's own VIEW-CHANGE reports no prepared requests. The
-/// recipients listed in the fault command get the second NEW-VIEW. If none are listed, the
-/// higher-numbered half of the replicas gets it.
+/// recipients listed in the fault command get the second NEW-VIEW. If none are listed, the replicas
+/// whose ID is above n / 2 get it.
 struct TwoNewViews: Adversary {
   /// Whether the fault command lists recipients.
   ///
