@@ -2,8 +2,8 @@ import Cells
 import SeedSupport
 import Testing
 
-/// A sample character, its width in columns, and a portable form of it that looks the same in all
-/// terminals.
+/// A sample character, its width in columns, and a portable form of the character whose width all
+/// terminals agree on.
 struct GraphemeSample: CustomTestStringConvertible {
   let name: String
   let text: String
@@ -71,7 +71,7 @@ struct GraphemeSample: CustomTestStringConvertible {
 }
 
 extension CellBuffer {
-  /// A description of the buffer's first defect, either half of a wide character or a row of the
+  /// A description of the buffer's first defect, such as half of a wide character or a row of the
   /// wrong width; nil if there is none.
   fileprivate var inconsistency: String? {
     for y in 0..<size.rows {

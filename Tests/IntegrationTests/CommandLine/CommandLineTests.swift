@@ -19,13 +19,13 @@ import TmuxSupport
     #expect(!output.contains("ignored"), "\(output)")
   }
 
-  @Test func `the run command plays a demo and exits with code 0`() throws {
+  @Test func `the "run" command plays a demo and exits with code 0`() throws {
     let result = try Program.run("run demos/1-normal-case.pbft")
     #expect(result.status == 0)
     #expect(result.output.contains("18 of 18 expectations held"))
   }
 
-  @Test func `the run command names a failed expectation and exits with code 1`() throws {
+  @Test func `the "run" command names a failed expectation and exits with code 1`() throws {
     let scratch = try ScratchDirectory()
     let file = try scratch.file("world seed=1\nrequest alice get x\nexpect executed 1\n")
     let result = try Program.run("run \(file)")
@@ -52,7 +52,7 @@ import TmuxSupport
   }
 
   @Test(arguments: ["run no-such-file.pbft", "run demos", "demos/no-such-file.pbft"])
-  func `a missing scenario file gives a one-line error and exit code 2`(arguments: String) throws {
+  func `a scenario path that is missing or a folder gives a one-line error and exit code 2`(arguments: String) throws {
     let result = try Program.run(arguments)
     #expect(result.status == 2)
     #expect(result.output.split(separator: "\n").count == 1, "\(result.output)")

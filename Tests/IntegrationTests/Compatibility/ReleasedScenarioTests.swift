@@ -47,12 +47,12 @@ import Testing
     "joiner-doubles-in-the-new-view", "transfer-asks-another-replica",
     "transfer-past-silent-sources", "macs-new-key-voids-new-view",
   ])
-  func `compatibility mode for release 0.3 restores that release's behaviour`(name: String) throws {
+  func `scenarios that need newer behaviour fail in compatibility mode for release 0.3`(name: String) throws {
     let text = try RepositoryFiles.text(of: "Tests/IntegrationTests/ScenarioFiles/\(name).pbft")
     #expect(try run(text.replacing("\nworld ", with: "\nworld compat=93a83adb ")).status == 1)
   }
 
-  @Test func `a scenario that needs release 0.3's request fetching gets a compatibility hint`()
+  @Test func `a scenario that passes only under release 0.3 gets a hint to set compat=0.3`()
     throws
   {
     let text = try RepositoryFiles.text(
@@ -107,14 +107,14 @@ import Testing
     ("expect R1 not yet join", false), ("expect not not yet join", true),
     ("expect R1 refused committed", false),
   ])
-  func `scenario assertions distinguish rejected messages, duplicates and unmet conditions`(
+  func `scenario assertions can check for rejected messages, duplicates and unmet conditions`(
     line: String, shouldPass: Bool
   ) throws {
     let result = try run(duplicateScenario + "run 1s\n\(line)\n")
     #expect(result.status == (shouldPass ? 0 : 1), "\(result.output)")
   }
 
-  @Test func `waiting for a duplicate message to be rejected fails and suggests the right condition`() throws {
+  @Test func `waiting for a duplicate to be "refused" fails and suggests "nothing new" instead`() throws {
     let result = try run(duplicateScenario + "run until R1 refused one-pre-prepare\n")
     #expect(result.status == 1 && result.output.contains("write `R1 nothing new one-pre-prepare`"))
   }

@@ -29,7 +29,7 @@ import Testing
 
   /// Returns a run with lost messages and with crashes followed by restarts.
   ///
-  /// These are the only kinds of fault that the test protocol in `SequencerReplica` tolerates.
+  /// The test protocol in `SequencerReplica` tolerates both kinds of fault.
   private static func runWithFaults(_ nodeType: any Node.Type, seed: UInt64) throws -> History {
     var history = history(seed: seed, playedBy: nodeType)
     try history.perform(.lose(LinkPattern(from: nil, to: nil), percent: 20))

@@ -94,7 +94,7 @@ import Testing
     #expect(try files == ["a.html", "a.pbft"])
   }
 
-  @Test func `exporting the course overwrites only files that an earlier export created`() throws {
+  @Test func `exporting the course refuses to overwrite a file that is not an earlier export`() throws {
     _ = try scratch.file("<p>My page</p>", "index.html")
     let result = try run("export --course -o .")
     #expect(
@@ -103,7 +103,7 @@ import Testing
     #expect(try files == ["index.html"] && scratch.text(of: "index.html") == "<p>My page</p>")
   }
 
-  @Test func `exporting from a live session gives the same file as exporting after saving it`()
+  @Test func `exporting a live session gives the same result as exporting its saved file`()
     throws
   {
     _ = try scratch.file("mine", "mine.html")

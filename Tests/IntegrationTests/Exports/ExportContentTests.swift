@@ -148,7 +148,7 @@ import Testing
   @Test(arguments: [
     "1-normal-case", "2-primary-crash", "3-delayed-link", "4-equivocation", "9-checkpoints",
   ])
-  func `wherever a lesson pauses, the exported diagram matches the Diagram tab`(
+  func `at a lesson's pauses, the exported diagram has the same title as the Diagram tab`(
     demo: String
   )
     throws

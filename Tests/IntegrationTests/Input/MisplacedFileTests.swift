@@ -57,7 +57,7 @@ import Testing
     }
   }
 
-  @Test func `the resume command rejects a scenario that is not a saved session`() throws {
+  @Test func `the "resume" command rejects a scenario that is not a saved session`() throws {
     let result = try Program.run("resume \(scenarioPath)")
     #expect(result.status == 2)
     #expect(result.output.contains("holds no session to resume"), "\(result.output)")

@@ -65,7 +65,7 @@ import Testing
 
   /// Reproduces a case that the fuzzer found: a replica accepts the proof of a membership change
   /// without having the proof of the previous change.
-  @Test func `a replica handles a reconfiguration without proof of the previous reconfiguration`()
+  @Test func `a reconfiguration does not crash a replica that lacks proof of the previous one`()
     throws
   {
     let demo = try RepositoryFiles.text(of: "demos/rules/change-at-checkpoint.pbft")

@@ -27,7 +27,7 @@ import Testing
     try Program.shell("XDG_STATE_HOME='\(scratch.path)' '\(Program.path)' resume \(arguments)")
   }
 
-  @Test func `resume picks the newest complete autosave file and skips truncated ones`()
+  @Test func `the "resume" command picks the newest autosave file that is not truncated`()
     throws
   {
     let olderPath = try writeJournal(1, scenario + sessionHeaderLine + "crash R1\n")
@@ -73,7 +73,7 @@ import Testing
     "world n=17\nsession 1 \"0.1\"\ncrash R1\n", "crsh R1\nsession 1 \"0.1\"\ncrash R1\n",
     "world seed=1\nsession 1 \"0.1\"\ncrash R1\nrestart R0\nstep\n",
   ])
-  func `if the newest autosave file is invalid, resume suggests the last valid one`(
+  func `if the newest autosave file is invalid, "pbftscope resume" suggests an older one`(
     text: String
   ) throws {
     let olderPath = try writeJournal(1, Self.validSession)
@@ -96,7 +96,7 @@ import Testing
     #expect(try String(contentsOfFile: unparsablePath, encoding: .utf8).hasPrefix("crsh"))
   }
 
-  @Test func `resume --list marks unreadable, empty and oversized autosave files`() throws {
+  @Test func `"pbftscope resume --list" marks unreadable, empty and oversized autosave files`() throws {
     _ = try writeJournal(1, "title \"Mine\"\n" + Self.validSession + "state 1 ~0123456789abcdef\n")
     _ = try writeJournal(2, "crsh R1\nsession 1 \"0.1\"\ncrash R1\n")
     _ = try writeJournal(3, scenario)
@@ -113,7 +113,7 @@ import Testing
     #expect(result.output.contains("the file is too long; expected a session of at most 64 MB"))
   }
 
-  @Test func `resume ignores a symbolic link to a session unless it is named explicitly`() throws {
+  @Test func `"pbftscope resume" ignores a symbolic link unless the link is named explicitly`() throws {
     let linkTarget = try scratch.file(Self.validSession + "crash R", "mine.pbft")
     let link = try writeJournal(1, "")
     try FileManager.default.removeItem(atPath: link)
@@ -133,7 +133,7 @@ import Testing
     #expect(result.output.contains("there is nothing to resume"), "\(result.output)")
   }
 
-  @Test func `the command that resume suggests is quoted, so that it can be pasted into a shell`()
+  @Test func `the command suggested for a damaged session quotes the file's path for the shell`()
     throws
   {
     let name = "it's a session.pbft"

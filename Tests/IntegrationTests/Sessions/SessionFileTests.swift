@@ -268,7 +268,7 @@ import Testing
     #expect(try Program.run("run \(forwardOnlyPath) --history-limit 7").status == 0)
   }
 
-  @Test func `the resume command rejects a file that is not a session, and leaves it unchanged`() throws {
+  @Test func `the "resume" command rejects a file that is not a session, and leaves it unchanged`() throws {
     let scenarioPath = try scratch.file("request alice get x\n")
     for (path, words) in [
       (scenarioPath, "this file holds no session to resume"), ("/nowhere", "cannot be opened"),

@@ -141,7 +141,7 @@ import TmuxSupport
     #expect(result.status == 2 && result.output.contains(expectedText), "\(result.output)")
   }
 
-  @Test func `grading a folder handles clashing names, links, subfolders and odd file names`()
+  @Test func `grading a folder grades each submission once, despite links and clashing names`()
     throws
   {
     let scratch = try ScratchDirectory()

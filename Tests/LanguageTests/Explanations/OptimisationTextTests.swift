@@ -78,7 +78,7 @@ import Testing
     (.refused(.digestReply, Values(.replica, 1)), "R1 did not send the result"),
     (.notYet(.digestReply, Values(.replica, 1)), "from R1 has not arrived (section 5.1)"),
   ])
-  func `each outcome of a rule check is described by a different sentence`(
+  func `the description of a rule check for MACs or digest replies says what is missing`(
     result: RuleResult, expectedText: String
   ) {
     #expect(EventFormatter().sentence(result).contains(expectedText))

@@ -106,7 +106,7 @@ import Testing
     }
   }
 
-  @Test func `every event's explanation includes the protocol rules that applied`() throws {
+  @Test func `the explanation of an event names the protocol rule or invariant behind it`() throws {
     var world = World(Self.configuration)
     var eventsByStep: [[TraceEvent]] = []
     for line in ["request alice put x 1", "crash R0", "run 4s", "forge R1>R2 COMMIT v7 n99 bogus"] {

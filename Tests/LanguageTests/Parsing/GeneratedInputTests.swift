@@ -147,7 +147,7 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `every key on every tab either does something or shows a notice, in any cluster`(
+  func `every shortcut except Escape has an effect or shows a notice, in any cluster`(
     cluster: String
   )
     throws

@@ -139,7 +139,7 @@ import Testing
   }
 
   @Test(arguments: ["n=4", "n=7"])
-  func `the first example in each command's help can be run without error`(settings: String) throws
+  func `each command's help has an example, which runs if it is a simulation command`(settings: String) throws
   {
     let setUpCommandsByName = [
       "restart": ["crash R2"], "honest": ["silence R2"], "release": ["hold #1"],
@@ -159,7 +159,7 @@ import Testing
   }
 
   @Test
-  func `an error suggests changing a cluster setting only if a replica or client does not exist`() {
+  func `an error suggests a larger cluster for an unknown replica, but not an unknown tab`() {
     func problem(_ line: String) -> String? {
       #expect(throws: LanguageError.self) {
         try Scenario(parsing: line, advice: LanguageError.advice)

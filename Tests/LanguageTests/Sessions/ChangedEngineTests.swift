@@ -31,7 +31,7 @@ import Testing
       }.joined()
   }
 
-  @Test func `a replay that differs from the saved run reports where, and which commands it skipped`() throws
+  @Test func `a replay that diverges reports the first differing step and the skipped commands`() throws
   {
     let history = try play(
       "request alice get x\nrun 1s\ncut R1<>R2\nheal\ndrop STATUS R1>R2\nnote \"lost\"\nstep\n")

@@ -7,7 +7,7 @@ import Testing
 @Suite struct `The timeline row and its bar` {
   @Test
   func
-    `in detailed mode, the timeline row always shows the step, branch, state hash and seed`()
+    `with details shown, the timeline row has the step, branch, state hash and seed`()
     throws
   {
     var driver = try GoldenState.changing.driver()

@@ -53,7 +53,7 @@ import Testing
     #expect(driver.model.history.watchExpressions == [WatchExpression(ReplicaID(2), .status)])
   }
 
-  @Test func `opening the variable list from a progress explanation selects the explained phase`() throws
+  @Test func `the variable list preselects the phase that the Why window was explaining`() throws
   {
     var driver = try ScreenDriver()
     driver.command("run until alice/1 accepted")

@@ -111,7 +111,7 @@ import Testing
     }
   }
 
-  @Test func `key presses can crash the primary when only one replica has executed a request`() throws {
+  @Test func `the user can crash the primary after exactly one replica has executed a request`() throws {
     var driver = try ScreenDriver("")
     driver.keys("1 b c o m m enter enter } 0 c")
     #expect(driver.model.world.replicas.map(\.lastExecuted.number) == [0, 1, 0, 0])

@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: 0..<7)
-  func `every key on every tab either has an effect or shows why it does nothing`(_ index: Int) throws {
+  func `every shortcut except Escape has an effect or shows a notice, on every tab`(_ index: Int) throws {
     let state = Self.states[index]
     let initialDriver = try driver(state.lines)
     for tab in Tab.allCases {

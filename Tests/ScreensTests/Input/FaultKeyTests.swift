@@ -7,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `The keyboard shortcuts that inject crashes, delays and equivocation` {
-  @Test func `the equivocation shortcut gives two requests one sequence number in five steps`() throws {
+  @Test func `the equivocation shortcut makes the primary give two requests one sequence number`() throws {
     var driver = try ScreenDriver("")
     driver.type("e")
     #expect(driver.shows("equivocate R0; request bob append x 2"))
@@ -28,7 +28,7 @@ import Testing
   }
 
   @Test(arguments: ["", "n=7", "protocol=vr", "protocol=paxos"], [0, 1, 4, 9, 22, 200])
-  func `the equivocation shortcut works at any step of a run`(
+  func `the equivocation shortcut works both early and late in a run`(
     _ cluster: String, _ steps: Int
   )
     throws

@@ -170,7 +170,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7, 13])
-  func `equivocation from the fault menu targets the last backup, at any cluster size`(_ replicas: Int)
+  func `the fault menu can make the primary deceive only the last of its backups`(_ replicas: Int)
     throws
   {
     var driver = try ScreenDriver(replicas: replicas)

@@ -100,7 +100,7 @@ import Testing
     #expect(driver.shows("the question has only 3 choices"))
   }
 
-  @Test func `after the user experiments, a lesson continues on a separate branch of the history`() throws {
+  @Test func `after the user's own commands, a lesson continues on a separate history branch`() throws {
     var driver = try driver()
     driver.press(.character(" "), times: 5)
     #expect(driver.shows("Crash somebody.") && driver.shows("· Goal: R2 crashed or R3 crashed"))
@@ -365,7 +365,7 @@ import Testing
   }
 
   @Test(arguments: [("task", false), ("free", true)])
-  func `the status line suggests fixes during free experiments, but not during an exercise`(
+  func `the status line suggests a repair command in a lesson, but not in an exercise`(
     keyword: String, expectsSuggestion: Bool
   ) throws {
     let source = """

@@ -127,7 +127,7 @@ import Testing
     #expect(driver.model.history.step == step && driver.model.history.note(at: step) == note)
   }
 
-  @Test func `a long status message is shown in full at every screen size`()
+  @Test func `the end of a long status message is visible even on small screens`()
     throws
   {
     var driver = try ScreenDriver()
@@ -180,7 +180,7 @@ import Testing
   }
 
   @Test
-  func `a lesson can return to an earlier pause unless its history branch was deleted`()
+  func `a lesson can jump to a recorded pause unless its history branch was deleted`()
     throws
   {
     var history = History(Configuration(scheme: .ideal))

@@ -54,7 +54,7 @@ import Testing
       "\(driver.text)")
   }
 
-  @Test func `Enter opens a menu of actions, in which each listed shortcut works`() throws {
+  @Test func `Enter opens a menu of actions, and pressing a listed shortcut runs its action`() throws {
     var driver = try driverWithNewViewInFlight()
     driver.keys("enter")
     driver.expect(
@@ -130,7 +130,7 @@ import Testing
     #expect(driver.model.tab == .cluster && driver.model.selection == .replica(ReplicaID(2)))
   }
 
-  @Test func `a selected message stays visible after the + key enlarges the display`() throws {
+  @Test func `a selected message is visible in big mode, the enlarged layout for projectors`() throws {
     var driver = try ScreenDriver("")
     driver.keys("+ down")
     driver.expect("#1 alice►R0 REQUEST")

@@ -63,8 +63,8 @@ import Testing
     return driver
   }
 
-  /// Returns one driver for each item that key presses or clicks can select, with that item
-  /// selected.
+  /// Tries many key presses and clicks, and returns one driver for each distinct item that they
+  /// select.
   private func driversForEachSelection(from start: ScreenDriver) -> [ScreenDriver] {
     var driversBySelection: [SelectedItem: ScreenDriver] = [start.model.selection: start]
     var discoveryOrder = [start.model.selection]

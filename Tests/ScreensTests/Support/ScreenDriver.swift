@@ -25,7 +25,7 @@ struct ScreenDriver {
     model = Model(history: history, lesson: lesson)
   }
 
-  /// Presses the keys in order, and repeats the sequence `times` times.
+  /// Presses the whole sequence of keys `times` times, and returns the effect of the last press.
   @discardableResult
   mutating func press(_ keys: Key..., times: Int = 1) -> UpdateEffect {
     var effect = UpdateEffect.none
@@ -132,14 +132,16 @@ extension ScreenDriver {
     NetworkDrawing(scene: scene).networkPicture(BodyLayout(scene).tabContent)
   }
 
-  /// Advances the playback clock until the simulation moves to another step.
+  /// Advances the playback clock until the simulation moves to another step or playback stops.
   mutating func tickToNextEvent() {
     let step = model.history.step
     _ = tickAndMeasureSeconds { $0.model.history.step != step }
   }
 
-  /// Advances the playback clock until `isDone` returns true, and returns how many seconds that
-  /// would take in real time.
+  /// Advances the playback clock until `isDone` returns true, playback stops or a minute has
+  /// passed.
+  ///
+  /// Returns how many seconds that would take in real time.
   mutating func tickAndMeasureSeconds(until isDone: (ScreenDriver) -> Bool) -> Double {
     var elapsedMicroseconds = 0
     while !isDone(self), let interval = model.tickInterval, elapsedMicroseconds < 60_000_000 {

@@ -7,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `Undoing a fault` {
-  @Test func `after rewinding, the Delete key skips the next recorded command`()
+  @Test func `after a rewind, the Delete key continues the run without the next recorded command`()
     throws
   {
     var driver = try ScreenDriver(

@@ -36,7 +36,7 @@ import Testing
   }
 
   @Test(arguments: [("vr", "logged", "in view 0"), ("paxos", "accepted", "in ballot 0")])
-  func `VR and Multi-Paxos show the view or ballot for a phase reached in an earlier one`(
+  func `VR and Multi-Paxos name the earlier view or ballot in which a phase was reached`(
     _ protocolName: String, _ phase: String, _ expectedViewText: String
   ) throws {
     let driver = try ScreenDriver(

@@ -63,7 +63,7 @@ import Testing
     }
   }
 
-  @Test func `after an equivocation, the large display shows which request each replica accepted`()
+  @Test func `after an equivocation, big mode shows which request each replica accepted`()
     throws
   {
     var driver = try ScreenDriver(

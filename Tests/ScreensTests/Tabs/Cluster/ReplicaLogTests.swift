@@ -25,8 +25,8 @@ import Testing
     )
     .map(\.spans.text).filter { $0.hasPrefix("sent VIEW-CHANGE") }
     .map { $0.firstMatch(of: #/ x(\d+)$/#).flatMap { Int($0.1) } ?? 1 }
-    // Count the multicasts by counting the messages to R0. R0 receives every multicast, but none of
-    // the individual resends that STATUS messages trigger.
+    // Count the multicasts by counting the messages sent to R0. Every multicast includes R0, but R0
+    // has crashed and so requests no individual resends.
     let multicastCount = driver.traceEvents.count {
       guard case .send(_, .viewChange, let from, let to, _) = $0.kind else { return false }
       return from == .replica(ReplicaID(2)) && to == .replica(ReplicaID(0))

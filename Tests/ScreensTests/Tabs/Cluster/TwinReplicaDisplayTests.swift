@@ -48,7 +48,7 @@ import Testing
   }
 
   @Test
-  func `the status line reports a request that only a duplicated replica's second copy holds`()
+  func `the status line reports a request known only to the second copy of a cloned replica`()
     throws
   {
     var mentionCount = 0
@@ -90,7 +90,7 @@ import Testing
   }
 
   @Test
-  func `the Quorums tab explains why only one copy of a duplicated replica receives a vote`() throws {
+  func `the Quorums tab explains why only one copy of a cloned replica receives a vote`() throws {
     var driver = try ScreenDriver()
     for line in ["twin R3 R1 alice | R0 R2 bob", "run 400ms"] { driver.command(line) }
     var reasonsSeen: Set<String> = []
@@ -119,7 +119,7 @@ import Testing
   private static var twinName: Regex<Substring> { #/R3'[ :]/# }
 
   @Test(arguments: [(80, 24), (120, 36)])
-  func `a duplicated replica's second copy is shown only while that copy is running`(
+  func `a cloned replica's second copy is shown only while that copy is running`(
     _ columns: Int, _ rows: Int
   ) throws {
     var driver = try ScreenDriver()

@@ -26,7 +26,7 @@ import Testing
     ("", "view-change new-view"), ("protocol=vr", "start-view-change do-view-change start-view"),
     ("protocol=paxos", "prepare promise"),
   ])
-  func `a view change is drawn in a separate diagram that the Up key returns to`(
+  func `a view change has its own diagram, which the Up key shows again later`(
     _ cluster: String, _ headings: String
   ) throws {
     var driver = try ScreenDriver(cluster, "crash R0", "run 3200ms")

@@ -168,7 +168,7 @@ import Testing
   }
 
   @Test
-  func `Enter jumps to the step that sends the displayed message if that step is in the future`()
+  func `after a rewind, the user can jump to the step that sends the displayed message`()
     throws
   {
     var driver = try GoldenState.request.driver()

@@ -75,7 +75,7 @@ extension QuorumsTabTests {
     #expect(driver.shows("R3 has not prepared seq 1"))
   }
 
-  @Test func `the Quorums tab's three shortcuts do not interfere with stepping or the Esc key`() throws {
+  @Test func `stepping and the Esc key work on the Quorums tab`() throws {
     var driver = try Fixture.equivocation.driver()
     let bindings = KeyTable.table.filter { $0.group == .tab(.quorums) }
     #expect(bindings.count == 3)

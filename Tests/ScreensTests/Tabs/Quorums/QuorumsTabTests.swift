@@ -213,7 +213,7 @@ import Testing
   }
 
   @Test
-  func `for a garbage-collected sequence number, the Quorums tab shows only the checkpoint proof`()
+  func `the Quorums tab shows the checkpoint that covers a discarded sequence number`()
     throws
   {
     var driver = try ScreenDriver()

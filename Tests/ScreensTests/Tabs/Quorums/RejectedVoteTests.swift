@@ -7,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `Rejected votes and votes for invented digests on the Quorums tab` {
-  @Test func `a vote that arrives during a view change is shown as rejected due to the view change`()
+  @Test func `a vote that arrives during a view change is labelled "rejected: changing view"`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver("")

@@ -148,7 +148,7 @@ import Testing
     #expect(driver.press(.enter) == .startCluster(driver.model.world.configuration))
   }
 
-  @Test func `the Start tab's settings can enable MACs and the optimisations`() throws {
+  @Test func `the Start tab's settings can enable MACs and the read-only optimisation`() throws {
     var driver = try ScreenDriver.onStartTab()
     #expect(!driver.shows("key-refresh"))
     for setting in ["auth", "reads"] {

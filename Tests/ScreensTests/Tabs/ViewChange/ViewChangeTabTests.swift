@@ -126,7 +126,7 @@ import Testing
   }
 
   @Test(arguments: [(44, 16), (80, 24)])
-  func `the projector display shows the VIEW-CHANGE table and the view number`(
+  func `in big mode (for projectors), the View change tab matches its golden files`(
     _ columns: Int, _ rows: Int
   ) throws {
     var driver = try Self.driverInState("lost")
@@ -134,7 +134,7 @@ import Testing
     try expectGolden(driver.render(columns, rows), "viewchange-big-\(columns)x\(rows)")
   }
 
-  @Test func `the projector display shows the old view while a quorum is still active in that view`() throws {
+  @Test func `big mode (for projectors) shows the old view while a quorum is still active in it`() throws {
     var driver = try ScreenDriver("")
     driver.keys("+ 2 f")
     #expect(driver.scene.prevailingView == View(0) && driver.words(of: "view").hasPrefix("view"))
@@ -221,7 +221,7 @@ import Testing
     #expect(output.contains("(2): sent at 0.75 s, after its timer expired\n"), "\(output)")
   }
 
-  @Test func `a VIEW-CHANGE from the second copy of a duplicated replica is not labelled as forged`()
+  @Test func `a VIEW-CHANGE from the second copy of a cloned replica is not labelled as forged`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver("", "twin R3 R0 alice | R1 R2 bob", "crash R0")
