@@ -41,7 +41,8 @@ struct PatternMatcher {
     return nil
   }
 
-  /// Returns one matcher for each place where the line contains one of the command's verbs.
+  /// Returns one matcher for each occurrence of the command's verbs in the line, up to
+  /// `maxVerbOccurrences`.
   ///
   /// Each matcher holds the rest of the line, without that verb.
   private func removingVerb(of phrasing: Phrasing) -> [PatternMatcher] {

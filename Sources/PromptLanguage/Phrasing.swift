@@ -18,9 +18,9 @@ struct Phrasing: Sendable {
   /// A matching line must contain one of them, unless the list is empty.
   let verbs: [String]
   let verbsByFirstByte: [UInt8?: [String]]
-  /// Whether the verb must start the line and filler words, such as `the`, are kept.
+  /// Whether the verb must start the line and no filler word, such as `the`, may be skipped.
   ///
-  /// This is needed for commands that can contain free text.
+  /// Commands that can contain free text need this strict matching.
   let requiresExactWording: Bool
   /// Filler words, such as `the` and `please`, that are skipped during matching.
   let ignoredWords: Set<String>

@@ -26,8 +26,8 @@ extension WaitAnalyser {
   /// Extends the explanation `voteReason` with the DECIDED messages that the replica lacks, if
   /// enough other replicas can send them.
   ///
-  /// A DECIDED message reports a batch as committed. A replica that has f + 1 of them needs no
-  /// votes for that batch.
+  /// A DECIDED message reports a batch as committed. A replica that has f + 1 matching DECIDED
+  /// messages needs no votes for that batch.
   private mutating func addingMissingDecidedMessages(
     to voteReason: Reason, _ n: SequenceNumber, _ replica: Replica
   )

@@ -55,8 +55,8 @@ extension WaitAnalyser {
       client.id, have: bestReplies?.replies.count ?? 0, need: requiredCount)
     if let reason = whyInEarlierEpoch(client, request) { return Reason(fact, [reason]) }
     var causes: [Reason] = quorumCause(rule, need: requiredCount, of: client) + mixedViewCauses
-    // The client also depends on the replicas that have not executed the request yet if too few
-    // replicas have executed it, or if no further reply is on its way.
+    // Also explain the lagging replicas if too few replicas have executed the request, or if the
+    // client needs more than f + 1 replies and none is in flight.
     let needsLaggingReplicas: Bool =
       finalExecutors.count + tentativeReplicas.count < requiredCount
       || (requiredCount > quorumSizes.replies && pendingReply == nil)

@@ -5,7 +5,7 @@ package import Simulation
 package struct Remedies: Hashable, Sendable {
   /// The suggested commands, most promising first.
   package let commands: [Command]
-  /// Whether the first command alone ended the stall when it was tried on a copy of the simulation.
+  /// Whether the first command ended the stall by itself in a test run on a copy of the simulation.
   package let isFirstSufficient: Bool
 }
 

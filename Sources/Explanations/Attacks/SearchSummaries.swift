@@ -16,7 +16,7 @@ extension SearchLimits {
 extension AttackSearch {
   /// Summarises the search for an attack in one sentence, without a full stop.
   ///
-  /// If no attack was found, the sentence only lists what was tried, because an attack may still
+  /// If no attack was found, the sentence says only how much was tried, because an attack may still
   /// exist.
   package func summary(from world: World, limits: SearchLimits) -> String {
     let planCountText: String =

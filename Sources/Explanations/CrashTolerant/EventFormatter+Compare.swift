@@ -16,9 +16,9 @@ package struct ComparedColumn: Sendable {
 extension EventFormatter {
   /// Returns the Compare tab's column for one simulation.
   ///
-  /// The column shows the leader, each replica's last `count` log entries, the message count and
-  /// any violation. The letters (A, B, …) that label requests come from this formatter, not from
-  /// `world`, so that they match in every column.
+  /// The column shows the leader, each replica's progress on the last `count` sequence numbers, the
+  /// message count and the most serious violation. Request labels (A, B, …) come from this
+  /// formatter, not from `world`, so that they match in every column.
   package func column(
     of world: World, inapplicableCommand: MirroredSimulation.InapplicableCommand?, last count: Int
   ) -> ComparedColumn {

@@ -79,8 +79,8 @@ extension DeliveryFormatter {
     }
   }
 
-  /// A description of which VIEW-CHANGEs in a NEW-VIEW the recipient can verify by their MACs; nil
-  /// for other messages.
+  /// A description of whether the recipient can verify the MACs of the VIEW-CHANGEs inside a
+  /// NEW-VIEW; nil for other messages.
   var embeddedViewChangesText: SignatureText? {
     guard case .newView(let newView) = sentCopy.message, case .replica(let id) = sentCopy.to else {
       return nil

@@ -3,9 +3,9 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Builds the end of the screen's "Waiting for" line.
+/// Builds the ending of the screen's "Waiting for" line.
 ///
-/// It names the next event that brings progress, or explains why no event will.
+/// The ending names the next event that brings progress, or says what blocks progress.
 extension Narrator {
   /// Returns alternative endings for the "Waiting for" line, from longest to shortest, so that the
   /// caller can pick one that fits.

@@ -133,10 +133,10 @@ extension Narrator {
 
   private typealias DescribedCondition = (subject: AwaitedCondition, phrases: [String])
 
-  /// Returns the condition that would end the wait that `reason` explains, with alternative texts
-  /// for that condition.
+  /// Returns the condition that a stalled request is waiting for, with alternative texts that
+  /// describe the condition.
   ///
-  /// Returns nil if there is no specific condition.
+  /// Returns nil if `reason` implies no specific condition.
   private func awaitedCondition(_ reason: Reason, for name: RequestName) -> DescribedCondition? {
     let primaryTerm: String = formatter.terms.primary
     switch reason.fact {

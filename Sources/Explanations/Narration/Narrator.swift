@@ -10,8 +10,7 @@ package import Simulation
 package struct Narrator {
   let world: World
   let formatter: EventFormatter
-  /// Whether a description of what the cluster is waiting for may suggest a command that would end
-  /// the wait.
+  /// Whether the description of a stall may suggest a command that would end the stall.
   let suggestsCommands: Bool
 
   /// Creates a narrator for events up to the current step of `world`.
@@ -107,10 +106,10 @@ package struct Narrator {
     return message.sequence.map { "\(kind) for seq \($0.number)" } ?? kind
   }
 
-  /// Returns sentence clauses that describe a step's effects on a node.
+  /// Returns clauses that describe a step's effects on a node.
   ///
-  /// The first clauses say whether the node joined a view change or rolled back an execution. The
-  /// last gives the node's most important state change.
+  /// Joining a view change and rolling back an execution each get a clause. Of the other state
+  /// changes, only the most important is described.
   private func outcomes(of stepEvents: [TraceEvent], at actor: Principal, isFaulty: Bool)
     -> [String]
   {

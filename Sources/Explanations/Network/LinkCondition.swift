@@ -40,7 +40,7 @@ package struct LinkCondition: Hashable, Sendable {
 
 extension [LinkCondition] {
   /// The most severe fault, with its `links` extended to include the links of every fault that has
-  /// the same effect.
+  /// the same kind and effect.
   ///
   /// The array must be sorted with the most severe fault first.
   package var mostSevere: LinkCondition? {

@@ -68,8 +68,8 @@ extension NetworkSummary {
     ]
   }
 
-  /// Descriptions of the network's faults: one for the partition, one per other link fault, and one
-  /// per replica whose timeout is overridden.
+  /// Descriptions of the network's faults: the partition first, then the other link faults, then
+  /// each replica whose timeout is overridden.
   package var sentences: [String] {
     let partition = partitionSides.map(Self.fullList).joined(separator: " | ")
     return (partitionSides.isEmpty ? [] : ["partition \(partition)"])
@@ -161,8 +161,8 @@ extension NetworkSummary {
     return faults.compactMap { fault in
       guard unlistedFaults.contains(fault) else { return nil }
       let (from, to) = (fault.from, fault.to)
-      /// Describes the current fault on all of `links` in one phrase, which calls the links `name`,
-      /// and marks those faults as described.
+      /// Returns one phrase, such as `R0>* cut`, for `fault`'s effect on all of `links`, and
+      /// removes those faults from `unlistedFaults`.
       ///
       /// Returns nil if any of the links lacks the fault or has already been described.
       func listOnce(_ name: String, _ links: [(LinkEndpoint, LinkEndpoint)]) -> String? {

@@ -118,7 +118,7 @@ extension EventFormatter {
 
 /// Explanations of why a condition can no longer become true.
 extension EventFormatter {
-  /// Explains why a condition can no longer become true; nil if it still can.
+  /// Explains why a condition can no longer become true; nil if no such reason is found.
   ///
   /// A replica's view, last executed sequence number and low watermark never decrease (§4.2, §4.3,
   /// §4.4), except after a restart with an empty disk.

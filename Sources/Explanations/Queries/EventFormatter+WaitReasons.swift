@@ -18,7 +18,8 @@ extension EventFormatter {
 
   /// Describes a reason for waiting, without its underlying causes.
   ///
-  /// If the reason or its causes suggest commands that would help, the first command is appended.
+  /// If the reason or its causes suggest commands other than `run`, the first such command is
+  /// appended.
   package func headline(_ reason: Reason) -> String {
     let factText = clauses(of: Reason(reason.fact), under: nil).map(\.text).joined()
     let suggestedCommand = reason.remedies.first(where: Self.isWorthSuggesting)

@@ -1035,8 +1035,9 @@ extension EventFormatter {
 
   /// Returns the sentences for the rule that chooses a new view's starting checkpoint.
   ///
-  /// The rule has two tests: f + 1 replicas hold the checkpoint, and a quorum of replicas have no
-  /// later stable checkpoint. If either test fails, `facts` has the count for that test.
+  /// The rule has two conditions: f + 1 replicas hold the checkpoint, and a quorum of replicas have
+  /// no later stable checkpoint. If a condition fails, `facts` holds the number of replicas that
+  /// meet it.
   private func checkpointChoiceSentences(_ facts: RuleValueFormatter) -> VerdictSentences {
     let checkpointPhrase: String = "the checkpoint at \(facts.sequenceText)"
     let holdersText: String =

@@ -184,10 +184,10 @@ extension ViewChangeFormatter {
       + (supportTexts + objections(row, derivation).map { $0[0] }).map { "\(label): \($0)" }
   }
 
-  /// Describes one sequence number that the NEW-VIEW re-proposes.
+  /// Describes the NEW-VIEW's proposal for one sequence number in detail.
   ///
-  /// The lines list its prepared certificate in each VIEW-CHANGE, and the replicas that have
-  /// already executed it.
+  /// The lines give the reason for the proposal, each VIEW-CHANGE's prepared certificate (unless
+  /// MACs are used), and the replicas that have already executed the sequence number.
   package func details(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
     let certificateTexts: [String] = derivation.viewChanges.map { viewChange in
       viewChange.prepared.first { $0.sequence == row.sequence }.map {

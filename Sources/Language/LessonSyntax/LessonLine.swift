@@ -10,9 +10,9 @@ package enum LessonLine: Hashable, Sendable {
   case show(TabSelection)
   /// `focus R1`: selects this replica.
   case focus(ReplicaID)
-  /// `big on`: switches to a layout with fewer, larger elements.
+  /// `big on`: switches on big mode, the enlarged layout for projectors.
   case largeLayout(Bool)
-  /// `point R1 prepared 1`: highlights an item on screen until the lesson next pauses.
+  /// `point R1 prepared 1`: highlights an item on screen during the lesson's next pause.
   ///
   /// The value is nil for `point off`, which removes all highlights.
   case point(HighlightTarget?)

@@ -2,9 +2,10 @@ package import PBFT
 internal import Simulation
 
 extension ReplicationProtocol {
-  /// Returns whether the `forge` command takes this message kind in the generic syntax.
+  /// Returns whether the `forge` command reads this message kind in the generic syntax, `v1 n1 of
+  /// v9 alice/1`.
   ///
-  /// VR and Multi-Paxos use that one syntax for all messages between replicas.
+  /// VR and Multi-Paxos use that one syntax for every message except REQUEST and REPLY.
   package func usesGenericForgery(for kind: Message.Kind) -> Bool {
     toleratesOnlyCrashes && kind != .request && kind != .reply
   }

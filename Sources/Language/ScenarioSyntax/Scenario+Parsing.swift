@@ -28,7 +28,8 @@ extension Scenario.Statement {
   }
 }
 
-/// The keywords that can start a line only in a scenario file.
+/// The keywords that can start a line of a scenario, but not a line of the saved session that
+/// follows the scenario.
 let scenarioOnlyKeywords =
   ["title", "world", "compare", "beside", "expect", "control", "say", "stop"] + metadataWords
   + lessonWords

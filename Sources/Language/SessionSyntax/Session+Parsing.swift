@@ -32,7 +32,7 @@ extension Session.Heading {
 
 extension Parser {
   /// Parses the arguments of a `session` line: the format version, the program version, the engine
-  /// version and the protocol.
+  /// revision and the protocol.
   mutating func heading() throws(LanguageError) -> Session.Heading {
     let expectedText = "the format version, such as \(Session.currentFormatVersion)"
     let token = try word(expectedText)

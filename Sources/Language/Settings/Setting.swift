@@ -255,9 +255,11 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     return "f = \(cluster.faultsTolerated), a quorum is \(cluster.quorum)"
   }
 
-  /// Returns the setting's value as written in a scenario's `world` command.
+  /// Returns the setting's value as written in a scenario's `world` command, or nil if the setting
+  /// is left out.
   ///
-  /// Returns nil if the setting is omitted because it has its default value or does not apply.
+  /// A setting is left out if it does not apply to the protocol, and the less common settings are
+  /// left out at their defaults. `f` is never written, because `n` determines it.
   func writtenValue(in configuration: Configuration) -> String? {
     let settings: Settings = configuration.settings
     guard inapplicableReason(in: settings.protocol) == nil else { return nil }

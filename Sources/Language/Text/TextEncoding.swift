@@ -41,7 +41,8 @@ enum TextEncoding: Hashable, Sendable {
 
   /// Returns whether bytes without a byte order mark look like UTF-16.
   ///
-  /// They do if, read as UTF-16, they begin with `#` or with two ASCII characters.
+  /// Read as UTF-16, such bytes begin with `#`, or with an ASCII character followed by a Latin-1
+  /// character.
   private static func isUTF16(_ bytes: [UInt8], highByte highByteOffset: Int) -> Bool {
     let lowByteOffset: Int = 1 - highByteOffset
     guard bytes.count >= 4, bytes[highByteOffset] == 0, (1..<0x80).contains(bytes[lowByteOffset])
