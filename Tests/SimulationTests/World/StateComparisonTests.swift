@@ -135,7 +135,7 @@ import Testing
   @Test func `a client's hashes cover every stored property, apart from known exceptions`() {
     let fields: [Field<Client>] = [
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
-      Field("maxOutstanding", \.outstandingRequest), Field("replies", \.replies),
+      Field("outstandingRequest", \.outstandingRequest), Field("replies", \.replies),
       Field("pipelinedRequests", \.pipelinedRequests),
       Field("queue", \.queue), Field("lastTimestamp", \.lastTimestamp),
       Field("lastAcceptedReply", \.lastAcceptedReply), Field("view", \.view),
