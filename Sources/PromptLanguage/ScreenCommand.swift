@@ -53,8 +53,10 @@ package enum ScreenCommand: Hashable, Sendable {
       self = .pace(try parser.name("pace", among: Self.paces))
     } else if let option = DisplayOption.allCases.first(where: { parser.consume($0.rawValue) }) {
       self = .setOption(option, isOn: try parser.onOrOff())
-    } else if let word = SimpleCommand.allCases.first(where: { parser.consume($0.rawValue) }) {
-      self = .simple(word)
+    } else if let simpleCommand = SimpleCommand.allCases.first(where: {
+      parser.consume($0.rawValue)
+    }) {
+      self = .simple(simpleCommand)
     } else {
       return nil
     }
@@ -70,7 +72,7 @@ package enum ScreenCommand: Hashable, Sendable {
     case .theme(let name): "theme \(name)"
     case .pace(let name): "pace \(name)"
     case .setOption(let option, let isOn): "\(option.rawValue) \(isOn ? "on" : "off")"
-    case .simple(let word): word.rawValue
+    case .simple(let simpleCommand): simpleCommand.rawValue
     }
   }
 }

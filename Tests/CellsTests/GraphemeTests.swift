@@ -95,8 +95,9 @@ extension CellBuffer {
 
 @Suite struct `Drawing Unicode characters of every kind` {
   @Test(arguments: GraphemeSample.all)
-  func `each character has the expected width, both alone and between other characters`(sample: GraphemeSample)
-  {
+  func `each character has the expected width, both alone and between other characters`(
+    sample: GraphemeSample
+  ) {
     #expect(sample.text.columns == sample.columns)
     for (prefix, suffix) in [("", ""), ("a", "b"), ("主", "节"), ("😀", "é")] {
       var buffer = CellBuffer(size: Size(columns: 10, rows: 1))

@@ -22,7 +22,9 @@ import Testing
   }
 
   @Test(arguments: 0...100, 1...7)
-  func `splitting a region into columns shares its width evenly and leaves gaps`(width: Int, count: Int) {
+  func `splitting a region into columns shares its width evenly and leaves gaps`(
+    width: Int, count: Int
+  ) {
     let region = Region(x: 3, y: 0, columns: width, rows: 1)
 
     let parts = region.columns(count, gap: 1)

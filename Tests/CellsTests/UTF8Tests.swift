@@ -8,5 +8,7 @@ import Testing
   }
 
   @Test(arguments: [[0xFF], [0xC0, 0x80], [0xED, 0xA0, 0x80], [0xF0, 0x9F, 0x99]] as [[UInt8]])
-  func `decoding invalid UTF-8 returns nil`(bytes: [UInt8]) { #expect(String(validUTF8: bytes) == nil) }
+  func `decoding invalid UTF-8 returns nil`(bytes: [UInt8]) {
+    #expect(String(validUTF8: bytes) == nil)
+  }
 }

@@ -53,7 +53,8 @@ import Testing
     #expect(replica.log[SequenceNumber(1)]?.batch == fixture.batchA)
   }
 
-  @Test func `a backup sends PREPARE only after it has the requests that match the proposed digest`() {
+  @Test
+  func `a backup sends PREPARE only after it has the requests that match the proposed digest`() {
     let fixture = RejectedMessageCase.fixture
     var replica = fixture.replica(1)
     let effectsWithoutBatch = replica.step(

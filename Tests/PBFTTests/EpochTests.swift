@@ -82,7 +82,8 @@ import Testing
     #expect(replica.primary == ReplicaID(3) && replica.voteThresholds.quorum == 4)
   }
 
-  @Test func `a CHECKPOINT counts only if its sender was a member at the checkpoint's sequence number`() {
+  @Test
+  func `a CHECKPOINT counts only if its sender was a member at the checkpoint's sequence number`() {
     var replica = Self.restoredReplica()
     func decidingRule(_ message: Message) -> Rule? { replica.deliver(message)?.rule }
     let digest = Self.fixture.batchA.digest
@@ -109,7 +110,8 @@ import Testing
     }
   }
 
-  @Test func `a checkpoint certificate needs a quorum of the membership in force at that checkpoint`() {
+  @Test
+  func `a checkpoint certificate needs a quorum of the membership in force at that checkpoint`() {
     let replica = Self.restoredReplica()
     func rejectingRule(_ stable: StableProof) -> Rule? {
       replica.rejection(of: Self.fixture.viewChange(1, from: 2, stable: stable))?.rule

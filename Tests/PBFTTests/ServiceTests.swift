@@ -26,7 +26,8 @@ import Testing
     #expect(first["x"] == "ab" && second["x"] == "ba" && first != second)
   }
 
-  @Test func `an overflowing addition gives 0, and an overlong stored value is cut from the front`() {
+  @Test func `an overflowing addition gives 0, and an overlong stored value is cut from the front`()
+  {
     var store = KeyValueStore()
     _ = store.execute(.put(key: "n", value: String(Int.max)))
     #expect(store.execute(.add(key: "n", amount: 1)) == "0")

@@ -58,7 +58,9 @@ import Testing
   }
 
   @Test(arguments: 0..<20)
-  func `with a shuffled primary order, the primary cycles through a permutation of the replicas`(seed: UInt64) {
+  func `with a shuffled primary order, the primary cycles through a permutation of the replicas`(
+    seed: UInt64
+  ) {
     let settings = Settings(primaries: .permuted(seed: seed))
     let firstCycle = (0..<4).map { settings.primary(of: View($0)).index }
     #expect(firstCycle.sorted() == [0, 1, 2, 3], "seed \(seed)")

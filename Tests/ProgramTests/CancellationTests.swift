@@ -103,7 +103,8 @@ extension RealProgram {
       try await mirror.terminal.expectExit(status: 0)
     }
 
-    @Test func `closing the terminal during a long run ends the program and keeps the autosave file`()
+    @Test
+    func `closing the terminal during a long run ends the program and keeps the autosave file`()
       async throws
     {
       let mirror = try await startLongRun()
@@ -134,7 +135,9 @@ extension RealProgram {
       return path
     }
 
-    @Test func `cancelling the loading of a large session file keeps the current session open`() async throws {
+    @Test func `cancelling the loading of a large session file keeps the current session open`()
+      async throws
+    {
       var mirror = try await MirroredTerminal.started(columns: 100, rows: 28)
       try mirror.press(.right, "Right")
       try await mirror.waitUntilScreenMatches()

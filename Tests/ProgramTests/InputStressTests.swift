@@ -40,7 +40,9 @@ extension RealProgram {
       try await mirror.waitUntilScreenMatches()
     }
 
-    @Test func `the screen stays correct as letter keys are pressed, with the help window open or closed`()
+    @Test
+    func
+      `the screen stays correct as letter keys are pressed, with the help window open or closed`()
       async throws
     {
       var mirror = try await MirroredTerminal.started()

@@ -66,11 +66,11 @@ extension RealProgram {
       try await mirror.waitUntilScreenMatches()
       let program = builtProgram("pbftscope")
       let environment = "XDG_STATE_HOME='\(mirror.terminal.stateHome)'"
-      let list = try Tmux.shell("\(environment) '\(program)' resume --list")
+      let sessionListing = try Tmux.shell("\(environment) '\(program)' resume --list")
       #expect(
-        list.contains(
+        sessionListing.contains(
           #/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d  step 2  open now  untitled  \/.*\.pbft$/#),
-        "\(list)")
+        "\(sessionListing)")
       let resumeOutput = try Tmux.shell("\(environment) '\(program)' resume || echo $?")
       #expect(resumeOutput.contains("is open in a running program"))
       #expect(resumeOutput.hasSuffix("\n2"), "\(resumeOutput)")

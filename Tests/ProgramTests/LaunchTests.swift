@@ -115,7 +115,7 @@ extension RealProgram {
     func `every way of exiting restores the terminal's modes`(method: ExitMethod) async throws {
       let terminal = try Tmux()
       try await terminal.waitForText("$")
-      let (modes, lineModes) = (try terminal.modes(), try terminal.sttySettings())
+      let (modes, initialSttySettings) = (try terminal.modes(), try terminal.sttySettings())
       try terminal.runProgram()
       try await terminal.waitForText("q quit")
       #expect(try terminal.modes().hasPrefix("alternate 1 cursor 0 mouse 1"))
@@ -140,7 +140,7 @@ extension RealProgram {
       try await terminal.expectExit(status: expectedStatus)
       try await terminal.eventually("its modes are as before", terminal.modes) { $0 == modes }
       try await terminal.eventually("its line is as before", terminal.sttySettings) {
-        $0 == lineModes
+        $0 == initialSttySettings
       }
     }
   }

@@ -32,7 +32,10 @@ extension RealProgram {
       try await terminal.expectExit(status: 0)
     }
 
-    @Test func `the program reports when a terminfo entry is missing or replaced by a built-in one`() async throws {
+    @Test
+    func `the program reports when a terminfo entry is missing or replaced by a built-in one`()
+      async throws
+    {
       let terminal = try Tmux(columns: 140)
       try await terminal.waitForText("$")
       try terminal.runProgram(

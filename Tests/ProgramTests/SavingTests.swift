@@ -114,7 +114,8 @@ extension RealProgram {
       #expect(try String(contentsOfFile: invalidFilePath, encoding: .utf8) == text)
     }
 
-    @Test func `a small screen shows the whole suggestion to load the valid part of a damaged file`()
+    @Test
+    func `a small screen shows the whole suggestion to load the valid part of a damaged file`()
       async throws
     {
       var mirror = try await MirroredTerminal.started()

@@ -50,7 +50,9 @@ import Testing
     ("auth=macs primaries=random", ["request alice put x 1", "run 1s"]),
     ("spare=1", ["request admin members 0: +R4", "run 5s"]),
   ])
-  func `the attack search can start in the middle of a run`(settings: String, lines: [String]) throws {
+  func `the attack search can start in the middle of a run`(settings: String, lines: [String])
+    throws
+  {
     let world = try playScenario(settings, lines.joined(separator: "\n"), "rule committed off")
       .world
     #expect(try world.expectReplays(#require(world.search().attack)) <= 1)
@@ -60,7 +62,9 @@ import Testing
     "", "n=7 K=2 L=4", "auth=macs", "tentative=on reads=fast", "clients=3 W=1 batch=2 latency=60ms",
     "protocol=vr", "protocol=paxos",
   ])
-  func `the attack search finds no violation when all protocol rules are enabled`(settings: String) throws {
+  func `the attack search finds no violation when all protocol rules are enabled`(settings: String)
+    throws
+  {
     let world = try playScenario(settings).world
     let search = try world.search("violated", plans: 1_000, seed: Seeds.fromEnvironment ?? 1)
     #expect(search.attack?.commands.map(\.text) == nil)
@@ -117,7 +121,10 @@ import Testing
     #expect(attack.moveCount <= maxMoves)
   }
 
-  @Test func `the attack search can violate one invariant when a different one is already violated`() throws {
+  @Test
+  func `the attack search can violate one invariant when a different one is already violated`()
+    throws
+  {
     let initialWorld = try playScenario("without=prepared").world
     var world = initialWorld
     for command in try #require(initialWorld.search("violated prepared-unique").attack).commands {
@@ -165,7 +172,9 @@ import Testing
   }
 
   @Test(arguments: ["", "0/4", "5/4", "1/0", "1", "1/2/3", "a/b", "-1/4", "1/2000000"])
-  func `parsing rejects a malformed or out-of-range shard number for a split search`(text: String) { #expect(Shard(text) == nil) }
+  func `parsing rejects a malformed or out-of-range shard number for a split search`(text: String) {
+    #expect(Shard(text) == nil)
+  }
 
   @Test func `delta debugging reduces a list to exactly the required elements`() {
     for requiredElements in [[], [0], [19], [3, 4, 17], Array(0..<20)] {

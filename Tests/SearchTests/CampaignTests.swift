@@ -102,7 +102,8 @@ import Testing
     #expect(player.outcomes.count == 1 && !player.passed)
   }
 
-  @Test func `random runs detect a replica left behind when catch-up after reconnecting is disabled`()
+  @Test
+  func `random runs detect a replica left behind when catch-up after reconnecting is disabled`()
     throws
   {
     var campaign = Campaign(rulesOff: [.reconnect])

@@ -32,7 +32,9 @@ import Testing
     #expect(try neededFaults("R1 view 1", in: history, workPerCall: workPerCall) == ["crash R0"])
   }
 
-  @Test func `replaying with fewer faults keeps each fault's order among simultaneous events`() throws {
+  @Test func `replaying with fewer faults keeps each fault's order among simultaneous events`()
+    throws
+  {
     let history = try playScenario(
       "latency=60ms", "request alice put x 1", "duplicate #1", "step 4", "crash R2", "run 1s")
     let condition = "R1 pre-prepared 1 and not R2 pre-prepared 1 and R3 executed 1"
@@ -42,7 +44,9 @@ import Testing
     #expect(throws: CommandError.self) { try neededFaults(condition, in: history) }
   }
 
-  @Test func `replaying with fewer faults drops the same message even if its ID has changed`() throws {
+  @Test func `replaying with fewer faults drops the same message even if its ID has changed`()
+    throws
+  {
     let history = try playScenario(
       "latency=60ms", "request alice put x 1", "duplicate #1", "run 60ms", "drop #5", "run 400ms")
     #expect(try neededFaults("R1 executed 1 and not R3 pre-prepared 1", in: history) == ["drop #5"])

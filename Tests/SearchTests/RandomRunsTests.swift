@@ -40,7 +40,8 @@ import Testing
   }
 
   @Test(arguments: [Rule.committed, .proofsInViewChange])
-  func `with a safety rule off, InvariantChecker agrees with a naive reference checker`(rule: Rule) {
+  func `with a safety rule off, InvariantChecker agrees with a naive reference checker`(rule: Rule)
+  {
     var violatingRunCount = 0
     for seed in UInt64(1)...300 {
       var disabledRules = RuleSet()

@@ -30,7 +30,8 @@ import Testing
   private let writeRequest = Command.request(alice, .append(key: "x", value: "a"))
 
   @Test
-  mutating func `after one request, replicas refresh their MAC keys exactly once and then stay idle`()
+  mutating func
+    `after one request, replicas refresh their MAC keys exactly once and then stay idle`()
     throws
   {
     try perform(.run(.seconds(30)), writeRequest, .run(.seconds(9)))

@@ -53,7 +53,9 @@ extension RealTerminal {
       try await terminal.waitForText("key escape\nkey escape")
     }
 
-    @Test func `pasted text is not treated as key presses, so a pasted q does not quit`() async throws {
+    @Test func `pasted text is not treated as key presses, so a pasted q does not quit`()
+      async throws
+    {
       let terminal = try await Probe.started()
 
       try terminal.paste("crash R0\nquit\n")

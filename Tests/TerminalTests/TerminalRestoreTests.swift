@@ -127,7 +127,7 @@ extension RealTerminal {
     ) async throws {
       let terminal = try Tmux()
       try await terminal.waitForText("$")
-      let (modes, lineModes) = (try terminal.modes(), try terminal.sttySettings())
+      let (modes, initialSttySettings) = (try terminal.modes(), try terminal.sttySettings())
       try terminal.runProbe(prefix: "ulimit -c 0;")
       try await terminal.waitForText("probe 80x24")
       let processID = try #require(try terminal.probeID())
@@ -153,7 +153,7 @@ extension RealTerminal {
       ) { $0 == nil }
       try await terminal.eventually("its modes are as before", terminal.modes) { $0 == modes }
       try await terminal.eventually("its line is as before", terminal.sttySettings) {
-        $0 == lineModes
+        $0 == initialSttySettings
       }
     }
 

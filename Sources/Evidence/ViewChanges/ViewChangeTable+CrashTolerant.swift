@@ -19,7 +19,7 @@ extension ViewChangeTable {
     deliveryColumns =
       (primary.map { [Column(kind: reportKind, recipient: $0)] } ?? [])
       + announcementRecipients.map { Column(kind: announcementKind, recipient: $0) }
-    reportRows = members.map { id in
+    viewChangeRows = members.map { id in
       var row: Row = Row(id: .report(id, version: 0), sender: id, status: status(of: id, in: world))
       for kind in [announcementKind, reportKind] {
         guard let message = record.crashTolerantViewChange.message(kind, from: id) else { continue }
@@ -38,7 +38,7 @@ extension ViewChangeTable {
       }
     }
     newViewRows = [resultRow]
-    let hasReport: Bool = reportRows.contains { $0.hasEntries && $0.sender != primary }
+    let hasReport: Bool = viewChangeRows.contains { $0.hasEntries && $0.sender != primary }
     completedStageCount = resultRow.status == .sent ? 3 : hasReport ? 2 : hasBegun ? 1 : 0
   }
 
@@ -87,14 +87,18 @@ extension ViewChangeTable {
   }
 
   private mutating func updateReport(of id: ReplicaID, _ change: (inout Row) -> Void) {
-    if let index = reportRows.firstIndex(where: { $0.sender == id }) { change(&reportRows[index]) }
+    if let index = viewChangeRows.firstIndex(where: { $0.sender == id }) {
+      change(&viewChangeRows[index])
+    }
   }
 
   private mutating func markUnusedReports(before step: Int) {
-    for index in reportRows.indices
-    where reportRows[index].hasEntries && reportRows[index].sender != primary {
-      let deliveryRecord: DeliveryRecord? = reportRows[index].deliveries[deliveryColumns[0]]?.record
-      reportRows[index].isUnused = deliveryRecord.map { !$0.isCounted || $0.step > step } ?? true
+    for index in viewChangeRows.indices
+    where viewChangeRows[index].hasEntries && viewChangeRows[index].sender != primary {
+      let deliveryRecord: DeliveryRecord? = viewChangeRows[index].deliveries[deliveryColumns[0]]?
+        .record
+      viewChangeRows[index].isUnused =
+        deliveryRecord.map { !$0.isCounted || $0.step > step } ?? true
     }
   }
 }

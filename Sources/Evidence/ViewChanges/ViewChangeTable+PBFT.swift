@@ -6,7 +6,7 @@ extension ViewChangeTable {
   mutating func fillForPBFT(in world: World) {
     deliveryColumns = recipients(in: world).map { Column(kind: .viewChange, recipient: $0) }
     derivations = record.derivations(in: world)
-    reportRows = (members + record.viewChanges.map(\.sender)).uniqued().flatMap { id -> [Row] in
+    viewChangeRows = (members + record.viewChanges.map(\.sender)).uniqued().flatMap { id -> [Row] in
       let sentRows: [Row] = record.viewChanges.filter { $0.sender == id }.map {
         row(for: $0, in: world)
       }

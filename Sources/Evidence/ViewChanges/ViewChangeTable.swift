@@ -104,7 +104,7 @@ package struct ViewChangeTable: Sendable {
   package let primary: ReplicaID?
   package let members: [ReplicaID]
   /// The rows for the replicas' VIEW-CHANGEs (DO-VIEW-CHANGEs in VR, PROMISEs in Multi-Paxos).
-  package internal(set) var reportRows: [Row] = []
+  package internal(set) var viewChangeRows: [Row] = []
   package internal(set) var newViewRows: [Row] = []
   /// The columns that show each message's delivery to a recipient, starting with the new primary.
   package internal(set) var deliveryColumns: [Column] = []
@@ -121,7 +121,7 @@ package struct ViewChangeTable: Sendable {
   package private(set) var isAbandoned: Bool = false
 
   package var view: View { record.view }
-  package var rows: [Row] { reportRows + newViewRows }
+  package var rows: [Row] { viewChangeRows + newViewRows }
 
   /// Builds the table for `requestedView`, if a change to that view has begun.
   ///

@@ -25,10 +25,10 @@ extension EventFormatter {
         ?? stepEvents.lazy.filter { node == nil || $0.kind.participant == node }
         .compactMap { self.ruleResult(of: $0.kind) }.first { $0.rule == rule }
       let section: String = rule.source(in: `protocol`).inlineText
-      let sentence: String =
+      let ruleStatement: String =
         settings.usesMACs ? rule.sentence(under: settings) : rule.sentence(in: `protocol`)
       lines.append(
-        "rule \(rule.name) (\(section)): \(cluster.replacingFormulas(in: sentence)) \(rule.protectedProperty.sentence)"
+        "rule \(rule.name) (\(section)): \(cluster.replacingFormulas(in: ruleStatement)) \(rule.protectedProperty.sentence)"
       )
       // Add how the rule applied at this node, unless the event's description already says so.
       if let reason = matchingResult.map(reason), !self.sentence(traceEvent).contains(reason) {

@@ -12,18 +12,19 @@ extension EventFormatter {
   /// Describes a fault and the messages that it affects, without naming the faulty replica, as in
   /// `withholds every COMMIT (withhold)`.
   func behaviourPhrase(_ fault: FaultSpecification) -> String {
-    var sentence: String = "\(faultDescription(fault)) (\(fault.kind.keyword))"
+    var behaviourText: String = "\(faultDescription(fault)) (\(fault.kind.keyword))"
     let target = fault.target
     if let recipients = target.recipients {
-      sentence += ", towards \(Self.list(recipients.map(\.description)))"
+      behaviourText += ", towards \(Self.list(recipients.map(\.description)))"
     }
     if let sequences = target.sequences {
-      sentence += ", at " + Self.rangeText(sequences.lowerBound.label, sequences.upperBound.label)
+      behaviourText +=
+        ", at " + Self.rangeText(sequences.lowerBound.label, sequences.upperBound.label)
     }
     if let views = target.views {
-      sentence += ", in " + Self.rangeText(label(views.lowerBound), label(views.upperBound))
+      behaviourText += ", in " + Self.rangeText(label(views.lowerBound), label(views.upperBound))
     }
-    return sentence
+    return behaviourText
   }
 
   /// Describes what the faulty replica does, including any parameter of the fault, such as a delay.

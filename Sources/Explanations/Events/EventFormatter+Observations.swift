@@ -153,12 +153,13 @@ extension EventFormatter {
   /// Explains why a replica reached `phase`, leaving out a redundant ending such as ", so the
   /// request is prepared".
   private func reason(for phase: Phase, _ ruleResult: RuleResult) -> String {
-    let sentence: String = sentence(ruleResult)
+    let resultSentence: String = sentence(ruleResult)
     let redundantEndings: [String] = [", so the request is \(phase.name)", ": \(phase.name)"]
-    guard let redundantEnding = redundantEndings.first(where: { sentence.hasSuffix($0) }) else {
-      return sentence
+    guard let redundantEnding = redundantEndings.first(where: { resultSentence.hasSuffix($0) })
+    else {
+      return resultSentence
     }
-    return String(sentence.dropLast(redundantEnding.count))
+    return String(resultSentence.dropLast(redundantEnding.count))
   }
 
   /// Returns a clause that lists the requests that a new view re-proposes; empty if `selection` is

@@ -66,7 +66,7 @@ extension ViewChangeCaptions {
       !world.isCrashed(pbftFormatter.primary)
       && table.record.initiations[pbftFormatter.primary.index] != nil
     for id in table.members {
-      let sentence: String = "\(id) \(pbftFormatter.progressPhrase(id))."
+      let progressSentence: String = "\(id) \(pbftFormatter.progressPhrase(id))."
       switch table.record.progress(of: id, in: world) {
       case .collectingViewChanges(let voteCount, let requirement)
       where voteCount < requirement.effectiveCount:
@@ -74,11 +74,11 @@ extension ViewChangeCaptions {
           ViewChangeNote(
             .waiting,
             [
-              sentence,
+              progressSentence,
               "\(id) waits for \(pluralised(requirement.effectiveCount - voteCount, "more VIEW-CHANGE")).",
             ]))
       case .collectingViewChanges, .cannotBuildNewView, .verifyingViewChanges:
-        notes.append(ViewChangeNote(.waiting, [sentence]))
+        notes.append(ViewChangeNote(.waiting, [progressSentence]))
       case .inLowerView(_, _, let voteCount, let requirement)
       where id == pbftFormatter.primary && voteCount < requirement.effectiveCount:
         let hasTimer: Bool = pbftFormatter.pendingTimers.contains {
@@ -114,7 +114,7 @@ extension ViewChangeCaptions {
         : ["\(EventFormatter.list(waitingReplicas)) wait", "\(waitingReplicas.count) backups wait"]
       notes.append(ViewChangeNote(.waiting, sentenceStarts.map { "\($0) for \(awaitedText)." }))
     }
-    let silentReplicas: [ReplicaID] = table.reportRows.filter { !$0.hasEntries }.map(\.sender)
+    let silentReplicas: [ReplicaID] = table.viewChangeRows.filter { !$0.hasEntries }.map(\.sender)
     // In a larger cluster some rows may be off screen, so name the replicas that sent no
     // VIEW-CHANGE.
     guard table.members.count > 4, table.completedStageCount < 2,

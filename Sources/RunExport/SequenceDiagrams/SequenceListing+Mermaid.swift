@@ -17,12 +17,12 @@ extension SequenceListing {
       + participantDeclarations
     let blocks: [(step: Int, lines: [String])] =
       [(0, headerLines)] + items.map { ($0.step, mermaidLines($0.item)) }
-    let entries: [SourceFragment] = blocks.enumerated().map { index, block in
+    let fragments: [SourceFragment] = blocks.enumerated().map { index, block in
       let text: String =
         (index == 0 ? "sequenceDiagram\n" : "") + block.lines.map { "  \($0)\n" }.joined()
       return SourceFragment(step: block.step, text: text, size: text.utf16.count)
     }
-    return try join(entries, limit: Self.mermaidCharacterLimit) {
+    return try join(fragments, limit: Self.mermaidCharacterLimit) {
       "the diagram would have \($0) characters, and Mermaid reads at most \(Self.mermaidCharacterLimit)"
     }
   }

@@ -19,13 +19,13 @@ extension SequenceListing {
         "skinparam shadowing false", "hide footbox",
       ] + (titleLines.isEmpty ? [] : ["title \(Self.label(titleLines))"])
       + participantDeclarations
-    let entries: [SourceFragment] =
+    let fragments: [SourceFragment] =
       [
         SourceFragment(
           step: 0, text: headerLines.map { $0 + "\n" }.joined(), size: 130 + 22 * titleLines.count)
       ]
-      + items.flatMap { plantUMLEntries($0.item, at: $0.step) }
-    let text: String = try join(entries, limit: Self.plantUMLPixelLimit) {
+      + items.flatMap { plantUMLFragments($0.item, at: $0.step) }
+    let text: String = try join(fragments, limit: Self.plantUMLPixelLimit) {
       "the diagram would be about \($0) pixels high, and PlantUML cuts it off at \(Self.plantUMLPixelLimit)"
     }
     return text + "@enduml\n"
@@ -35,10 +35,10 @@ extension SequenceListing {
     lines.isEmpty ? "<U+0020>" : lines.map(\.escapedForPlantUML).joined(separator: "\\n")
   }
 
-  private func plantUMLEntries(_ item: Item, at step: Int) -> [SourceFragment] {
+  private func plantUMLFragments(_ item: Item, at step: Int) -> [SourceFragment] {
     // The widest label sets the distance between two lifelines, at up to 9 pixels a character.
     let maxLabelColumns: Int = min((Self.plantUMLPixelLimit / participants.count - 45) / 9, 44)
-    func entry(_ text: String, columns: Int, padding: Int, _ line: (String) -> String)
+    func fragment(_ text: String, columns: Int, padding: Int, _ line: (String) -> String)
       -> SourceFragment
     {
       let lines: [String] = text.lines(ofAtMost: columns)
@@ -47,13 +47,15 @@ extension SequenceListing {
         size: padding + Self.lineHeightInPixels * max(lines.count, 1))
     }
     switch item {
-    case .heading(let text): return [entry(text, columns: 60, padding: 28) { "== \($0) ==" }]
+    case .heading(let text): return [fragment(text, columns: 60, padding: 28) { "== \($0) ==" }]
     case .note(let text, nil):
       let allLifelines: String = "\(participants[0]), \(participants[participants.count - 1])"
-      return [entry(text, columns: 60, padding: 20) { "note over \(allLifelines) : \($0)" }]
+      return [fragment(text, columns: 60, padding: 20) { "note over \(allLifelines) : \($0)" }]
     case .note(let text, let node?):
       return [
-        entry(text, columns: min(maxLabelColumns, 32), padding: 18) { "rnote over \(node) : \($0)" }
+        fragment(text, columns: min(maxLabelColumns, 32), padding: 18) {
+          "rnote over \(node) : \($0)"
+        }
       ]
     case .message(let sender, let deliveries, let text, let isDashed):
       func suffix(_ delivery: Delivery) -> String {
@@ -82,7 +84,7 @@ extension SequenceListing {
               ? ">x" : [.held, .inFlight].contains(delivery.ending) ? ">>" : ">"
             return "\(sender) o\(isDashed ? "--" : "-")\(arrowhead) \(delivery.to)"
           }
-        return entry(text + suffix(row[0]), columns: maxLabelColumns, padding: 14) { label in
+        return fragment(text + suffix(row[0]), columns: maxLabelColumns, padding: 14) { label in
           (["\(arrows[0]) : \(label)"] + arrows.dropFirst()).joined(separator: "\n& ")
         }
       }

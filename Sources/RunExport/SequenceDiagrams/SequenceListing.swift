@@ -143,19 +143,20 @@ struct SequenceListing {
 
   /// Joins the pieces of diagram source, or throws if their total size exceeds the renderer's
   /// limit.
-  func join(_ entries: [SourceFragment], limit: Int, reason: (Int) -> String) throws(ExportError)
+  func join(_ fragments: [SourceFragment], limit: Int, reason: (Int) -> String) throws(ExportError)
     -> String
   {
-    let totalSize: Int = entries.reduce(0) { $0 + $1.size }
-    guard totalSize > limit else { return entries.map(\.text).joined() }
+    let totalSize: Int = fragments.reduce(0) { $0 + $1.size }
+    guard totalSize > limit else { return fragments.map(\.text).joined() }
     // Find a shorter range of steps to suggest in the error. Aim for 80% of the limit, because
     // messages not delivered within that range get a longer label, with "(in flight)" appended.
     var remainingSize: Int = limit * 4 / 5
-    let firstEntryOverLimit: SourceFragment? = entries.sorted { $0.step < $1.step }.first {
+    let firstFragmentOverLimit: SourceFragment? = fragments.sorted { $0.step < $1.step }.first {
       remainingSize -= $0.size
       return remainingSize < 0
     }
     throw ExportError(
-      tooLarge: reason(totalSize), fitting: firstEntryOverLimit.flatMap { steps.before($0.step) })
+      tooLarge: reason(totalSize), fitting: firstFragmentOverLimit.flatMap { steps.before($0.step) }
+    )
   }
 }

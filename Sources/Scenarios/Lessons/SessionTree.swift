@@ -52,9 +52,9 @@ struct SessionTree {
   private mutating func apply(_ command: TimeCommand, line: Int) -> Bool {
     switch command {
     case .forward(let count):
-      let existingSteps: Int = min(count, branches[position.branch].endStep - position.step)
-      position = Moment(branch: position.branch, step: position.step + existingSteps)
-      if count > existingSteps { append(.steps(count - existingSteps), line: line) }
+      let existingStepCount: Int = min(count, branches[position.branch].endStep - position.step)
+      position = Moment(branch: position.branch, step: position.step + existingStepCount)
+      if count > existingStepCount { append(.steps(count - existingStepCount), line: line) }
     case .back(let count): return go(to: position.step - count, of: position.branch)
     case .goTo(let step, let name):
       guard let branch = name.map({ indicesByName[$0.lowercased()] }) ?? position.branch else {

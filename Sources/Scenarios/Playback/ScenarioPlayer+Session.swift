@@ -31,7 +31,7 @@ extension ScenarioPlayer {
   private mutating func playNextLine(
     of replay: inout SessionReplay, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(LanguageError) {
-    let stepsBefore: Int = replay.history.stepCount
+    let previousStepCount: Int = replay.history.stepCount
     var remainingSteps: Int = .max
     var failure: SessionReplay.Failure?
     do throws(SessionReplay.Failure) { try replay.advance(for: &remainingSteps) } catch {
@@ -54,7 +54,7 @@ extension ScenarioPlayer {
     case .reachedLessonStop, .checksum, .heading: return
     }
     onEvents(line, [])
-    replay.history.visitSteps(addedSince: stepsBefore) { onEvents(line, $0) }
+    replay.history.visitSteps(addedSince: previousStepCount) { onEvents(line, $0) }
     if case .commandRejected(let rejection) = failure { try handleRejection(rejection, line) }
   }
 
@@ -70,8 +70,8 @@ extension ScenarioPlayer {
       if case .forward(let count) = command {
         for _ in 0..<count { try advance(line, onEvents) }
       } else {
-        let stepsBefore = history.stepCount
-        defer { history.visitSteps(addedSince: stepsBefore) { onEvents(line, $0) } }
+        let previousStepCount = history.stepCount
+        defer { history.visitSteps(addedSince: previousStepCount) { onEvents(line, $0) } }
         try history.perform(command)
       }
     } catch {
@@ -83,9 +83,9 @@ extension ScenarioPlayer {
   private mutating func advance(
     _ line: Scenario.Line, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(CommandError) {
-    let stepsBefore = history.stepCount
+    let previousStepCount = history.stepCount
     let traceEvents = try history.advance()
-    if history.stepCount > stepsBefore || !history.keepsPast { onEvents(line, traceEvents) }
+    if history.stepCount > previousStepCount || !history.keepsPast { onEvents(line, traceEvents) }
   }
 
   /// Handles a command that the simulation rejected, normally by throwing a scenario error.

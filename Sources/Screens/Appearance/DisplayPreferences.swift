@@ -34,10 +34,10 @@ package struct DisplayPreferences: Sendable {
       case .ascii(let isOn): isASCIIOnly = isOn
       case .motion(let isOn): isAnimated = isOn
       case .mouse(let isOn): capturesMouse = isOn
-      case .pace(let word): playbackSpeed = Speed.allCases.first { $0.label == word }
-      case .key(let word, let column, let action):
+      case .pace(let speedLabel): playbackSpeed = Speed.allCases.first { $0.label == speedLabel }
+      case .key(let keyName, let column, let action):
         do throws(LanguageError) {
-          let key = try Self.parseBindableKey(word, line, column)
+          let key = try Self.parseBindableKey(keyName, line, column)
           if let earlierBinding = boundKeys.first(where: { $0.key == key }) {
             throw LanguageError(
               line: line, column: column,
@@ -57,13 +57,13 @@ package struct DisplayPreferences: Sendable {
     parseErrors.sort { ($0.line, $0.column) < ($1.line, $1.column) }
   }
 
-  private static func parseBindableKey(_ word: String, _ line: Int, _ column: Int)
+  private static func parseBindableKey(_ keyName: String, _ line: Int, _ column: Int)
     throws(LanguageError) -> Key
   {
-    guard let key = Key(word: word) else {
+    guard let key = Key(word: keyName) else {
       throw LanguageError(
         line: line, column: column,
-        problem: "\"\(word.prefix(20))\" is not a key that can be bound",
+        problem: "\"\(keyName.prefix(20))\" is not a key that can be bound",
         expected: Key.bindableKeysDescription)
     }
     if let reason = key.reservedReason {

@@ -196,7 +196,7 @@ extension Model {
   mutating func execute(_ command: ScreenCommand) -> UpdateEffect {
     switch command {
     case .help(let topic): return showHelp(on: topic)
-    case .simple(let word): return execute(word)
+    case .simple(let simpleCommand): return execute(simpleCommand)
     case .state(let replica):
       select(replica)
       return perform(.showReplicaState)
@@ -208,8 +208,8 @@ extension Model {
       (preferences.theme, preferences.themeFollowsTerminal) = (
         Themes.named(name) ?? preferences.theme, false
       )
-    case .pace(let word):
-      preferences.speed = Speed.allCases.first { $0.label == word } ?? preferences.speed
+    case .pace(let speedLabel):
+      preferences.speed = Speed.allCases.first { $0.label == speedLabel } ?? preferences.speed
     case .setOption(.ascii, let isOn): preferences.glyphs = isOn ? .ascii : .unicode
     case .setOption(.motion, let isOn): preferences.showsAnimations = isOn
     case .setOption(.details, let isOn): display.wantsDetails = isOn
@@ -220,8 +220,8 @@ extension Model {
     return .none
   }
 
-  private mutating func execute(_ word: ScreenCommand.SimpleCommand) -> UpdateEffect {
-    switch word {
+  private mutating func execute(_ simpleCommand: ScreenCommand.SimpleCommand) -> UpdateEffect {
+    switch simpleCommand {
     case .play where playback.direction == .forwards: overlay = nil
     case .play: return performTyped(.runOrPause)
     case .pause: (overlay, notice, isRunning) = (nil, Notice("paused"), false)

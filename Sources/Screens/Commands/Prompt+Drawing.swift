@@ -80,14 +80,15 @@ struct PromptDrawing: Drawing {
   private func suggestionName(_ choice: PaletteItem) -> String {
     switch choice {
     case .key(let binding): binding.hint
-    case .completion(let word): word.text
+    case .completion(let completion): completion.text
     }
   }
 
   private func suggestionLine(_ choice: PaletteItem, _ width: Int, isFullWidth: Bool) -> [Span] {
     let name = Span(suggestionName(choice).leftAligned(width), Style(.key))
     switch choice {
-    case .completion(let word): return [name, Span("  " + scene.asciiIfNeeded(word.explanation))]
+    case .completion(let completion):
+      return [name, Span("  " + scene.asciiIfNeeded(completion.explanation))]
     case .key(let binding):
       let label = scene.asciiIfNeeded(binding.firstLabel)
       let command = commandForBinding(binding).map { "  " + $0 } ?? ""

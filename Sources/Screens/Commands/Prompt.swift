@@ -170,7 +170,7 @@ extension Model {
       choices.first { if case .completion = $0 { true } else { false } } ?? choices.first
     let selectedItem = prompt.selectedIndex.flatMap { $0 < choices.count ? choices[$0] : nil }
     switch selectedItem ?? defaultItem {
-    case .completion(let word): complete(with: word)
+    case .completion(let completion): complete(with: completion)
     case .key(let binding):
       guard let command = command(of: binding) else {
         prompt.rejection = "\(binding.hint) has no command form; press Enter or use its key"
@@ -217,7 +217,7 @@ extension Model {
       let choices = paletteItems
       guard selectedItemIndex < choices.count else { return .none }
       switch choices[selectedItemIndex] {
-      case .completion(let word): complete(with: word)
+      case .completion(let completion): complete(with: completion)
       case .key(let binding): return performTyped(binding.action)
       }
       return .none

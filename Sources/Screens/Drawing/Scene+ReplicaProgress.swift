@@ -40,17 +40,17 @@ extension Scene {
   /// A tentative execution does not get the colour for success, because the request has not
   /// committed yet.
   func phaseLabel(_ progress: SequenceProgress) -> Span {
-    let word: String = formatter.phaseWord(progress)
-    guard progress.earlierView == nil else { return Span(word, .muted) }
+    let phaseName: String = formatter.phaseWord(progress)
+    guard progress.earlierView == nil else { return Span(phaseName, .muted) }
     return switch (progress.phase, progress.remark) {
-    case (_, .withheld), (_, .replacedBy): Span(word, .fault)
-    case (_, .rolledBack), (_, .unverified): Span(word, Style(.notice, .bold))
-    case (_, .tentative): Span(word, Style(.client, .bold))
-    case (.executed, _): Span("\(word) \(text(glyphs.done))", .success)
-    case (.committed, _), (.chosen, _): Span(word, Style(.commit, .bold))
-    case (.prepared, _): Span(word, Style(.prepare, .bold))
-    case (nil, _): Span(word, .muted)
-    default: Span(word, Style(.prePrepare, .bold))
+    case (_, .withheld), (_, .replacedBy): Span(phaseName, .fault)
+    case (_, .rolledBack), (_, .unverified): Span(phaseName, Style(.notice, .bold))
+    case (_, .tentative): Span(phaseName, Style(.client, .bold))
+    case (.executed, _): Span("\(phaseName) \(text(glyphs.done))", .success)
+    case (.committed, _), (.chosen, _): Span(phaseName, Style(.commit, .bold))
+    case (.prepared, _): Span(phaseName, Style(.prepare, .bold))
+    case (nil, _): Span(phaseName, .muted)
+    default: Span(phaseName, Style(.prePrepare, .bold))
     }
   }
 
@@ -111,8 +111,9 @@ extension Scene {
   /// The result is nil if the replica sent no conflicting proposals for `n`.
   func equivocatorPhase(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span? {
     guard !equivocatedRequests(at: n, by: id).isEmpty else { return nil }
-    let word: String = formatter.phaseWord(world.progress(of: n, at: id))
-    return Span(firstFitting(width, ["own log: \(word)", "log: \(word)", word, ""]), .muted)
+    let phaseName: String = formatter.phaseWord(world.progress(of: n, at: id))
+    return Span(
+      firstFitting(width, ["own log: \(phaseName)", "log: \(phaseName)", phaseName, ""]), .muted)
   }
 
   /// Returns a vote count such as `commits ●●○`, or `commits 8/11` if more than five votes are

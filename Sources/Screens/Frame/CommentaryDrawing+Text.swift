@@ -42,8 +42,8 @@ extension CommentaryDrawing {
       return [scene.hasOpenTask || !hasHint ? idleText : appendingHint(idleText + "; ", idleHint)]
     }
     var nextWorld: World = world
-    guard let event = try? nextWorld.perform(command) else { return ["nothing"] }
-    return Narrator(nextWorld).sentences(event).map {
+    guard let events = try? nextWorld.perform(command) else { return ["nothing"] }
+    return Narrator(nextWorld).sentences(events).map {
       "\(nextWorld.now.roundedSecondsText) s  \($0)"
     }
   }

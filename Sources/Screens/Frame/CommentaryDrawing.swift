@@ -54,18 +54,19 @@ struct CommentaryDrawing: Drawing {
     let suffix: [Span] =
       scene.playback.skippedEventCount == 0
       ? [] : [Span(" (\(scene.playback.skippedEventCount) skipped)", .muted)]
-    let sentence: [Span] =
+    let lastEventSentence: [Span] =
       alternativeSentences.first {
         ($0 + suffix).wrapped(width: size.columns).count <= maxEventRows
       } ?? alternativeSentences.last
       ?? []
     let hasSpareRow: Bool =
       scene.playback.skippedEventCount > 0
-      && sentence.wrapped(width: size.columns).count < maxEventRows
+      && lastEventSentence.wrapped(width: size.columns).count < maxEventRows
     let eventLines: [[Span]] =
       hasSpareRow
-      ? allocateRows([Span("(\(scene.playback.skippedText))", .muted)]) + allocateRows(sentence)
-      : allocateRows(sentence + suffix)
+      ? allocateRows([Span("(\(scene.playback.skippedText))", .muted)])
+        + allocateRows(lastEventSentence)
+      : allocateRows(lastEventSentence + suffix)
     return noticeLines + violationAndNoteLines + eventLines
       + (showsWaitReason && freeRows > 0
         ? allocateRows([Span(firstFitting(size.columns, waitingTexts))]) : [])

@@ -113,7 +113,7 @@ extension Model {
     case .goToStart: goToOpeningStep()
     case .goToEnd: goToEnd()
     case .advance where hasSolvedTask:
-      if let next = nextExercise { return .open(next.path) }
+      if let exercise = nextExercise { return .open(exercise.path) }
       showExercises()
     case .advance where lesson != nil && !isSolvingExercise: goToNextStop()
     case .advance where teachingAids.tour != nil: moveTour(by: 1)

@@ -4,17 +4,17 @@ internal import Simulation
 
 /// Handles mouse input.
 extension Model {
-  mutating func handle(_ mouse: MouseEvent) -> UpdateEffect {
-    if mouse.action == .press { playback.skippedEventCount = 0 }
+  mutating func handle(_ mouseEvent: MouseEvent) -> UpdateEffect {
+    if mouseEvent.action == .press { playback.skippedEventCount = 0 }
     // The terminal might not report that the left button was released, so a new press also ends the
     // previous drag.
-    if mouse.button == .left, mouse.action != .drag { playback.isScrubbing = false }
+    if mouseEvent.button == .left, mouseEvent.action != .drag { playback.isScrubbing = false }
     guard !isPromptOpen else { return .none }
-    switch (mouse.button, mouse.action) {
-    case (.left, .press): return click(mouse.position)
-    case (.left, .drag) where playback.isScrubbing: scrub(to: mouse.position)
-    case (.wheelUp, .press): handleWheel(.up, at: mouse.position)
-    case (.wheelDown, .press): handleWheel(.down, at: mouse.position)
+    switch (mouseEvent.button, mouseEvent.action) {
+    case (.left, .press): return click(mouseEvent.position)
+    case (.left, .drag) where playback.isScrubbing: scrub(to: mouseEvent.position)
+    case (.wheelUp, .press): handleWheel(.up, at: mouseEvent.position)
+    case (.wheelDown, .press): handleWheel(.down, at: mouseEvent.position)
     default: break
     }
     return .none

@@ -20,7 +20,7 @@ package struct Tab: Sendable, CaseIterable {
 
   let definition: any TabDefinition.Type
 
-  init(_ entry: any TabDefinition.Type) { self.definition = entry }
+  init(_ definition: any TabDefinition.Type) { self.definition = definition }
 
   /// The name in the tab bar.
   package var title: String { definition.title }

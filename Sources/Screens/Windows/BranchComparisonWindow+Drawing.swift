@@ -251,10 +251,11 @@ struct BranchComparisonDrawing: Drawing {
       return "\(request) waiting\(retrySuffix)"
         + (client.queuedCount > 0 ? " +\(client.queuedCount)" : "")
     }
-    guard let accepted = client.acceptedTimestamp, let result = client.acceptedResult else {
+    guard let acceptedTimestamp = client.acceptedTimestamp, let result = client.acceptedResult
+    else {
       return "idle"
     }
-    return "\(client.id)/\(accepted.number) accepted \(result)"
+    return "\(client.id)/\(acceptedTimestamp.number) accepted \(result)"
   }
 }
 

@@ -50,9 +50,9 @@ struct HelpDrawing: Drawing {
     let width: Int = Self.helpWidth(
       Region(size: display.size.isEmpty ? Size(columns: 80, rows: 24) : display.size))
     var (row, starts) = (0, [Int]())
-    for chapter in matchingHelpSections(width: width) {
+    for section in matchingHelpSections(width: width) {
       starts.append(row)
-      row += chapter.count + 1
+      row += section.count + 1
     }
     return starts
   }
@@ -76,18 +76,18 @@ struct HelpDrawing: Drawing {
         contentsOf: appending(Span("Equivalent command", .muted), to: [columnHeadings], width),
         at: 0)
     }
-    let inputDeviceChapters: [LegendSection] = [
+    let inputDeviceSections: [LegendSection] = [
       ("Mouse", mouseHelp), ("Presentation remote", presentationRemoteHelp),
     ].map {
       title, lines in
       LegendSection(title: title, lines: lines.map { (Span($0.0, Style(.key)), $0.1) })
     }
-    for chapter in legend + inputDeviceChapters {
-      let rows: [[Span]] = chapter.lines.filter {
-        filter.matches("\($0.mark.text) \($0.meaning) \(chapter.title)")
+    for section in legend + inputDeviceSections {
+      let rows: [[Span]] = section.lines.filter {
+        filter.matches("\($0.mark.text) \($0.meaning) \(section.title)")
       }
       .flatMap { entryRows($0.mark, [Span($0.meaning)], width, keyWidth) }
-      if !rows.isEmpty { helpSections.append([Self.heading(chapter.title)] + rows) }
+      if !rows.isEmpty { helpSections.append([Self.heading(section.title)] + rows) }
     }
     return helpSections
   }

@@ -109,7 +109,7 @@ struct SubmissionRun {
         let isDone: Bool = try resumableOperation.proceed(in: &history, for: &stepBudget)
         stepsLeft -= 1
         attempt.advance(with: history)
-        if let breach = attempt.taskViolation { return "`\(text())`: \(breach.text)" }
+        if let violation = attempt.taskViolation { return "`\(text())`: \(violation.text)" }
         if isDone { return nil }
       } catch { return "`\(text())`: \(error.description)" }
     }

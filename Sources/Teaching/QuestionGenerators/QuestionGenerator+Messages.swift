@@ -60,12 +60,12 @@ extension QuestionGenerator {
     let senderIsPrimary = sender.id == recipient.primary
     let isOutsideWatermarks =
       message.sequence.map { $0 <= recipient.lowWatermark || $0 > recipient.highWatermark } ?? false
-    let isProposal = message.kind == .prePrepare
+    let isPrePrepare = message.kind == .prePrepare
     let wrongAnswerCandidates: [(rule: Rule, refusesToo: Bool, remark: String)] = [
       (.withinWatermarks, isOutsideWatermarks, "the sequence number is between the watermarks"),
       (
-        .fromPrimary, isProposal && !senderIsPrimary,
-        isProposal
+        .fromPrimary, isPrePrepare && !senderIsPrimary,
+        isPrePrepare
           ? "\(sender.id) is the primary of view \(recipient.view.name)"
           : "this rule applies only to PRE-PREPAREs"
       ),
@@ -76,8 +76,8 @@ extension QuestionGenerator {
           : "this rule applies only to PREPAREs from the primary"
       ),
       (
-        .onePrePrepare, isProposal && acceptedPrePrepare != nil,
-        isProposal
+        .onePrePrepare, isPrePrepare && acceptedPrePrepare != nil,
+        isPrePrepare
           ? "\(recipient.id) has accepted no other PRE-PREPARE for this sequence number"
           : "this rule applies only to PRE-PREPAREs"
       ),

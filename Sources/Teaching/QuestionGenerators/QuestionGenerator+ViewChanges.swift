@@ -74,9 +74,9 @@ extension QuestionGenerator {
     guard !candidates.isEmpty else { return nil }
     let replica = randomSource.element(of: candidates)
     var trialWorld = world
-    guard let change = viewChangeOnTimeout(of: replica.id, in: &trialWorld) else { return nil }
+    guard let viewChange = viewChangeOnTimeout(of: replica.id, in: &trialWorld) else { return nil }
     let slots = world.slotsInUse(at: replica).filter { $0.sequence > replica.lowWatermark }
-    let preparedSequences = change.prepared.map(\.sequence)
+    let preparedSequences = viewChange.prepared.map(\.sequence)
     let slotDescriptions = slots.map { slot in
       let milestone = Milestone.allCases.last { $0.isReached(slot.sequence, at: replica) }
       let certificateNote =

@@ -7,14 +7,14 @@ extension Bench {
   /// two rates.
   ///
   /// Each rate is the median of five runs, and the two kinds of run alternate.
-  func measureMACs(_ name: String, _ requests: Int) {
+  func measureMACs(_ name: String, _ requestCount: Int) {
     guard isSelected(name) else { return }
     func rate(usingMACs: Bool) -> Double {
       var configuration: Configuration = Self.configuration(.ed25519, clients: 10)
       configuration.settings.usesMACs = usingMACs
       var world: World = World(configuration, observing: [])
       let start: ContinuousClock.Instant = ContinuousClock.now
-      let deliveryCount: Int = world.runLoad(requests: requests)
+      let deliveryCount: Int = world.runLoad(requests: requestCount)
       return Double(deliveryCount) / Self.seconds(since: start)
     }
     var (signatureRates, macRates): ([Double], [Double]) = ([], [])

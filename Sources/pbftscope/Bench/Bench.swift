@@ -67,14 +67,14 @@ struct Bench: ParsableCommand {
   /// The run uses checkpoint interval K = 100, log size L = 200, two keys in the key-value store,
   /// and ten clients that each keep one request pending.
   private func measureEngine(
-    _ name: String, _ scheme: Scheme, observing: World.Records, _ requests: Int,
+    _ name: String, _ scheme: Scheme, observing: World.Records, _ requestCount: Int,
     of protocol: ReplicationProtocol = .pbft
   ) {
     guard isSelected(name) else { return }
     let configuration = Self.configuration(scheme, clients: 10).adapted(to: `protocol`)
     var world = World(configuration, observing: observing)
     let start = ContinuousClock.now
-    let deliveryCount = world.runLoad(requests: requests)
+    let deliveryCount = world.runLoad(requests: requestCount)
     let seconds = Self.seconds(since: start)
     Self.print(
       name, Double(deliveryCount) / seconds, "deliveries/s",

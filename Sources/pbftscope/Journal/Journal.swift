@@ -39,11 +39,11 @@ struct Journal {
   /// Creates a journal for a model that was loaded from a scenario or session.
   ///
   /// The file is not created until there is a change to record.
-  init(of model: Model, from opened: SessionFile.LoadedRun, in folder: StateFolder) {
+  init(of model: Model, from loadedRun: SessionFile.LoadedRun, in folder: StateFolder) {
     self.folder = folder
-    scenario = opened.scenario
+    scenario = loadedRun.scenario
     folder.prune()
-    restart(with: model, from: opened)
+    restart(with: model, from: loadedRun)
   }
 
   /// Creates a journal that appends to the file from which the session was read.
@@ -60,8 +60,8 @@ struct Journal {
 
   /// Starts a new journal for a newly opened session, and leaves the previous session's file
   /// unchanged.
-  mutating func restart(with model: Model, from opened: SessionFile.LoadedRun) {
-    scenario = opened.scenario
+  mutating func restart(with model: Model, from loadedRun: SessionFile.LoadedRun) {
+    scenario = loadedRun.scenario
     startNewFile()
     let historyText: String = Self.text(takeNewLines(model))
     initialText?.append(historyText)

@@ -27,7 +27,9 @@ import Testing
     #expect(searchMeasurements.count == 2 && searchMeasurements.allSatisfy { $0.value > 0 })
   }
 
-  @Test func `each drawing benchmark renders the requested number of frames at the requested size`() throws {
+  @Test func `each drawing benchmark renders the requested number of frames at the requested size`()
+    throws
+  {
     let result = try Program.run("bench --only frame-200x60 --steps 2000 --frames 10")
     #expect(result.status == 0)
     let frameMeasurements = try benchmarkResults(result.output)
@@ -45,7 +47,8 @@ import Testing
     #expect(result.status != 0 && result.output.contains("--frames must be at least 1"))
   }
 
-  @Test func `the engine benchmarks execute every request and deliver the expected number of messages`()
+  @Test
+  func `the engine benchmarks execute every request and deliver the expected number of messages`()
     throws
   {
     let runs = try benchmarkResults(Program.run("bench --only engine-ideal --requests 200").output)

@@ -52,7 +52,9 @@ import TmuxSupport
   }
 
   @Test(arguments: ["run no-such-file.pbft", "run demos", "demos/no-such-file.pbft"])
-  func `a scenario path that is missing or a folder gives a one-line error and exit code 2`(arguments: String) throws {
+  func `a scenario path that is missing or a folder gives a one-line error and exit code 2`(
+    arguments: String
+  ) throws {
     let result = try Program.run(arguments)
     #expect(result.status == 2)
     #expect(result.output.split(separator: "\n").count == 1, "\(result.output)")

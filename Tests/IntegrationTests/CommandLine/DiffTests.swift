@@ -123,7 +123,9 @@ import Testing
       idleDiff.output.hasPrefix("the cluster settings differ: idle none in A, 1000000 in B\n"))
   }
 
-  @Test func `diff prints a one-line error and exits with code 2 if it cannot compare its inputs`() throws {
+  @Test func `diff prints a one-line error and exits with code 2 if it cannot compare its inputs`()
+    throws
+  {
     let scenarioPath = try scratch.file(scenario, "page.pbft")
     let validTrace = try trace(of: scenarioPath, "whole.jsonl")
     let text = try scratch.text(of: "whole.jsonl")

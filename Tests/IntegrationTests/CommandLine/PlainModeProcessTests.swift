@@ -63,7 +63,10 @@ import Testing
     }
   }
 
-  @Test func `start-up does not hang if the scenario's folder contains a named pipe ending in .pbft`() throws {
+  @Test
+  func `start-up does not hang if the scenario's folder contains a named pipe ending in .pbft`()
+    throws
+  {
     let scratch = try ScratchDirectory()
     let scenarioPath = try scratch.file("request alice append x a\n")
     try #require(mkfifo("\(scratch.path)/pipe.pbft", 0o600) == 0)

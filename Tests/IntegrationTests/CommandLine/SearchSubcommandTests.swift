@@ -42,7 +42,9 @@ import Testing
     "30-leader-crash-compared --byzantine 2",
     "demos/pictures/tutorial.session --goal 'view 2'", "--world protocol=paxos --byzantine 1",
   ])
-  func `an attack search can start from a finished lesson, a saved session or a new cluster`(arguments: String)
+  func `an attack search can start from a finished lesson, a saved session or a new cluster`(
+    arguments: String
+  )
     throws
   {
     let scratch = try ScratchDirectory()
@@ -82,7 +84,9 @@ import Testing
   }
 
   @Test(arguments: [("search --plans 1100", "plans"), ("soak --simulations 9", "simulations")])
-  func `splitting a run into shards does not change the totals that it reports`(command: String, unit: String)
+  func `splitting a run into shards does not change the totals that it reports`(
+    command: String, unit: String
+  )
     throws
   {
     let unshardedOutput = try Program.run("\(command) --json").output
@@ -107,7 +111,9 @@ import Testing
     #expect(try JSON(parsing: Array(result.output.utf8)).text + "\n" == result.output)
   }
 
-  @Test func `in --plain mode, a found attack is explained and becomes the current history branch`() throws {
+  @Test func `in --plain mode, a found attack is explained and becomes the current history branch`()
+    throws
+  {
     let result = try Program.shell(
       "printf 'search --byzantine 2\\nviolated agreement\\nneeded\\n' | '\(Program.path)' --plain --no-journal"
     )

@@ -40,7 +40,9 @@ import Testing
     #expect(outputs[0] == outputs[1] && !outputs[0].contains("expected"), "\(outputs)")
   }
 
-  @Test func `scenarios accept the keyword "compare" but are saved with its old name, "beside"`() throws {
+  @Test func `scenarios accept the keyword "compare" but are saved with its old name, "beside"`()
+    throws
+  {
     let oldSyntaxScenario = try Scenario(parsing: "beside pbft vr paxos\nworld f=1\nshow beside\n")
     let newSyntaxScenario = try Scenario(
       parsing: "compare pbft vr paxos\nworld f=1\nshow compare\n")

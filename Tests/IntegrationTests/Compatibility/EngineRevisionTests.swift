@@ -9,7 +9,9 @@ import Testing
   ///
   /// If the hashes changed because the simulation behaves differently, raise `engineRevision`
   /// first.
-  @Test func `every lesson produces the event hash recorded for this version of the simulator`() throws {
+  @Test func `every lesson produces the event hash recorded for this version of the simulator`()
+    throws
+  {
     var text =
       "# If these change because the engine did, raise engineRevision.\nrevision \(engineRevision)\n"
     for demo in try RepositoryFiles.demos() {

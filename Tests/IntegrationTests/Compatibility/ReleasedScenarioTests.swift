@@ -20,7 +20,8 @@ import Testing
     }
   }
 
-  @Test func `an old scenario that the "reconnect" rule breaks fails with advice to disable the rule`()
+  @Test
+  func `an old scenario that the "reconnect" rule breaks fails with advice to disable the rule`()
     throws
   {
     let text = try RepositoryFiles.text(of: "\(folder)/resend.pbft")
@@ -47,7 +48,9 @@ import Testing
     "joiner-doubles-in-the-new-view", "transfer-asks-another-replica",
     "transfer-past-silent-sources", "macs-new-key-voids-new-view",
   ])
-  func `scenarios that need newer behaviour fail in compatibility mode for release 0.3`(name: String) throws {
+  func `scenarios that need newer behaviour fail in compatibility mode for release 0.3`(
+    name: String
+  ) throws {
     let text = try RepositoryFiles.text(of: "Tests/IntegrationTests/ScenarioFiles/\(name).pbft")
     #expect(try run(text.replacing("\nworld ", with: "\nworld compat=93a83adb ")).status == 1)
   }
@@ -114,7 +117,9 @@ import Testing
     #expect(result.status == (shouldPass ? 0 : 1), "\(result.output)")
   }
 
-  @Test func `waiting for a duplicate to be "refused" fails and suggests "nothing new" instead`() throws {
+  @Test func `waiting for a duplicate to be "refused" fails and suggests "nothing new" instead`()
+    throws
+  {
     let result = try run(duplicateScenario + "run until R1 refused one-pre-prepare\n")
     #expect(result.status == 1 && result.output.contains("write `R1 nothing new one-pre-prepare`"))
   }

@@ -51,7 +51,9 @@ import Testing
       migratedSession.history.branches.map(\.notes) == oldSession.history.branches.map(\.notes))
   }
 
-  @Test func `an old session keeps the branches and notes created after the network was healed`() throws {
+  @Test func `an old session keeps the branches and notes created after the network was healed`()
+    throws
+  {
     let history = try read("4009fe6/sessions/heal-then-branch").history
     #expect(
       history.branches.map { "\($0.name) \($0.forkStep) \($0.end)" } == [
@@ -94,7 +96,9 @@ import Testing
   @Test(arguments: [
     "4009fe6/sessions/cut-heal", "4009fe6/sessions/cut", "07f9d94/sessions/vr-branches",
   ])
-  func `a resumed old session's file is unchanged until a new command is appended to it`(name: String)
+  func `a resumed old session's file is unchanged until a new command is appended to it`(
+    name: String
+  )
     throws
   {
     let scratch = try ScratchDirectory()

@@ -21,7 +21,9 @@ import Testing
     path.split(separator: "/").last?.split(separator: ".").first.flatMap { Rule(name: String($0)) }
   }
 
-  @Test func `every non-redundant rule that can be disabled has a demo of running without it`() throws {
+  @Test func `every non-redundant rule that can be disabled has a demo of running without it`()
+    throws
+  {
     let rulesWithDemo = try RepositoryFiles.ruleDemos().compactMap(Self.rule)
     for rule in Rule.allCases {
       let needsDemo = rule.reasonCannotBeDisabled == nil && rule.protectedProperty != .nothing
@@ -58,7 +60,8 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.ruleDemos())
-  func `a demo that disables a rule fails one of its checks if the rule stays enabled`(path: String) throws
+  func `a demo that disables a rule fails one of its checks if the rule stays enabled`(path: String)
+    throws
   {
     guard path != Self.tooManyFaultsDemoPath else { return }
     let scenario = try Self.scenario(path)

@@ -25,7 +25,9 @@ import Testing
     #expect(topicByName["rules/majority"] == "Viewstamped Replication and Multi-Paxos")
   }
 
-  @Test func `the Start tab lists the core lessons first, and the Tab key jumps between topics`() throws {
+  @Test func `the Start tab lists the core lessons first, and the Tab key jumps between topics`()
+    throws
+  {
     func screen(_ keys: String) throws -> String {
       try Program.run("shot 1-normal-case --stop 1 --size 80x30 --keys 'S \(keys)'").output
     }

@@ -3,7 +3,9 @@ import Language
 import Testing
 
 @Suite struct `The titles of diagrams on a web page` {
-  @Test func `the initial title of a diagram says whether it shows a view change or a request`() throws {
+  @Test func `the initial title of a diagram says whether it shows a view change or a request`()
+    throws
+  {
     let run: ExportedRun = try ExportedRun(
       scenario: "request alice append x a\ncrash R0\nrun until view 1 at any correct\nrun 1s\n")
     let titles: [String] = try run.text(.html).components(separatedBy: " data-early-title=\"")

@@ -94,7 +94,9 @@ import Testing
     #expect(try files == ["a.html", "a.pbft"])
   }
 
-  @Test func `exporting the course refuses to overwrite a file that is not an earlier export`() throws {
+  @Test func `exporting the course refuses to overwrite a file that is not an earlier export`()
+    throws
+  {
     _ = try scratch.file("<p>My page</p>", "index.html")
     let result = try run("export --course -o .")
     #expect(

@@ -32,7 +32,9 @@ import Testing
     }
   }
 
-  @Test func `opening a trace file as a scenario gives an error that suggests the diff command`() throws {
+  @Test func `opening a trace file as a scenario gives an error that suggests the diff command`()
+    throws
+  {
     let path = "\(scratch.path)/x"
     #expect(try Program.run("run \(scenarioPath) --trace \(path)").status == 0)
     try expectRejected(path, ["this is a trace", "`pbftscope diff \(path) OTHER`"], except: "diff")
@@ -42,7 +44,9 @@ import Testing
     "", "--size 60x18 --ascii", "--page ladder --size 200x60", "--keys +",
     "--size 44x16 --keys '1 c 2 c'",
   ])
-  func `opening a screenshot as a scenario gives an error that says how to view the file`(options: String)
+  func `opening a screenshot as a scenario gives an error that says how to view the file`(
+    options: String
+  )
     throws
   {
     for (format, words) in [

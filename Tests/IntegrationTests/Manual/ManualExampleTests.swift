@@ -63,7 +63,10 @@ import Testing
     }
   }
 
-  @Test func `each interactive command in the manual works in the manual's sample lesson or exercise`() throws {
+  @Test
+  func `each interactive command in the manual works in the manual's sample lesson or exercise`()
+    throws
+  {
     let page = try ManualPage("Scenario-language")
     var modelsAtStops: [Model] = []
     for scenario in try page.codeBlocks("pbft").suffix(2).map({ try Scenario(parsing: $0) }) {
@@ -107,7 +110,9 @@ import Testing
     #expect(words.filter { !documentedWords.contains($0) } == [])
   }
 
-  @Test func `each tutorial screenshot uses the key presses that the tutorial has listed so far`() throws {
+  @Test func `each tutorial screenshot uses the key presses that the tutorial has listed so far`()
+    throws
+  {
     let screenshotList = try RepositoryFiles.text(of: "demos/pictures/list")
     var (keys, screenshotCount) = ([String](), 0)
     for line in try ManualPage("Tutorial").text.split(separator: "\n") {

@@ -194,7 +194,9 @@ import Testing
     #expect(try fileNames() == ["page.pbft"])
   }
 
-  @Test func `the "soak" command saves a scenario under a new name rather than overwrite a file`() throws {
+  @Test func `the "soak" command saves a scenario under a new name rather than overwrite a file`()
+    throws
+  {
     func soak(_ seed: String) throws -> String {
       let result = try Program.shell(
         "( cd '\(scratch.path)' && '\(Program.path)' soak --without committed --seed \(seed) --seconds 30 )"

@@ -30,7 +30,9 @@
     }
 
     @Test(arguments: FileEvent.allCases)
-    func `a randomised soak test finishes saving its scenario file despite a SIGTERM`(event: FileEvent) throws {
+    func `a randomised soak test finishes saving its scenario file despite a SIGTERM`(
+      event: FileEvent
+    ) throws {
       let folder = try runUntilSignalled("soak --without committed --seed 1", at: event)
       #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == ["soak-1.pbft"])
       #expect(try folder.text(of: "soak-1.pbft").hasSuffix("\nexpect not violated\n"))

@@ -113,7 +113,9 @@ import Testing
       "printf '%s\\n' '\(Self.unsafeText)' | \(program) --plain", shows: "\\u{0001}")
   }
 
-  @Test func `a line break in a scenario's narration is escaped, so it cannot fake an output line`() throws {
+  @Test func `a line break in a scenario's narration is escaped, so it cannot fake an output line`()
+    throws
+  {
     let fakeOutputLine = "   99     9.999     violated   agreement"
     let scenarioPath = try scratch.file("say \"a\\n\(fakeOutputLine)\"\nrequest alice get x\n")
     let result = try Program.run("run \(scenarioPath) --plain")
@@ -161,7 +163,9 @@ import Testing
     #expect(resultIgnoringSIGPIPE.output == result.output)
   }
 
-  @Test func `the program reports an error and exits with code 2 if stdout is on a full disk`() throws {
+  @Test func `the program reports an error and exits with code 2 if stdout is on a full disk`()
+    throws
+  {
     let result = try Program.shell("( '\(Program.path)' rules > /dev/full )")
     #expect(result.status == 2)
     #expect(result.output.hasPrefix("pbftscope: stdout: the output is incomplete: "))

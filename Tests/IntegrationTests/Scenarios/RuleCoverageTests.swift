@@ -37,7 +37,8 @@ import Testing
     #expect(ScenarioCorpus.combinedResults.failures == [])
   }
 
-  @Test func `a rule check is explained by a specific sentence, not the rule's general description`() {
+  @Test
+  func `a rule check is explained by a specific sentence, not the rule's general description`() {
     let examples = ScenarioCorpus.combinedResults.examples
     for rule in Rule.allCases {
       let heldBackSentences = [Verdict.kept, .refused, .notYet, .nothingNew].compactMap {

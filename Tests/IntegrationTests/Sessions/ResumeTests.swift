@@ -96,7 +96,9 @@ import Testing
     #expect(try String(contentsOfFile: unparsablePath, encoding: .utf8).hasPrefix("crsh"))
   }
 
-  @Test func `"pbftscope resume --list" marks unreadable, empty and oversized autosave files`() throws {
+  @Test func `"pbftscope resume --list" marks unreadable, empty and oversized autosave files`()
+    throws
+  {
     _ = try writeJournal(1, "title \"Mine\"\n" + Self.validSession + "state 1 ~0123456789abcdef\n")
     _ = try writeJournal(2, "crsh R1\nsession 1 \"0.1\"\ncrash R1\n")
     _ = try writeJournal(3, scenario)
@@ -113,7 +115,9 @@ import Testing
     #expect(result.output.contains("the file is too long; expected a session of at most 64 MB"))
   }
 
-  @Test func `"pbftscope resume" ignores a symbolic link unless the link is named explicitly`() throws {
+  @Test func `"pbftscope resume" ignores a symbolic link unless the link is named explicitly`()
+    throws
+  {
     let linkTarget = try scratch.file(Self.validSession + "crash R", "mine.pbft")
     let link = try writeJournal(1, "")
     try FileManager.default.removeItem(atPath: link)

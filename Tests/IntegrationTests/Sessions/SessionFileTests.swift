@@ -195,7 +195,9 @@ import Testing
     #expect(try Program.run("diff \(pathA) \(pathB)").status == 1)
   }
 
-  @Test func `the diff command rejects a session whose saved hash does not match its replay`() throws {
+  @Test func `the diff command rejects a session whose saved hash does not match its replay`()
+    throws
+  {
     var lines = try Self.sessionLines()
     let pathA = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
     let (line, _) = try Damage.wrongHash.apply(to: &lines)
@@ -208,7 +210,8 @@ import Testing
     }
   }
 
-  @Test func `a session file's last line is ignored with a warning if it may be incomplete`() throws {
+  @Test func `a session file's last line is ignored with a warning if it may be incomplete`() throws
+  {
     let lines = try Self.sessionLines()
     let index = try #require(lines.firstIndex { $0.wholeMatch(of: #/step \d+/#) != nil })
     let path = try scratch.file(lines[...index].joined(separator: "\n"), "torn.pbft")
@@ -249,7 +252,9 @@ import Testing
     #expect(nonNumericResult.output.contains("'many'"), "\(nonNumericResult.output)")
   }
 
-  @Test func `the error on reaching the history limit names the option that increases the limit`() throws {
+  @Test func `the error on reaching the history limit names the option that increases the limit`()
+    throws
+  {
     let scenarioPath = try scratch.file("request alice get x\nrun 1s\nrun 1s\nback\n")
     let highLimitResult = try Program.run("run \(scenarioPath) --history-limit 1000")
     #expect(highLimitResult.status == 0, "\(highLimitResult.output)")
@@ -268,7 +273,9 @@ import Testing
     #expect(try Program.run("run \(forwardOnlyPath) --history-limit 7").status == 0)
   }
 
-  @Test func `the "resume" command rejects a file that is not a session, and leaves it unchanged`() throws {
+  @Test func `the "resume" command rejects a file that is not a session, and leaves it unchanged`()
+    throws
+  {
     let scenarioPath = try scratch.file("request alice get x\n")
     for (path, words) in [
       (scenarioPath, "this file holds no session to resume"), ("/nowhere", "cannot be opened"),
@@ -282,7 +289,8 @@ import Testing
     #expect(try scratch.text(of: "page.pbft") == "request alice get x\n")
   }
 
-  @Test func `protocol rules cannot be disabled from the command line for a saved session`() throws {
+  @Test func `protocol rules cannot be disabled from the command line for a saved session`() throws
+  {
     let path = try scratch.file(
       try Self.sessionLines().joined(separator: "\n") + "\n", "session.pbft")
     let result = try Program.run("\(path) --without join")

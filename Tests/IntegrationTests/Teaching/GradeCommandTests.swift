@@ -118,7 +118,9 @@ import Testing
     #expect(try score("results.json") == 5)
   }
 
-  @Test func `grading can derive each student's random seed from the submission's file name`() throws {
+  @Test func `grading can derive each student's random seed from the submission's file name`()
+    throws
+  {
     try createFiles([
       "all/anna.txt": "heal", "all/anna.meier.txt": "heal", "all/bob/answer.txt": "heal",
     ])
@@ -158,7 +160,8 @@ import Testing
     #expect(results.count == 2 && results.allSatisfy { $0.hasSuffix(",5") }, "\(results)")
   }
 
-  @Test func `validating an exercise warns if a student could earn points just by waiting`() throws {
+  @Test func `validating an exercise warns if a student could earn points just by waiting`() throws
+  {
     try createFiles(["wait.pbft": "request alice get x\ntask \"Wait.\"\ngoal R1 prepared 1\n"])
     let result = try run("check wait.pbft")
     #expect(result.status == 0)

@@ -139,8 +139,9 @@ import Testing
   }
 
   @Test(arguments: ["n=4", "n=7"])
-  func `each command's help has an example, which runs if it is a simulation command`(settings: String) throws
-  {
+  func `each command's help has an example, which runs if it is a simulation command`(
+    settings: String
+  ) throws {
     let setUpCommandsByName = [
       "restart": ["crash R2"], "honest": ["silence R2"], "release": ["hold #1"],
       "corrupt": ["run 1s"],

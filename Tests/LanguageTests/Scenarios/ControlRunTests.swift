@@ -48,7 +48,9 @@ import Testing
     }
   }
 
-  @Test func `the settings for primary order, idle time and disabled rules survive reparsing`() throws {
+  @Test func `the settings for primary order, idle time and disabled rules survive reparsing`()
+    throws
+  {
     let text = "primaries=random idle=3s seed=9 without=join,back-off"
     let configuration = try Configuration(parsing: text, base: Configuration())
     #expect(configuration.settings.primaries == .permuted(seed: 9))

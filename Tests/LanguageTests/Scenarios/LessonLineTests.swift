@@ -63,7 +63,9 @@ import Testing
   }
 
   @Test(arguments: AnswerValue.Kind.allCases.filter { $0 != .word })
-  func `an invalid answer gives an error that says what kind of answer is expected`(kind: AnswerValue.Kind) {
+  func `an invalid answer gives an error that says what kind of answer is expected`(
+    kind: AnswerValue.Kind
+  ) {
     for typed in ["=", "perhaps", ""] {
       #expect { try AnswerValue(parsing: typed, as: kind, in: Vocabulary()) } throws: {
         "\($0)".contains(kind.expectedInputText) || kind == .rule

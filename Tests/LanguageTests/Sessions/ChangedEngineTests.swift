@@ -31,7 +31,8 @@ import Testing
       }.joined()
   }
 
-  @Test func `a replay that diverges reports the first differing step and the skipped commands`() throws
+  @Test func `a replay that diverges reports the first differing step and the skipped commands`()
+    throws
   {
     let history = try play(
       "request alice get x\nrun 1s\ncut R1<>R2\nheal\ndrop STATUS R1>R2\nnote \"lost\"\nstep\n")
@@ -52,7 +53,9 @@ import Testing
         "\nskipped drop STATUS R1>R2\n"))
   }
 
-  @Test func `notes and history branches stay with their commands if a replay renumbers the steps`() throws {
+  @Test func `notes and history branches stay with their commands if a replay renumbers the steps`()
+    throws
+  {
     let history = try play(
       "world without=reconnect\ncut R1<>R2\nheal\nrun 1s\ncrash R1\nnote \"down\"\nrestart R1\ngoto 4\ncrash R2\n"
     )

@@ -195,10 +195,10 @@ import Testing
           let loadedSession = try SessionReader.read(Self.text(lines), limit: 3_000)
           #expect(loadedSession.scenario.session != nil)
         } catch {
-          let sentence = error.description
-          #expect(!sentence.contains("\n") && sentence.hasPrefix("line \(error.line)"))
+          let errorText = error.description
+          #expect(!errorText.contains("\n") && errorText.hasPrefix("line \(error.line)"))
           guard let loadedPart = error.loadedPart else {
-            fail("nothing is loaded: \(sentence)", seed)
+            fail("nothing is loaded: \(errorText)", seed)
             continue
           }
           // The part of the file that the error reports as loadable must really load.

@@ -154,8 +154,7 @@ import Testing
     #expect(loadedSession.history.branch == 2 && loadedSession.history.world == history.world)
   }
 
-  @Test func `a branch whose first step only advances the clock can be saved and loaded`() throws
-  {
+  @Test func `a branch whose first step only advances the clock can be saved and loaded`() throws {
     let scenario = Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
     let text =
       scenario.text + "session 1 \"0.1\"\n"

@@ -98,12 +98,12 @@ extension SyntaxGenerator {
   }
 
   private mutating func equivocation() -> Equivocation {
-    let shares = list(upTo: 3) { generator in
+    let groupProposals = list(upTo: 3) { generator in
       Equivocation.GroupProposal(
         generator.request(), [generator.replica()] + generator.list(upTo: 2) { $0.replica() })
     }
-    return shares.isEmpty && coinFlip()
-      ? Equivocation(with: replica()) : Equivocation(shares: shares, votes: coinFlip())
+    return groupProposals.isEmpty && coinFlip()
+      ? Equivocation(with: replica()) : Equivocation(shares: groupProposals, votes: coinFlip())
   }
 
   private mutating func faultSpecification() -> FaultSpecification {

@@ -87,7 +87,8 @@ import Testing
     }
   }
 
-  @Test func `reassigning an action's only key is allowed if another line gives that action a new key`() {
+  @Test
+  func `reassigning an action's only key is allowed if another line gives that action a new key`() {
     #expect(DisplayPreferences(parsing: "key k up\nkey K state").parseErrors.isEmpty)
     #expect(DisplayPreferences(parsing: "key K state\nkey k up").parseErrors.isEmpty)
   }
@@ -125,7 +126,9 @@ import Testing
     #expect(driver.model.world.inFlight.count == inFlightCount - 1)
   }
 
-  @Test func `a letter key bound to the "up" action moves the selection in lists and windows`() throws {
+  @Test func `a letter key bound to the "up" action moves the selection in lists and windows`()
+    throws
+  {
     var driver = try driver("key k up\nkey K state")
     driver.press(.character("R"), .down, .down, .character("k"))
     #expect(driver.model.tabs[RulesTab.self].selectedIndex == 1)

@@ -18,7 +18,9 @@ import Testing
   }
 
   @Test
-  func `the palette suggests a command for the selected replica, and the Tab key completes it`() throws {
+  func `the palette suggests a command for the selected replica, and the Tab key completes it`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.press(.character("2"))
     driver.type(":cra")
@@ -62,7 +64,9 @@ import Testing
     #expect(driver.press(.enter) == .quit)
   }
 
-  @Test func `the preview of the next event labels requests A, B and so on instead of by digest`() throws {
+  @Test func `the preview of the next event labels requests A, B and so on instead of by digest`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.press(.character("n"), .character("n"))
     for _ in 0..<60 {

@@ -26,7 +26,8 @@ import Testing
     #expect(driver.text.containsWords("ran 4 pasted lines"))
   }
 
-  @Test func `an overlong paste is rejected, and a paste in a Markdown code fence is accepted`() throws
+  @Test func `an overlong paste is rejected, and a paste in a Markdown code fence is accepted`()
+    throws
   {
     var (driver, typingDriver) = (try driver(inSlices: false), try driver(inSlices: false))
     driver.type(":")
@@ -113,7 +114,8 @@ import Testing
     #expect(!driver.model.world.isCrashed(ReplicaID(0)))
   }
 
-  @Test func `lines pasted after an unclosed quotation mark are inserted as text, not run`() throws {
+  @Test func `lines pasted after an unclosed quotation mark are inserted as text, not run`() throws
+  {
     var driver = try driver(inSlices: true)
     driver.type(":note \"")
     _ = driver.model.update(.paste("crash R0\ncrash R1\n"))

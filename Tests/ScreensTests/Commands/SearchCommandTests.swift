@@ -14,7 +14,9 @@ import Testing
     driver.model.history.branches.map(\.name)
   }
 
-  @Test func `the F key finds an attack, adds it to the history as a new branch and explains it`() throws {
+  @Test func `the F key finds an attack, adds it to the history as a new branch and explains it`()
+    throws
+  {
     var driver = try ScreenDriver("", "rule committed off", "break R1 view 1")
     driver.press(.character("F"))
     #expect(
@@ -150,7 +152,10 @@ import Testing
         && PromptCommand(parsing: canonicalText, in: Vocabulary()) == command)
   }
 
-  @Test func `minimising the injected faults creates a history branch without the unnecessary ones`() throws {
+  @Test
+  func `minimising the injected faults creates a history branch without the unnecessary ones`()
+    throws
+  {
     var driver = try ScreenDriver(
       "", "run 10ms", "run 10ms", "crash R0", "run 1s", "delay R1>R2 5ms", "run 5s")
     driver.command("needed view 1")
@@ -169,7 +174,8 @@ import Testing
     #expect(driver.text.containsWords("needs the only fault") && branchNames(driver).count == 2)
   }
 
-  @Test func `minimising faults adds no branch if the goal was reached before any unnecessary fault`()
+  @Test
+  func `minimising faults adds no branch if the goal was reached before any unnecessary fault`()
     throws
   {
     var driver = try ScreenDriver("", "crash R3", "run 1s", "crash R2")

@@ -76,7 +76,9 @@ struct `The highlighting of changes does not depend on how a step was reached` {
   }
 
   @Test(arguments: 1...8)
-  func `after random navigation, the highlighted log lines match those computed from scratch`(_ seed: UInt64)
+  func `after random navigation, the highlighted log lines match those computed from scratch`(
+    _ seed: UInt64
+  )
     throws
   {
     var random = SplitMix64(seed)
@@ -101,7 +103,9 @@ struct `The highlighting of changes does not depend on how a step was reached` {
   }
 
   @Test(arguments: Demo.allCases)
-  func `a replica's log highlights nothing if the last step did not involve that replica`(_ demo: Demo) throws {
+  func `a replica's log highlights nothing if the last step did not involve that replica`(
+    _ demo: Demo
+  ) throws {
     var driver = try demo.driverAtEnd()
     driver.press(.home)
     var (uninvolvedCount, highlightedCount) = (0, 0)

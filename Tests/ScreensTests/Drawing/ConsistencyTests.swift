@@ -8,22 +8,24 @@ import Testing
 
 @Suite struct `Consistent behaviour across tabs and windows` {
   @Test
-  func `big mode (the layout for projectors) turns on automatically only on small terminals`() throws {
+  func `big mode (the layout for projectors) turns on automatically only on small terminals`()
+    throws
+  {
     var driver = try GoldenState.changed.driver()
     driver.press(.function(12))
-    var largeDisplayDriver = driver
-    largeDisplayDriver.press(.character("+"), .function(12))
+    var bigModeDriver = driver
+    bigModeDriver.press(.character("+"), .function(12))
     for tab in Tab.allCases {
       driver.press(.character(tab.shortcutKey), .function(12))
-      largeDisplayDriver.press(.character(tab.shortcutKey), .function(12))
+      bigModeDriver.press(.character(tab.shortcutKey), .function(12))
       for (columns, rows) in [(44, 16), (59, 17), (59, 40), (200, 17)] {
-        #expect(driver.render(columns, rows) == largeDisplayDriver.render(columns, rows), "\(tab)")
+        #expect(driver.render(columns, rows) == bigModeDriver.render(columns, rows), "\(tab)")
       }
     }
     driver.type("C")
-    largeDisplayDriver.type("C")
+    bigModeDriver.type("C")
     #expect(
-      driver.render(60, 18) != largeDisplayDriver.render(60, 18)
+      driver.render(60, 18) != bigModeDriver.render(60, 18)
         && !driver.model.display.usesLargeDisplay)
   }
 
@@ -122,8 +124,8 @@ import Testing
     #expect(driver.model.teachingAids.tour?.step == 4)
     _ = driver.model.update(.resize(Size(columns: 80, rows: 24)))
     let tabBar = driver.text.split(separator: "\n")[1]
-    let x = try #require(tabBar.firstRange(of: "View change")).lowerBound
-    let position = Position(x: tabBar.distance(from: tabBar.startIndex, to: x), y: 1)
+    let titleIndex = try #require(tabBar.firstRange(of: "View change")).lowerBound
+    let position = Position(x: tabBar.distance(from: tabBar.startIndex, to: titleIndex), y: 1)
     _ = driver.model.update(.mouse(MouseEvent(.left, at: position)))
     #expect(driver.model.tab == .viewChange && driver.model.teachingAids.tour?.step == 4)
     driver.command("run until R2 view 1")

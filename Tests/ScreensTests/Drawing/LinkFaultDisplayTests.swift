@@ -182,8 +182,9 @@ import Testing
   }
 
   @Test(arguments: ["] ]", "] ] +"])
-  func `with 16 replicas, each replica's row shows which side of a partition it is on`(_ keys: String) throws
-  {
+  func `with 16 replicas, each replica's row shows which side of a partition it is on`(
+    _ keys: String
+  ) throws {
     var driver = try ScreenDriver(
       "n=16", "partition R0 R1 R2 R3 R4 R5 R6 R7 | R8 R9 R10 R11 R12 R13 R14 R15")
     driver.keys(keys)

@@ -53,8 +53,7 @@ import Testing
     #expect(driver.model.history.watchExpressions == [WatchExpression(ReplicaID(2), .status)])
   }
 
-  @Test func `the variable list preselects the phase that the Why window was explaining`() throws
-  {
+  @Test func `the variable list preselects the phase that the Why window was explaining`() throws {
     var driver = try ScreenDriver()
     driver.command("run until alice/1 accepted")
     driver.command("request alice append x b")
@@ -93,7 +92,10 @@ import Testing
     #expect(!demoDriver.model.world.holds(.violated(.agreement)))
   }
 
-  @Test func `pressing Home returns to the session's opening step, and pressing it again to step 0`() throws {
+  @Test
+  func `pressing Home returns to the session's opening step, and pressing it again to step 0`()
+    throws
+  {
     var driver = try ScreenDriver()
     let openingStep = driver.model.history.step
     try #require(openingStep > 0)

@@ -100,7 +100,9 @@ import Testing
     Question(
       "What if quorums were smaller?", "R q u o enter C e ] ] ] } }", "RULE OFF", "VIOLATED"),
   ])
-  func `a lecturer can show the answer to each typical question in a few key presses`(_ question: Question)
+  func `a lecturer can show the answer to each typical question in a few key presses`(
+    _ question: Question
+  )
     throws
   {
     var driver = try ScreenDriver("")
@@ -111,7 +113,9 @@ import Testing
     }
   }
 
-  @Test func `the user can crash the primary after exactly one replica has executed a request`() throws {
+  @Test func `the user can crash the primary after exactly one replica has executed a request`()
+    throws
+  {
     var driver = try ScreenDriver("")
     driver.keys("1 b c o m m enter enter } 0 c")
     #expect(driver.model.world.replicas.map(\.lastExecuted.number) == [0, 1, 0, 0])

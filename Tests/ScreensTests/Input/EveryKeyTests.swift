@@ -30,7 +30,9 @@ import Testing
   }
 
   @Test(arguments: 0..<7)
-  func `every shortcut except Escape has an effect or shows a notice, on every tab`(_ index: Int) throws {
+  func `every shortcut except Escape has an effect or shows a notice, on every tab`(_ index: Int)
+    throws
+  {
     let state = Self.states[index]
     let initialDriver = try driver(state.lines)
     for tab in Tab.allCases {
@@ -60,7 +62,9 @@ import Testing
   }
 
   @Test(arguments: 0..<7)
-  func `the keys sent by a presentation remote never quit the program or discard history`(_ index: Int) throws {
+  func `the keys sent by a presentation remote never quit the program or discard history`(
+    _ index: Int
+  ) throws {
     let state = Self.states[index]
     var driver = try driver(state.lines)
     let endsBefore = driver.model.history.branches.map(\.end)

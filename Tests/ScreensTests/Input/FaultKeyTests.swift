@@ -7,7 +7,9 @@ import Testing
 @testable import Screens
 
 @Suite struct `The keyboard shortcuts that inject crashes, delays and equivocation` {
-  @Test func `the equivocation shortcut makes the primary give two requests one sequence number`() throws {
+  @Test func `the equivocation shortcut makes the primary give two requests one sequence number`()
+    throws
+  {
     var driver = try ScreenDriver("")
     driver.type("e")
     #expect(driver.shows("equivocate R0; request bob append x 2"))
@@ -99,7 +101,9 @@ import Testing
     #expect(driver.shows(phase) && driver.shows("too few correct replicas agree"))
   }
 
-  @Test func `stepping does not skip a redundant COMMIT if it makes a Paxos leader step down`() throws {
+  @Test func `stepping does not skip a redundant COMMIT if it makes a Paxos leader step down`()
+    throws
+  {
     var driver = try ScreenDriver(
       "protocol=paxos", "run 1s", "cut R1>R0", "cut R0>*", "fire R1 view-change", "run 300ms",
       "heal R1>R0")

@@ -95,7 +95,9 @@ import Testing
   }
 
   @Test
-  func `after a primary crash, the status line shows the earliest timeout without truncation`() throws {
+  func `after a primary crash, the status line shows the earliest timeout without truncation`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.press(.character("c"))
     // Step until alice has multicast the request and every backup has started its timer.

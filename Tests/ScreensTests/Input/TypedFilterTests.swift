@@ -126,7 +126,9 @@ import Testing
   }
 
   @Test(arguments: ["", "K=3 L=6", "K=20 L=40 batch=4"], [0, 3, 200])
-  func `the fault menu can send just enough requests to reach the next checkpoint`(_ settings: String, _ steps: Int)
+  func `the fault menu can send just enough requests to reach the next checkpoint`(
+    _ settings: String, _ steps: Int
+  )
     throws
   {
     var driver = try ScreenDriver(settings)
@@ -153,7 +155,9 @@ import Testing
 }
 
 @Suite struct `The Rules tab in a lesson` {
-  @Test func `on a Rules tab opened by a lesson, the R key must be pressed before typing a search`() throws {
+  @Test func `on a Rules tab opened by a lesson, the R key must be pressed before typing a search`()
+    throws
+  {
     let scenario = try Scenario(parsing: "world n=4\nshow rules join\nstop \"The rule.\"")
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     driver.keys("space")

@@ -41,7 +41,9 @@ import Testing
     try ScreenDriver(lesson: Lesson(Scenario(parsing: source)))
   }
 
-  @Test func `a lesson question opens the relevant tab and accepts a digit key as the answer`() throws {
+  @Test func `a lesson question opens the relevant tab and accepts a digit key as the answer`()
+    throws
+  {
     var driver = try driver()
     driver.press(.character(" "))
     #expect(driver.model.tab.stableName == "quorums" && driver.model.replica == ReplicaID(1))
@@ -89,7 +91,8 @@ import Testing
     #expect(driver.shows("These.") && driver.shows("✓ Answer: R1 R2 R3"))
   }
 
-  @Test func `the "hands" command draws a bar chart of how many students chose each answer`() throws {
+  @Test func `the "hands" command draws a bar chart of how many students chose each answer`() throws
+  {
     var driver = try driver()
     driver.press(.character(" "))
     driver.command("hands 12 3 5")
@@ -100,7 +103,9 @@ import Testing
     #expect(driver.shows("the question has only 3 choices"))
   }
 
-  @Test func `after the user's own commands, a lesson continues on a separate history branch`() throws {
+  @Test func `after the user's own commands, a lesson continues on a separate history branch`()
+    throws
+  {
     var driver = try driver()
     driver.press(.character(" "), times: 5)
     #expect(driver.shows("Crash somebody.") && driver.shows("· Goal: R2 crashed or R3 crashed"))
@@ -186,7 +191,9 @@ import Testing
   @Test(arguments: [
     "R1", "R1 prepared 1", "PREPARE R2>R3", "R1 timer view-change", "rule prepared",
   ])
-  func `a lesson's "point" command highlights an item on screen, or names it in ASCII mode`(target: String)
+  func `a lesson's "point" command highlights an item on screen, or names it in ASCII mode`(
+    target: String
+  )
     throws
   {
     let source = """
@@ -212,7 +219,9 @@ import Testing
   }
 
   @Test(arguments: ["ladder", "view-change"])
-  func `a lesson's "point" command highlights a message on the Ladder and View change tabs`(tab: String)
+  func `a lesson's "point" command highlights a message on the Ladder and View change tabs`(
+    tab: String
+  )
     throws
   {
     var driver = try driver(

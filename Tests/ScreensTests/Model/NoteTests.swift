@@ -45,7 +45,9 @@ import Testing
     }
   }
 
-  @Test func `the message that a breakpoint was hit does not hide the user's note at that step`() throws {
+  @Test func `the message that a breakpoint was hit does not hide the user's note at that step`()
+    throws
+  {
     var driver = try GoldenState.changed.driver()
     let condition = Condition.changing(View(1), .replica(ReplicaID(1)))
     try driver.perform(.backUntil(condition))

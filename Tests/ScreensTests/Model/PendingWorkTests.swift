@@ -73,7 +73,9 @@ import Testing
     #expect(driver.model.update(input) == (input == .key(.escape) ? .none : .quit))
   }
 
-  @Test func `during a long run, typing and clicks are ignored but a resize redraws the screen`() throws {
+  @Test func `during a long run, typing and clicks are ignored but a resize redraws the screen`()
+    throws
+  {
     var driver = try driver()
     driver.command("load 300ms")
     driver.command("run 20s")

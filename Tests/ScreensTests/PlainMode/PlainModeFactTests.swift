@@ -96,7 +96,9 @@ import Testing
       output.contains { $0.hasPrefix("R3 is a backup in view 0; its timer for alice/2 expires") })
   }
 
-  @Test func `a request queued behind its client's previous request is reported as not yet sent`() throws {
+  @Test func `a request queued behind its client's previous request is reported as not yet sent`()
+    throws
+  {
     var session = `Plain mode`.Conversation(try ScreenDriver())
     let output = session.enter("request alice append x b").output
     #expect(session.driver.model.world.clients[0].queue.count == 1)

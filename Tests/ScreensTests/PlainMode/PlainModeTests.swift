@@ -189,7 +189,8 @@ import Testing
     }
   }
 
-  @Test func `after a lesson's history branch is deleted, the user is told how to reopen the lesson`()
+  @Test
+  func `after a lesson's history branch is deleted, the user is told how to reopen the lesson`()
     throws
   {
     var session = Conversation(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
@@ -230,7 +231,9 @@ import Testing
   }
 
   @Test(arguments: ["cluster", "ladder", "quorums", "view-change", "rules", "timeline", "start"])
-  func `--plain mode can print any tab of the full-screen interface as ASCII text`(name: String) throws {
+  func `--plain mode can print any tab of the full-screen interface as ASCII text`(name: String)
+    throws
+  {
     var session = Conversation(try GoldenState.changed.driver())
     let rows = session.enter("page \(name) 100x28").output
     #expect(rows.count == 28)

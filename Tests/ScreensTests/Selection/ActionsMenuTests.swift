@@ -54,7 +54,9 @@ import Testing
       "\(driver.text)")
   }
 
-  @Test func `Enter opens a menu of actions, and pressing a listed shortcut runs its action`() throws {
+  @Test func `Enter opens a menu of actions, and pressing a listed shortcut runs its action`()
+    throws
+  {
     var driver = try driverWithNewViewInFlight()
     driver.keys("enter")
     driver.expect(
@@ -96,7 +98,9 @@ import Testing
     }
   }
 
-  @Test func `one key press holds back or delivers a multicast message for all its recipients`() throws {
+  @Test func `one key press holds back or delivers a multicast message for all its recipients`()
+    throws
+  {
     var driver = try driverWithNewViewInFlight()
     driver.keys("W")
     #expect(
@@ -130,7 +134,9 @@ import Testing
     #expect(driver.model.tab == .cluster && driver.model.selection == .replica(ReplicaID(2)))
   }
 
-  @Test func `a selected message is visible in big mode, the enlarged layout for projectors`() throws {
+  @Test func `a selected message is visible in big mode, the enlarged layout for projectors`()
+    throws
+  {
     var driver = try ScreenDriver("")
     driver.keys("+ down")
     driver.expect("#1 alice►R0 REQUEST")

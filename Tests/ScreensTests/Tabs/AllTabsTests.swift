@@ -32,7 +32,9 @@ import Testing
   }
 
   @Test(arguments: Tab.allCases)
-  func `switching the colour theme keeps every cell's character and semantic style`(_ tab: Tab) throws {
+  func `switching the colour theme keeps every cell's character and semantic style`(_ tab: Tab)
+    throws
+  {
     var driver = try GoldenState.changing.driver()
     driver.press(.character(tab.shortcutKey), .function(12))
     #expect(driver.model.tab == tab)

@@ -153,7 +153,9 @@ import Testing
       text.containsWords("REPLY alice/1 2/3") && text.contains("○ \"a\" tentative v1"), "\(text)")
   }
 
-  @Test func `the diagram shows that tentative execution and read-only requests take fewer phases`() throws {
+  @Test func `the diagram shows that tentative execution and read-only requests take fewer phases`()
+    throws
+  {
     var driver = try ScreenDriver("tentative=on digest-replies=on reads=fast", "run 1s")
     driver.type("D")
     try expectGolden(driver.render(80, 24), "diagram-tentative-80x24")

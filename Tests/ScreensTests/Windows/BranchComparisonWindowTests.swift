@@ -5,7 +5,8 @@ import Simulation
 import Testing
 
 @Suite struct `The branch comparison window` {
-  @Test func `differences between branches are marked at every screen size, in Unicode and ASCII`() throws
+  @Test func `differences between branches are marked at every screen size, in Unicode and ASCII`()
+    throws
   {
     var driver = try ScreenDriver.withBranches()
     driver.press(.character("v"))
@@ -71,7 +72,8 @@ import Testing
     #expect(driver.model.history.step == forkStep + 2)
   }
 
-  @Test func `a shortcut on the Timeline tab opens and closes a comparison with the selected branch`()
+  @Test
+  func `a shortcut on the Timeline tab opens and closes a comparison with the selected branch`()
     throws
   {
     var driver = try ScreenDriver.withBranches()
@@ -95,7 +97,9 @@ import Testing
         && driver.shows("there is only one branch; go back, do something different"))
   }
 
-  @Test func `on the smallest screen, the comparison can be scrolled to every replica and client`() throws {
+  @Test func `on the smallest screen, the comparison can be scrolled to every replica and client`()
+    throws
+  {
     var driver = try ScreenDriver.withBranches()
     driver.resize(60, 18)
     driver.press(.character("v"))

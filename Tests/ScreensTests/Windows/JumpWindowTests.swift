@@ -63,7 +63,10 @@ import Testing
     #expect(driver.model.overlay == nil)
   }
 
-  @Test func `each event count in the jump window equals the number of steps that can be jumped to`() throws {
+  @Test
+  func `each event count in the jump window equals the number of steps that can be jumped to`()
+    throws
+  {
     let driver = try GoldenState.changed.driver()
     let end = driver.model.history.end
     for step in [0, 1, end / 2, end] {

@@ -116,7 +116,8 @@ extension ScreenDriver {
     #expect(text.containsWords("R3's COMMIT is lost") != isBlamed, "\(text)")
   }
 
-  @Test func `if the selected replica is up to date, the screen explains why the client is waiting`()
+  @Test
+  func `if the selected replica is up to date, the screen explains why the client is waiting`()
     throws
   {
     let textForWrite = try whyWindowText("crash R1", "run 500ms")

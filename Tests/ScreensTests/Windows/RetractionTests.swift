@@ -46,7 +46,9 @@ import Testing
   }
 
   @Test(arguments: ["l l down ^x", "l l l down ^x", "l l 1 b p r e enter enter"])
-  func `the commands that together block one message kind are undone as a single fault`(_ keys: String) throws {
+  func `the commands that together block one message kind are undone as a single fault`(
+    _ keys: String
+  ) throws {
     var driver = try ScreenDriver("")
     driver.keys("3 d 0 " + keys)
     let commands = driver.commands
@@ -74,7 +76,8 @@ import Testing
     }
   }
 
-  @Test func `after an undo, a replayed "drop" command names its message by content instead of by ID`()
+  @Test
+  func `after an undo, a replayed "drop" command names its message by content instead of by ID`()
     throws
   {
     var driver = try ScreenDriver("", "silence R3", "run until R1 prepared 1")
@@ -105,7 +108,9 @@ import Testing
     driver.expect("no command was given at step 3; steps with a fault: 5")
   }
 
-  @Test func `the line-based mode announces the next recorded command and lets the user undo it`() throws {
+  @Test func `the line-based mode announces the next recorded command and lets the user undo it`()
+    throws
+  {
     var model = try ScreenDriver("").model
     var output: [String] = []
     for line in ["crash R0", "faults", "back", "retract"] {

@@ -65,7 +65,8 @@ import Testing
   }
 
   @Test
-  func `the Why window opens on a running replica, but a crashed one can still be selected`() throws {
+  func `the Why window opens on a running replica, but a crashed one can still be selected`() throws
+  {
     var driver = try GoldenState.request.driver()
     driver.press(.character("0"), .character("c"), .character("y"))
     #expect(driver.model.world.isCrashed(ReplicaID(0)) && driver.shows("Why: progress at R1"))

@@ -60,7 +60,9 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a replica that times out alone waits for view 1 while the others stay in view 0`() throws {
+  @Test func `a replica that times out alone waits for view 1 while the others stay in view 0`()
+    throws
+  {
     var testCluster = TestCluster()
     try testCluster.forceTimeout(at: r3)
     try testCluster.request(alice, "a")

@@ -137,7 +137,8 @@ extension Message {
       })
   }
 
-  @Test func `with one replica silent, the other three execute a request in every delivery order`() {
+  @Test func `with one replica silent, the other three execute a request in every delivery order`()
+  {
     // R3 is silent, so every remaining vote is needed.
     var explorer = DeliveryOrderExplorer(faultyReplicas: [r3])
     var state = initialState

@@ -55,7 +55,9 @@ import Testing
   }
 
   @Test(arguments: [Rule.durableNewView, .durableCheckpoint, .durableExecuted])
-  func `losing a NEW-VIEW, checkpoint or executed request in a restart does not break safety`(rule: Rule)
+  func `losing a NEW-VIEW, checkpoint or executed request in a restart does not break safety`(
+    rule: Rule
+  )
     throws
   {
     var clusterWithoutRule = try clusterAfterRestart(without: [rule])

@@ -119,7 +119,9 @@ import Testing
     #expect(!firstCopyIDs.isEmpty)
   }
 
-  @Test func `a message's delivery is found even if it occurs thousands of steps after the send`() throws {
+  @Test func `a message's delivery is found even if it occurs thousands of steps after the send`()
+    throws
+  {
     var history = History(Configuration(seed: 5, scheme: .ideal))
     var allEvents: [TraceEvent] = []
     func perform(_ command: Command) throws { allEvents += try history.perform(command) }

@@ -18,7 +18,8 @@ import Testing
     #expect(testCluster.world.faultCount == 0)
   }
 
-  @Test func `a client that sends nothing causes no timeouts, and is served once its fault is removed`()
+  @Test
+  func `a client that sends nothing causes no timeouts, and is served once its fault is removed`()
     throws
   {
     var testCluster = try testCluster(.mute)
@@ -125,7 +126,8 @@ import Testing
     try expectHarmless(&testCluster)
   }
 
-  @Test func `if two operations share a timestamp, only the one that the new primary proposes executes`()
+  @Test
+  func `if two operations share a timestamp, only the one that the new primary proposes executes`()
     throws
   {
     var testCluster = try testCluster(.twoOperations)

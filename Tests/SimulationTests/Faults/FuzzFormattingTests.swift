@@ -9,7 +9,9 @@ import Testing
 
 @Suite struct `Formatting fuzzed messages` {
   @Test(arguments: UInt64(1)...12)
-  func `every fuzzed message can be displayed as a sentence, a trace line and a field list`(seed: UInt64) {
+  func `every fuzzed message can be displayed as a sentence, a trace line and a field list`(
+    seed: UInt64
+  ) {
     var walk = RandomWalk(seed: seed)
     walk.injectFaults(rounds: 30)
     var world = walk.world

@@ -3,7 +3,8 @@ import Simulation
 import Testing
 
 @Suite struct `A flood of messages for higher and higher views` {
-  @Test func `a replica flooded with VIEW-CHANGEs stores only those for the next and the highest view`()
+  @Test
+  func `a replica flooded with VIEW-CHANGEs stores only those for the next and the highest view`()
     throws
   {
     var settings = Settings()

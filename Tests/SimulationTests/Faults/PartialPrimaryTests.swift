@@ -33,7 +33,8 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `the primary can block a commit by withholding its COMMITs and one backup's PRE-PREPARE`()
+  @Test
+  func `the primary can block a commit by withholding its COMMITs and one backup's PRE-PREPARE`()
     throws
   {
     var testCluster = TestCluster(clientTimeout: .seconds(10))

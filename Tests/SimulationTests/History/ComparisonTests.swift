@@ -30,7 +30,8 @@ import Testing
     #expect(comparisonAtFork.lastCommonStep == 20 && comparisonAtFork.isEqual)
   }
 
-  @Test func `comparing two branches just after their fork shows a crash that only one of them has`()
+  @Test
+  func `comparing two branches just after their fork shows a crash that only one of them has`()
     throws
   {
     let history = try Self.history()

@@ -60,13 +60,15 @@ import Testing
     #expect(history.traceEvents(of: 3).isEmpty && history.traceEvents(in: 1...20).isEmpty)
   }
 
-  @Test func `the load generator reuses a single key, so the key-value store does not grow`() throws {
+  @Test func `the load generator reuses a single key, so the key-value store does not grow`() throws
+  {
     let store = try history(steps: 12_000).world.replicas[0].state.store
     #expect(store.entries.map(\.key) == ["count"])
     #expect(store["count"].flatMap(Int.init) ?? 0 > 300)
   }
 
-  @Test func `short branches count towards the history's step limit but store no snapshots`() throws {
+  @Test func `short branches count towards the history's step limit but store no snapshots`() throws
+  {
     // The branches fork just before a step at which a snapshot is taken.
     let forkStep = 2 * History.snapshotInterval - 2
     var history = try history(steps: 2_500, limit: 4_000)

@@ -38,7 +38,9 @@ import Testing
     ) { try history.perform(.goTo(step: nil, branch: "drop-9")) }
   }
 
-  @Test func `repeating a command at the same step reuses the branch that it created before`() throws {
+  @Test func `repeating a command at the same step reuses the branch that it created before`()
+    throws
+  {
     var history = try makeHistory()
     history.seek(4)
     try history.perform(.crash(r0))

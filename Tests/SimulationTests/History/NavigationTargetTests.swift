@@ -55,7 +55,8 @@ import Testing
     #expect(skippedTimerCount > 5 && !expectedSteps.isEmpty)
   }
 
-  @Test func `searching for a future event that never occurs leaves the history unchanged`() throws {
+  @Test func `searching for a future event that never occurs leaves the history unchanged`() throws
+  {
     var history = try lossyHistory(5)
     let historyBefore = history
     let unreachableCondition = Condition.time(Instant(microseconds: 900_000_000_000))

@@ -11,7 +11,8 @@ import Testing
   private static let runCount = 24
 
   @Test(arguments: 0..<partCount)
-  func `random navigation through the history matches a naive reference implementation`(part: Int) throws
+  func `random navigation through the history matches a naive reference implementation`(part: Int)
+    throws
   {
     for seed in Seeds.part(part, of: Self.partCount, outOf: Self.runCount) {
       var walk = RandomHistoryWalk(seed)
@@ -20,7 +21,8 @@ import Testing
     }
   }
 
-  @Test func `navigating a long history with several snapshots matches a naive implementation`() throws
+  @Test func `navigating a long history with several snapshots matches a naive implementation`()
+    throws
   {
     for seed in Seeds.part(0, of: 1, outOf: 2) {
       var walk = RandomHistoryWalk(seed)
@@ -46,7 +48,9 @@ import Testing
   }
 
   @Test(arguments: [1_023, 1_024, 1_025, 2_048])
-  func `searching backwards for a time finds the right step near snapshots and branch points`(forkStep: Int)
+  func `searching backwards for a time finds the right step near snapshots and branch points`(
+    forkStep: Int
+  )
     throws
   {
     var history = try history(forkingAt: forkStep)

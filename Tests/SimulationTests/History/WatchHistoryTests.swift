@@ -42,10 +42,10 @@ import Testing
       repeating: nil, count: Self.watchExpressions.count)
     // Visit the steps in order, because seeking to an arbitrary step replays the steps that lead to
     // it.
-    var cursor = history
+    var historyCopy = history
     for step in 0...history.step {
-      cursor.seek(step)
-      let world = cursor.world
+      historyCopy.seek(step)
+      let world = historyCopy.world
       for (index, watchExpression) in Self.watchExpressions.enumerated() {
         let value = world.value(of: watchExpression)
         if value != previousValues[index] {

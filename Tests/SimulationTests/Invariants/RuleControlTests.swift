@@ -24,7 +24,9 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `if joining a view change does not need f + 1 votes, one faulty replica can force it`(isRuleOff: Bool)
+  func `if joining a view change does not need f + 1 votes, one faulty replica can force it`(
+    isRuleOff: Bool
+  )
     throws
   {
     var world = world(Settings(rulesOff: isRuleOff ? [.joinWeak] : []))

@@ -47,7 +47,9 @@ import Testing
     )
   }
 
-  @Test func `delivering all matching messages skips new messages that those deliveries cause`() throws {
+  @Test func `delivering all matching messages skips new messages that those deliveries cause`()
+    throws
+  {
     var harness = try ScenarioHarness()
     try harness.play(
       "request alice append x a\ndrop REQUEST alice>R0\nfire alice retry\ndeliver each REQUEST")
@@ -56,7 +58,9 @@ import Testing
   }
 
   @Test(arguments: ["drop", "hold", "deliver", "release"])
-  func `a bulk command that matches no message is an error unless it is marked optional`(verb: String)
+  func `a bulk command that matches no message is an error unless it is marked optional`(
+    verb: String
+  )
     throws
   {
     var harness = try harnessWithCommitsInFlight()
@@ -66,7 +70,10 @@ import Testing
     #expect(harness.world.stateHash == hashBefore)
   }
 
-  @Test func `an exercise that limits the number of commands forbids acting on many messages at once`() throws {
+  @Test
+  func `an exercise that limits the number of commands forbids acting on many messages at once`()
+    throws
+  {
     let scenario = try Scenario(parsing: "task \"Stop it.\"\ngoal view 1\nlimit 2 commands\n")
     let assignment = try #require(scenario.exercise?.assignment)
     #expect(

@@ -72,7 +72,8 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `an isolated primary stays in view 0, and joins view 1 once it is reconnected`() throws {
+  @Test func `an isolated primary stays in view 0, and joins view 1 once it is reconnected`() throws
+  {
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.perform(

@@ -81,7 +81,9 @@ import Testing
   ]
 
   @Test(arguments: recordedRuns)
-  func `rerunning each reference scenario produces the stored trace hash`(_ recordedRun: RecordedRun) throws {
+  func `rerunning each reference scenario produces the stored trace hash`(
+    _ recordedRun: RecordedRun
+  ) throws {
     let cluster = try #require(Cluster(replicaCount: recordedRun.replicaCount))
     var settings = Settings(cluster: cluster, batchSize: recordedRun.seed == 1 ? 4 : 1)
     settings.compatibility = .third

@@ -64,13 +64,13 @@ import Testing
         traceEvents.append(eventsByStep.removeValue(forKey: traceEvents.count) ?? [])
       }
     }
-    var cursor = history
-    cursor.seek(0)
+    var historyCopy = history
+    historyCopy.seek(0)
     for step in 1...history.end {
-      cursor.seek(step)
-      worlds.append(cursor.world)
+      historyCopy.seek(step)
+      worlds.append(historyCopy.world)
     }
-    #expect(cursor.world == history.world)
+    #expect(historyCopy.world == history.world)
 
     var randomSource = RandomSource(1)
     for _ in 0..<25 {

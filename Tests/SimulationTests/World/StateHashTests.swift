@@ -100,7 +100,9 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `simulation states with the same hash have the same replicas, messages and timers`(part: Int) throws {
+  func `simulation states with the same hash have the same replicas, messages and timers`(part: Int)
+    throws
+  {
     var (stepCount, repeatedHashCount) = (0, 0)
     for seed in Seeds.part(part, of: 4, outOf: 24) {
       let worlds = try randomHistory(seed, rounds: 90).worlds

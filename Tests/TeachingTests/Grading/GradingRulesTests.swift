@@ -77,7 +77,9 @@ extension Exercise {
     #expect((grade.problem?.text.contains("too high to simulate") == true) == isRefused)
   }
 
-  @Test func `"primary" in a submitted command means the replica that is primary at that point`() throws {
+  @Test func `"primary" in a submitted command means the replica that is primary at that point`()
+    throws
+  {
     let exercise = try Exercise("task \"t\"\ngoal R1 crashed\nkeep not R0 crashed")
     let lines = "fire R1 view-change\nfire R2 view-change\nrun 1s\ncrash primary"
     #expect(exercise.grade(lines).points == 2)

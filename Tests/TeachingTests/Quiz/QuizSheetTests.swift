@@ -25,7 +25,9 @@ import Testing
     QuizSheet(title: "A <sheet> & \"more\"", items: Self.items, hasAnswerKey: hasAnswerKey)
   }
 
-  @Test func `a quiz exported in Moodle's GIFT format marks only the correct answers as right`() throws {
+  @Test func `a quiz exported in Moodle's GIFT format marks only the correct answers as right`()
+    throws
+  {
     let text = sheet().files(.gift)[0].text
     // Moodle's GIFT syntax is `::title:: question { =right#feedback ~wrong#feedback }`.
     let pattern = #/::(?<name>[^\n]*?):: (?<question>[^\n]*) \{\n(?<answers>(?:  [=~][^\n]*\n)+)\}/#

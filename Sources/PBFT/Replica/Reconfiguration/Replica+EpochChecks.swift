@@ -15,10 +15,10 @@ extension Replica {
     // A replica may vote on a sequence number only if it is a member in the epoch that contains
     // that sequence number.
     switch message {
-    case .prePrepare(let vote, _): return members(at: vote.sequence).contains(sender)
-    case .prepare(let vote): return members(at: vote.sequence).contains(sender)
-    case .commit(let vote): return members(at: vote.sequence).contains(sender)
-    case .checkpoint(let vote): return members(at: vote.sequence).contains(sender)
+    case .prePrepare(let prePrepare, _): return members(at: prePrepare.sequence).contains(sender)
+    case .prepare(let prepare): return members(at: prepare.sequence).contains(sender)
+    case .commit(let commit): return members(at: commit.sequence).contains(sender)
+    case .checkpoint(let checkpoint): return members(at: checkpoint.sequence).contains(sender)
     default:
       if settings.members.contains(sender) { return true }
       // A non-member may only exchange catch-up messages and keys.

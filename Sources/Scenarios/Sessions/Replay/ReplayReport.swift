@@ -92,15 +92,15 @@ extension Session {
   /// Explains why a replay differs from the saved run, based on the file's checksums and engine
   /// revision.
   func causeOfDifference(isPartial: Bool) -> String {
-    guard let engine = lastHeading.recordedEngineRevision else {
+    guard let savedRevision = lastHeading.recordedEngineRevision else {
       return
         "either the engine has changed or the file was edited; session format 1 does not record which"
     }
     let fileStatus: String =
       damageDescription(isPartial: isPartial)
       ?? (checksum.isIntact ? "the file is intact" : "the file was not read as far as its checksum")
-    return engine == engineRevision
+    return savedRevision == engineRevision
       ? fileStatus
-      : "the engine has changed from revision \(engine) to \(engineRevision), and \(fileStatus)"
+      : "the engine has changed from revision \(savedRevision) to \(engineRevision), and \(fileStatus)"
   }
 }

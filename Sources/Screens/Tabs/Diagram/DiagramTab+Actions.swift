@@ -13,11 +13,11 @@ enum DiagramAction: TabAction {
     case .move(let distance):
       let drawing: DiagramDrawing = DiagramDrawing(
         scene: context.scene, selectedSubject: tab.selectedSubject)
-      let index: DiagramIndex = drawing.diagramIndex
+      let diagramIndex: DiagramIndex = drawing.diagramIndex
       let newIndex: Int =
-        (index.subjects.firstIndex(of: drawing.shownDiagram.subject) ?? 0) + distance
-      if index.subjects.indices.contains(newIndex) {
-        tab.selectedSubject = index.subjects[newIndex]
+        (diagramIndex.subjects.firstIndex(of: drawing.shownDiagram.subject) ?? 0) + distance
+      if diagramIndex.subjects.indices.contains(newIndex) {
+        tab.selectedSubject = diagramIndex.subjects[newIndex]
       } else if distance > 0 {
         tab.selectedSubject = nil
         context.notice = Notice("this is the latest diagram; now following the run")

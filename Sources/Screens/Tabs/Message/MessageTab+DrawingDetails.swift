@@ -81,10 +81,10 @@ extension MessageDrawing {
         Span(": \(judgement.reason)"),
       ], after: [scene.resultSymbol(judgement.ruleResult), Span(" ")])
     let replicationProtocol = settings.protocol
-    let sentence = scene.cluster.replacingFormulas(in: rule.sentence(under: settings))
+    let ruleSentence = scene.cluster.replacingFormulas(in: rule.sentence(under: settings))
     let citation: String = rule.source(in: replicationProtocol).inlineText
     section.add([
-      Span("Rule (\(citation)): \(sentence) ", .muted),
+      Span("Rule (\(citation)): \(ruleSentence) ", .muted),
       Span(rule.protectedProperty.sentence, .muted),
     ])
   }

@@ -55,12 +55,13 @@ struct MessageTab: TabDefinition {
   ]
 
   func selection(in scene: Scene) -> SelectedItem {
-    guard let sent = sentMessage, let selectedCopy else {
+    guard let shownMessage = sentMessage, let selectedCopy else {
       return .other(name: messageID.map { "#\($0), which has not been sent yet," } ?? "nothing")
     }
     return .copy(
       MessageCopy(
-        id: selectedCopy.id, kind: selectedCopy.message.kind, from: sent.from, to: selectedCopy.to))
+        id: selectedCopy.id, kind: selectedCopy.message.kind, from: shownMessage.from,
+        to: selectedCopy.to))
   }
 
   func actions(in scene: Scene) -> [OfferedAction] {

@@ -137,14 +137,14 @@ struct NetworkDrawing: Drawing {
     if let pair = selectedLink {
       captionTexts = ["Link between \(pair.first) and \(pair.second)"]
       keys = [(.delay, "delay"), (.drop, "cut"), (.hold, "hold"), (.restart, "heal")]
-    } else if let selected = selectedMessage {
+    } else if let envelope = selectedMessage {
       captionTexts = [
-        scene.description(selected), "#\(selected.id) from \(selected.from) to \(selected.to)",
-        "#\(selected.id)",
+        scene.description(envelope), "#\(envelope.id) from \(envelope.from) to \(envelope.to)",
+        "#\(envelope.id)",
       ]
       keys = [
         (.actionsMenu, "actions"), (.deliver, "deliver"), (.drop, "drop"),
-        (.hold, selected.isHeld ? "release" : "hold"),
+        (.hold, envelope.isHeld ? "release" : "hold"),
       ]
     } else if !scene.network.partitionSides.isEmpty {
       captionTexts = [scene.network.sentences[0]] + captionTexts

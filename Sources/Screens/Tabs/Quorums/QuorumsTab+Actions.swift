@@ -63,11 +63,11 @@ extension QuorumsTab {
   private mutating func moveSequence(by distance: Int, _ context: inout ActionContext) {
     let sequences = QuorumTable.sequenceNumbers(in: context.world)
     let currentSequence = drawing(context.scene).shownSequence
-    let next =
+    let adjacentSequence =
       distance < 0
       ? sequences.last { $0 < currentSequence } : sequences.first { $0 > currentSequence }
-    if let next {
-      context.cursor.sequence = next
+    if let adjacentSequence {
+      context.cursor.sequence = adjacentSequence
       selectedVoteRow = nil
     } else if distance > 0, context.cursor.sequence != nil {
       context.cursor.sequence = nil

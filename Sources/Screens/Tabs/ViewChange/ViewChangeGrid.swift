@@ -35,7 +35,7 @@ struct ViewChangeGrid {
         table.sequences.last.map { isWide ? $0.label.columns : "\($0.number)".columns } ?? 0
       return entries.reduce(headingWidth) { max($0, drawing.spans(of: $1, isWide: isWide).columns) }
     }
-    let labelWidths: [Int] = table.reportRows.map {
+    let labelWidths: [Int] = table.viewChangeRows.map {
       drawing.rowName($0, in: table).columns + 1 + captions.statusLabel(for: $0).columns
     }
     let names: [String] =
@@ -349,7 +349,7 @@ struct ViewChangeGrid {
     }.map {
       "\(drawing.symbol(of: $0)) \(captions.statusLabel(for: $0))"
     }.uniqued()
-    let hasPrePrepared: Bool = table.reportRows.flatMap(\.entries.values).contains {
+    let hasPrePrepared: Bool = table.viewChangeRows.flatMap(\.entries.values).contains {
       if case .prePrepared = $0 { true } else { false }
     }
     if hasPrePrepared { meanings.append("(Q) only pre-prepared") }
@@ -362,10 +362,10 @@ extension ViewChangeDrawing {
   /// VIEW-CHANGE.
   fileprivate func rowName(_ row: ViewChangeTable.Row, in table: ViewChangeTable) -> String {
     var parts: [String] = ["\(row.sender)"] + statusSymbols(of: row.sender, in: table)
-    if case .report(_, let version) = row.id,
-      table.reportRows.count(where: { $0.sender == row.sender }) > 1
+    if case .report(_, let viewChangeIndex) = row.id,
+      table.viewChangeRows.count(where: { $0.sender == row.sender }) > 1
     {
-      parts.append("(\(version + 1))")
+      parts.append("(\(viewChangeIndex + 1))")
     }
     return parts.joined(separator: " ")
   }

@@ -117,8 +117,9 @@ extension ViewChangeTab {
     }
     return firstPendingItem(table.newViewRows, columnsToReplica) ?? firstPendingItem(
       table.newViewRows, table.deliveryColumns)
-      ?? firstPendingItem(table.reportRows.filter { $0.sender == replica }, table.deliveryColumns)
-      ?? firstPendingItem(table.reportRows, table.deliveryColumns)
+      ?? firstPendingItem(
+        table.viewChangeRows.filter { $0.sender == replica }, table.deliveryColumns)
+      ?? firstPendingItem(table.viewChangeRows, table.deliveryColumns)
   }
 
   fileprivate mutating func moveAcross(

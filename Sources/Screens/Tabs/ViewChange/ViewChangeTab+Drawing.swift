@@ -81,7 +81,7 @@ struct ViewChangeDrawing: Drawing {
     }
     let newViewLines: [ViewChangeLine] = allocate(
       table.newViewRows.indices.prefix(3).map(grid.line(ofResult:)))
-    var reportCount: Int = min(table.reportRows.count, 4, max(freeRows - 2, 1))
+    var reportCount: Int = min(table.viewChangeRows.count, 4, max(freeRows - 2, 1))
     freeRows -= reportCount + 2
     let heading: [ViewChangeLine] = allocate([grid.headings[0]]) + [grid.headings[1]]
     let stageLines: [ViewChangeLine] = allocate(
@@ -90,12 +90,12 @@ struct ViewChangeDrawing: Drawing {
     // If the table already highlights the selected replica, the "Selected:" caption matters less,
     // so give screen rows to the important notes first.
     let isSelectedReplicaInTable: Bool =
-      item == nil && table.reportRows.contains { $0.sender == scene.replica }
+      item == nil && table.viewChangeRows.contains { $0.sender == scene.replica }
     var caption: [ViewChangeLine] =
       isSelectedReplicaInTable ? [] : allocate(text: selectionCaption(table, width: size.columns))
     let title: [ViewChangeLine] = allocate([titleLine(table, captions, width: size.columns)])
     let legend: [ViewChangeLine] = allocate(text: grid.legend)
-    let extraReportCount: Int = min(table.reportRows.count - reportCount, max(freeRows - 2, 0))
+    let extraReportCount: Int = min(table.viewChangeRows.count - reportCount, max(freeRows - 2, 0))
     (reportCount, freeRows) = (reportCount + extraReportCount, freeRows - extraReportCount)
     let selectedSequence: SequenceNumber? = if case .sequence(let n) = item { n } else { nil }
     var notes: NoteLayout = NoteLayout(
@@ -109,16 +109,16 @@ struct ViewChangeDrawing: Drawing {
     let gapAbove: [ViewChangeLine] = allocate([ViewChangeLine()])
     if !display.usesLargeDisplay, size.rows >= 24 { notes.fill(upTo: .detail, rows: &freeRows) }
     let firstVisibleIndex: Int = ListViewport.startIndex(
-      centring: selectedRowIndex(in: table, item), of: table.reportRows.count, in: reportCount)
+      centring: selectedRowIndex(in: table, item), of: table.viewChangeRows.count, in: reportCount)
     let hiddenCountsAndArrows: [(Int, Unicode.Scalar)] = [
       (firstVisibleIndex, glyphs.arrowUp),
-      (table.reportRows.count - firstVisibleIndex - reportCount, glyphs.arrowDown),
+      (table.viewChangeRows.count - firstVisibleIndex - reportCount, glyphs.arrowDown),
     ]
     let hiddenCountsText: String = hiddenCountsAndArrows.filter { $0.0 > 0 }.map {
       "\(text($0.1)) \($0.0) more"
     }.joined(
       separator: " ")
-    let reportLines: [ViewChangeLine] = table.reportRows[
+    let reportLines: [ViewChangeLine] = table.viewChangeRows[
       firstVisibleIndex..<firstVisibleIndex + reportCount
     ].map(
       grid.line(ofReport:))
@@ -133,9 +133,9 @@ struct ViewChangeDrawing: Drawing {
   /// Returns the index of the replica row that scrolling must keep visible.
   private func selectedRowIndex(in table: ViewChangeTable, _ item: ViewChangeItem?) -> Int {
     if case .delivery(let id, _) = item {
-      return table.reportRows.firstIndex { $0.id == id } ?? table.reportRows.count - 1
+      return table.viewChangeRows.firstIndex { $0.id == id } ?? table.viewChangeRows.count - 1
     }
-    return table.reportRows.firstIndex { $0.sender == scene.replica } ?? 0
+    return table.viewChangeRows.firstIndex { $0.sender == scene.replica } ?? 0
   }
 
   /// Returns the title line, which names this view change and lists the other selectable views on

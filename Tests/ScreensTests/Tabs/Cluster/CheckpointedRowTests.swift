@@ -6,7 +6,9 @@ import Testing
 @testable import Screens
 
 @Suite struct `Sequence numbers below a stable checkpoint` {
-  @Test func `all sequence numbers covered by a checkpoint collapse into one row at the top`() throws {
+  @Test func `all sequence numbers covered by a checkpoint collapse into one row at the top`()
+    throws
+  {
     var driver = try ScreenDriver("")
     driver.keys("3 c n n n n n n n n n n n n")
     driver.command("run 10s")

@@ -60,7 +60,9 @@ import Testing
     driver.expect("Waiting for R3 to fetch the state at seq 10; DATA")
   }
 
-  @Test func `stepping forward pauses when a lost NEW-VIEW is resent, and describes the resend`() throws {
+  @Test func `stepping forward pauses when a lost NEW-VIEW is resent, and describes the resend`()
+    throws
+  {
     var driver = try ScreenDriver()
     for line in ["crash R0", "run until R1 view 1", "drop each NEW-VIEW R1>*"] {
       driver.command(line)

@@ -14,7 +14,9 @@ import Testing
     return driver
   }
 
-  @Test func `a replica's pane shows the view number for a phase reached in an earlier view`() throws {
+  @Test func `a replica's pane shows the view number for a phase reached in an earlier view`()
+    throws
+  {
     let driver = try driver()
     #expect(driver.words(of: "R1").contains(#/pre-prepared\W+in view 1/#), "\(driver.text)")
     #expect(driver.words(of: "R2").contains(#/pre-prepared\W+in view 2/#), "\(driver.text)")
@@ -30,7 +32,9 @@ import Testing
     driver.expect(label)
   }
 
-  @Test func `plain-text output shows the view number for a phase reached in an earlier view`() throws {
+  @Test func `plain-text output shows the view number for a phase reached in an earlier view`()
+    throws
+  {
     var conversation = `Plain mode`.Conversation(try driver())
     #expect(conversation.enter("replicas").output.contains("at R1: seq 1 A pre-prepared in view 1"))
   }

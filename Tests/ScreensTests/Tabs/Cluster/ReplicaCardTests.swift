@@ -7,7 +7,9 @@ import Testing
 
 @Suite struct `Replica panes and rows on the Cluster tab` {
   @Test(arguments: 4...16)
-  func `the Cluster tab shows every replica and its phase, for 4 to 16 replicas`(_ replicaCount: Int) throws {
+  func `the Cluster tab shows every replica and its phase, for 4 to 16 replicas`(
+    _ replicaCount: Int
+  ) throws {
     var driver = try ScreenDriver("n=\(replicaCount)", "run until pre-prepared 1 at all correct")
     for (columns, rows) in [(60, 18), (80, 24), (120, 36), (200, 60)] {
       driver.resize(columns, rows)
@@ -82,7 +84,9 @@ import Testing
     }
   }
 
-  @Test func `the Cluster tab shows more detail on a larger screen or at the press of a key`() throws {
+  @Test func `the Cluster tab shows more detail on a larger screen or at the press of a key`()
+    throws
+  {
     var driver = try ScreenDriver("", "run 400ms", "request bob append x b", "step 9")
     #expect(
       !driver.shows("seed 1") && driver.lines(of: "next").isEmpty

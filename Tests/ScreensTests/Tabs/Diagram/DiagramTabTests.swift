@@ -7,7 +7,8 @@ import Testing
 @testable import Screens
 
 @Suite struct `The Diagram tab` {
-  @Test func `stepping through the normal case gradually draws the paper's message diagram`() throws {
+  @Test func `stepping through the normal case gradually draws the paper's message diagram`() throws
+  {
     var driver = try ScreenDriver("")
     driver.type("D")
     for _ in 0..<29 {

@@ -3,7 +3,9 @@ import Testing
 @testable import Screens
 
 @Suite struct `Measuring a request's latency when its replies are lost` {
-  @Test func `a request's latency in network hops includes lost replies and the retransmission`() throws {
+  @Test func `a request's latency in network hops includes lost replies and the retransmission`()
+    throws
+  {
     var driver: ScreenDriver = try ScreenDriver("", "cut *>alice", "run 700ms", "heal", "run 1s")
     driver.keys("D")
     driver.expect("7 message delays")

@@ -49,14 +49,16 @@ import Testing
   @Test(arguments: [4, 7])
   func `a replica's authenticator has n - 1 MACs`(_ n: Int) throws {
     let history = try ScreenDriver("auth=macs n=\(n)", "run 900ms").model.history
-    let votes = history.traceEvents(in: 1...history.step).joined().compactMap(
+    let multicastMessages = history.traceEvents(in: 1...history.step).joined().compactMap(
       \.kind.messageWithID?.message
     )
     .filter { [.prePrepare, .prepare, .commit].contains($0.kind) }
-    #expect(Set(votes.map(\.macCount)) == [n - 1])
+    #expect(Set(multicastMessages.map(\.macCount)) == [n - 1])
   }
 
-  @Test func `relaying or retrying a request adds message delays, but reordered messages do not`() throws {
+  @Test func `relaying or retrying a request adds message delays, but reordered messages do not`()
+    throws
+  {
     // R3 gets COMMITs before its PRE-PREPARE, and the client needs R3's reply.
     let reorderedDriver = try ScreenDriver(
       "replies=quorum", "cut R1>alice", "delay R0>R3 300ms", "run 900ms")
@@ -81,7 +83,9 @@ import Testing
     #expect(costCounts(try ScreenDriver("", "duplicate #1", "run 900ms")) == [5, 29, 13, 33, 0, 0])
   }
 
-  @Test func `a request's message and MAC counts include only events up to the current step`() throws {
+  @Test func `a request's message and MAC counts include only events up to the current step`()
+    throws
+  {
     var driver = try ScreenDriver("auth=macs", "run 900ms")
     driver.type("D")
     #expect(driver.shows("5 message delays, 29 messages, 32 MACs made, 32 checked"))

@@ -23,7 +23,8 @@ import Testing
     return driver
   }
 
-  @Test func `a sequence diagram with many kinds of message fault matches its golden files`() throws {
+  @Test func `a sequence diagram with many kinds of message fault matches its golden files`() throws
+  {
     var driver = try Self.driverWithFaults()
     driver.press(.character("L"))
     try expectGolden(driver.render(80, 24), "ladder-troubled-80x24")
@@ -49,7 +50,9 @@ import Testing
       time.columns >= 5 && driver.text.split(separator: "\n").contains { $0.contains("\(time)►") })
   }
 
-  @Test func `the sequence diagram's filter window and filtered rows match their golden files`() throws {
+  @Test func `the sequence diagram's filter window and filtered rows match their golden files`()
+    throws
+  {
     var driver = try Self.driverWithFaults()
     driver.press(.character("L"), .character("/"))
     driver.press(.down, .right, .down, .down, .down, .down, .down, .enter)
@@ -58,7 +61,8 @@ import Testing
     try expectGolden(driver.render(80, 24), "ladder-only-80x24")
   }
 
-  @Test func `a sequence diagram of 13 replicas on small screens matches its golden files`() throws {
+  @Test func `a sequence diagram of 13 replicas on small screens matches its golden files`() throws
+  {
     var driver = try ScreenDriver(replicas: 13)
     driver.press(.step, times: 40)
     driver.press(.character("L"))

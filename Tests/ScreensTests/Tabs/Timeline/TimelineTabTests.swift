@@ -19,9 +19,9 @@ import Testing
       for bar in bars.dropFirst() {
         let branch = try #require(driver.model.history.branches.first { $0.name == bar.name })
         let parent = try #require(bars.first { $0.name == names[branch.parent ?? 0] })
-        #expect(bar.startOffset > parent.startOffset && bar.startOffset <= parent.end)
+        #expect(bar.startOffset > parent.startOffset && bar.startOffset <= parent.endOffset)
       }
-      let lastSteps = bars.sorted { $0.end < $1.end }.map { bar in
+      let lastSteps = bars.sorted { $0.endOffset < $1.endOffset }.map { bar in
         driver.model.history.branches.first { $0.name == bar.name }?.end ?? 0
       }
       #expect(lastSteps == lastSteps.sorted())
@@ -94,7 +94,7 @@ import Testing
       for bar in driver.bars(columns, rows) {
         let index = try #require(driver.model.history.branches.firstIndex { $0.name == bar.name })
         let branch = driver.model.history.branches[index]
-        for x in [bar.startOffset, (bar.startOffset + bar.end) / 2, bar.end] {
+        for x in [bar.startOffset, (bar.startOffset + bar.endOffset) / 2, bar.endOffset] {
           var clickedDriver = driver
           clickedDriver.resize(columns, rows)
           clickedDriver.mouse(.press, bar.x + x, bar.y)
@@ -103,7 +103,7 @@ import Testing
               && clickedDriver.model.tabs[TimelineTab.self].selectedBranch == index)
           let step = clickedDriver.model.history.step
           #expect((branch.forkStep...branch.end).contains(step))
-          if x == bar.end { #expect(step == branch.end) }
+          if x == bar.endOffset { #expect(step == branch.end) }
         }
         var clickedDriver = driver
         clickedDriver.resize(columns, rows)
@@ -223,7 +223,7 @@ extension ScreenDriver {
     let y: Int
     /// The bar's first cell, as an offset from column `x`.
     let startOffset: Int
-    let end: Int
+    let endOffset: Int
   }
 
   /// Returns the branch bars of the Timeline tab, parsed from the screen.
@@ -246,7 +246,7 @@ extension ScreenDriver {
       else { return nil }
       return Bar(
         name: name, x: originColumn, y: y, startOffset: start - originColumn,
-        end: end - originColumn)
+        endOffset: end - originColumn)
     }
   }
 }

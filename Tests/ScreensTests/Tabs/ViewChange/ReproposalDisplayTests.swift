@@ -11,7 +11,9 @@ import Testing
 /// happens after the view has started.
 @Suite struct `Reasons for re-proposals on the View change tab` {
   @Test
-  func `a re-proposal's explanation names its certificate's view and the replicas that sent it`() throws {
+  func `a re-proposal's explanation names its certificate's view and the replicas that sent it`()
+    throws
+  {
     var driver = try ScreenDriver()
     // R1, the next primary, never sees what R2 and R3 have prepared.
     for line in [
@@ -42,7 +44,9 @@ import Testing
     #expect(checkedStepCount > 40)
   }
 
-  @Test func `a NEW-VIEW's re-proposals are checked against the rules enabled when it was sent`() throws {
+  @Test func `a NEW-VIEW's re-proposals are checked against the rules enabled when it was sent`()
+    throws
+  {
     var driver = try ScreenDriver()
     for line in ["request bob append x b", "run until R0 pre-prepared 2"]
       + (1...3).map({ "drop PRE-PREPARE R0>R\($0) v0 n1" })

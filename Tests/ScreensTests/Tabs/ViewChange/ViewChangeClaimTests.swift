@@ -79,7 +79,9 @@ import Testing
     #expect(text.containsWords("NEW-VIEW (O) 0 A B null D"), "\(text)")
   }
 
-  @Test func `if two requests are reported as prepared, the tab explains which one is re-proposed`() throws {
+  @Test func `if two requests are reported as prepared, the tab explains which one is re-proposed`()
+    throws
+  {
     var driver = try ScreenDriver(
       "n=7 auth=macs latency=60ms", "run 500ms", "misbehave R2 invent-prepared", "crash R0",
       "request bob append x b", "run until R3 view 1")
@@ -90,7 +92,9 @@ import Testing
         && text.containsWords("R2's claim of B fails: only R2"), "\(text)")
   }
 
-  @Test func `with seven replicas, a sequence gap in the NEW-VIEW is shown as a null request`() throws {
+  @Test func `with seven replicas, a sequence gap in the NEW-VIEW is shown as a null request`()
+    throws
+  {
     var driver = try ScreenDriver(
       "n=7 auth=macs latency=60ms", "cut PREPARE *>* n1 v0", "request bob append x b", "run 500ms",
       "crash R0", "run until R3 view 1")

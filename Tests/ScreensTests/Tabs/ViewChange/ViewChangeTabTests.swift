@@ -77,7 +77,9 @@ import Testing
     #expect(screen.text.contains("seq 1: the NEW-VIEW omits this seq, but V requires A"))
   }
 
-  @Test func `with validation disabled, an invalid NEW-VIEW is shown as accepted without checks`() throws {
+  @Test func `with validation disabled, an invalid NEW-VIEW is shown as accepted without checks`()
+    throws
+  {
     let driver = try Self.demo("rules/new-view-computed", stop: 4)
     let screen = driver.render(160, 45)
     #expect(screen.text.contains("accepted a wrong NEW-VIEW unchecked"))
@@ -111,7 +113,9 @@ import Testing
     }
   }
 
-  @Test func `the tab neither shows a timer nor offers to force a timeout for a crashed replica`() throws {
+  @Test func `the tab neither shows a timer nor offers to force a timeout for a crashed replica`()
+    throws
+  {
     var driver = try Self.demo("2-primary-crash", stop: 4)
     #expect(driver.text.contains(#/R0 ✗ crashed +│/#) && !driver.shows("time out now"))
     driver.keys("2")
@@ -134,7 +138,9 @@ import Testing
     try expectGolden(driver.render(columns, rows), "viewchange-big-\(columns)x\(rows)")
   }
 
-  @Test func `big mode (for projectors) shows the old view while a quorum is still active in it`() throws {
+  @Test func `big mode (for projectors) shows the old view while a quorum is still active in it`()
+    throws
+  {
     var driver = try ScreenDriver("")
     driver.keys("+ 2 f")
     #expect(driver.scene.prevailingView == View(0) && driver.words(of: "view").hasPrefix("view"))
