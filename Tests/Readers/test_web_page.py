@@ -157,6 +157,7 @@ class WebPageTest(BrowserTest):
         self.assertCountEqual(links + renamed + ["index.html"], [path.name for path in site.iterdir()])
         for name in renamed:
             [current] = [link for link in links if link.split("-")[0] == name.split("-")[0]]
+            self.opened.add((site / name).as_uri())
             self.browser.get(f"{(site / name).as_uri()}#step-3")
             WebDriverWait(self.browser, 30).until(url_contains(f"/{current}#step-3"))
         self.assertGreater(len(links), 30)
