@@ -53,8 +53,7 @@ extension RandomWalk {
   /// Returns a random view from the same epoch (period of fixed membership) as `current`, or from
   /// an earlier epoch.
   ///
-  /// Counted from the start of its epoch, the view's number exceeds that of `current` by at most
-  /// three.
+  /// Within its epoch, the view's number is at most `current.numberInEpoch + 3`.
   private mutating func randomView(near current: View) -> View {
     let viewsPerEpoch: Int = current.numberInEpoch + 4
     let index: Int = randomSource.number(0...(current.epoch + 1) * viewsPerEpoch - 1)

@@ -21,7 +21,7 @@ extension Replica {
       // f + 1 matching CHECKPOINTs include one from a correct replica (TOCS 2002, §4.4), whereas
       // the 1999 paper's proof needs 2f + 1.
       let checkpointThresholds = thresholds(at: checkpoint.sequence)
-      // If forwarding of committed batches is enabled, f + 1 CHECKPOINTs always suffice, because
+      // If forwarding of committed batches is enabled, only f + 1 CHECKPOINTs are required, since
       // the other ways to catch up can fail. MACs cannot prove a stable checkpoint to a third
       // replica, and a replica that fetched its state has no batches to forward.
       let requiredCount =
