@@ -6,8 +6,8 @@ public import PBFT
 /// PROMISEs for that ballot.
 extension PaxosReplica {
   mutating func startElection(_ effects: inout [Effect]) {
-    // A replica never reuses a ballot, even after a restart, because it records each of its own
-    // ballots on disk (Paxos Made Simple §2.5).
+    // A replica records its own ballots on disk, so that it reuses none after a restart (Paxos Made
+    // Simple §2.5), unless the disk is lost or `promise-durable` is off.
     highestRound += 1
     promisedBallot = View(id.index, in: highestRound)
     electionCountSinceProgress += 1

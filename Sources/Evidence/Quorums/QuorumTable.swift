@@ -101,7 +101,8 @@ public struct QuorumTable: Hashable, Sendable {
     replies = (requests.map { RequestName($0) } + reads).uniqued().map(builder.replyRow)
   }
 
-  /// Builds the table using only the archived votes and replies that concern `sequence`.
+  /// Builds the table from the archived votes for `sequence` and its checkpoint, and the archived
+  /// replies to its requests and to each client's latest READ.
   package init(_ sequence: SequenceNumber, in world: World, using archive: EventArchive) {
     let checkpoint: SequenceNumber = QuorumTableBuilder.checkpoint(of: sequence, in: world)
     let votes: [TraceEvent] = archive.voteEvents(

@@ -31,7 +31,8 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   package internal(set) var variantIndex: Int
   package let time: Instant
   package let step: Int
-  /// The latest delivery outcome at each replica, indexed by replica.
+  /// The delivery outcome at each replica: the final acceptance or rejection if there is one, and
+  /// otherwise the latest outcome.
   package private(set) var arrivals: [DeliveryRecord]
   /// The ID and recipient of every transmission of the message.
   package private(set) var copies: [(id: Int, to: ReplicaID)] = []
