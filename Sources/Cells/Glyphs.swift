@@ -48,9 +48,9 @@ package struct Glyphs: Hashable, Sendable {
 
   // MARK: Votes and phases
 
-  /// Marks a received proposal or a complete quorum.
+  /// A filled dot that marks a received proposal or a complete quorum.
   ///
-  /// In the sequence diagram, it marks a message's sender.
+  /// The sequence diagram also draws it at the start of each message's arrow.
   package var received: Unicode.Scalar
   /// Marks something incomplete: a partial quorum, or a proposal whose requests are missing.
   package var incomplete: Unicode.Scalar

@@ -5,7 +5,8 @@ extension Command {
   /// Returns the command with its message ID, such as `#31`, replaced by a description, such as
   /// `PREPARE R2>R3 v0 n1`.
   ///
-  /// The ID is kept unless the description selects the same message.
+  /// The ID is kept if the message is not in flight, or if an older message in flight has the same
+  /// description.
   package func withMessageDescriptions(in world: World) -> Command {
     switch self {
     case .deliver(let message): .deliver(message.asDescription(in: world))

@@ -2,20 +2,20 @@ internal import PBFT
 package import Simulation
 
 extension RandomSource {
-  /// The message kinds that a random fault may withhold or drop.
+  /// The basic PBFT message kinds that a random fault may withhold or drop.
   ///
   /// The reconfiguration message EPOCH is excluded, because adding it would change the runs that
   /// existing seeds produce.
   static let droppableKinds = Message.Kind.all(in: .pbft).filter { $0 != .epoch }
 
-  /// Returns a Byzantine fault of a random kind, with a random parameter and a random filter on the
-  /// messages that it affects.
+  /// Returns a Byzantine fault of a random kind, with random details.
   package mutating func faultSpecification(in world: World) -> FaultSpecification {
     faultSpecification(element(of: FaultKind.all(under: world.settings)), in: world)
   }
 
-  /// Returns a Byzantine fault of the given kind, with a random parameter and a random filter on
-  /// the messages that it affects.
+  /// Returns a Byzantine fault of the given kind, with a random parameter if it takes one.
+  ///
+  /// The fault is sometimes limited to random receivers, sequence numbers or views.
   mutating func faultSpecification(_ kind: FaultKind, in world: World) -> FaultSpecification {
     let replicas = world.machines
     let optionalKinds: [Message.Kind] = Message.Kind.all(under: world.settings).filter(
@@ -64,10 +64,10 @@ extension RandomSource {
 }
 
 extension RandomSource {
-  /// Returns a random change that grows, shrinks or replaces the cluster.
+  /// Returns a random membership change that adds replicas, removes replicas or does both.
   ///
-  /// The result is nil if the change is empty or invalid, or would leave more than f Byzantine
-  /// members.
+  /// `target` joins if it is not yet a member. The result is nil if the change is empty or invalid,
+  /// or would leave more than f Byzantine members.
   mutating func reconfiguration(of world: World, around target: ReplicaID) -> MembershipChange? {
     let members: [ReplicaID] = world.members.primaryOrder
     let leavingReplicas: [ReplicaID] =

@@ -47,10 +47,9 @@ extension RandomWalk {
 
   /// Sends the attacker's VIEW-CHANGE for each of the next f + 1 views.
   ///
-  /// Each message goes to that view's primary and to randomly chosen backups, called witnesses.
-  /// With MACs, only the primary can verify the message that it received, so the other backups need
-  /// the witnesses to confirm that message. Finally, the witnesses receive a VIEW-CHANGE for an
-  /// even later view.
+  /// Each view's primary receives a copy that carries only the primary's MAC. Some randomly chosen
+  /// backups receive a normal copy, so the other backups depend on them to confirm the message.
+  /// Finally, the chosen backups receive a VIEW-CHANGE for an even later view.
   private mutating func sendViewChangesAhead(_ attacker: ReplicaID) {
     let (currentView, members): (View, Membership) = (trial.highestView, world.members)
     let views: [View] = (1...members.cluster.faultsTolerated + 1).map {
@@ -60,8 +59,8 @@ extension RandomWalk {
     let witnesses: [ReplicaID] = members.replicas.filter {
       $0 != attacker && !primaries.contains($0) && randomSource.chance(90)
     }
-    // A replica's view never decreases, so an attacker that is already in a later view must restart
-    // with an empty disk.
+    // If the attacker is already past `currentView`, reset its view by restarting it with an empty
+    // disk. A replica cannot otherwise return to an earlier view.
     if world.summary(of: attacker).view > currentView {
       attempt(.crash(attacker))
       attempt(.restartEmpty(attacker))

@@ -1,8 +1,7 @@
 package import PBFT
 package import Simulation
 
-/// One replica's progress in executing and discarding the sequence numbers up to the cluster's
-/// latest stable checkpoint (§4.3).
+/// How far one replica has caught up with the cluster's latest stable checkpoint (§4.3).
 package struct CheckpointedRange: Hashable, Sendable {
   package enum State: Hashable, Sendable {
     /// The checkpoint is stable at this replica too, so the replica has discarded the messages.
@@ -37,8 +36,10 @@ extension World {
       : CheckpointedRange(sequences: SequenceNumber(1)...checkpoint, state: .discarded)
   }
 
-  /// The sequence numbers up to the latest stable checkpoint that a running replica has logged but
-  /// not executed.
+  /// The sequence numbers that lagging replicas have logged but not yet executed.
+  ///
+  /// Crashed replicas, and sequence numbers above the cluster's latest stable checkpoint, are left
+  /// out.
   package var unfinishedCheckpointedSequences: [SequenceNumber] {
     let checkpoint: SequenceNumber = latestStableCheckpoint
     return pbftReplicas.filter { $0.lastExecuted < checkpoint && !isCrashed($0.id) }.flatMap {

@@ -17,7 +17,7 @@ package struct LinkCondition: Hashable, Sendable {
   /// The label shown on screen, such as `slow +500ms` or `cut COMMIT`.
   package let text: String
   package var links: [Link]
-  /// The fault's effect, for matching against ``ActiveLinkFault/effect``.
+  /// What the fault does to a link, such as cutting it or adding 300 ms of delay.
   let effect: LinkEffect
   /// The messages that the fault applies to.
   let messageFilter: MessageFilter
@@ -39,10 +39,10 @@ package struct LinkCondition: Hashable, Sendable {
 }
 
 extension [LinkCondition] {
-  /// The most severe fault, with its `links` extended to include the links of every fault that has
-  /// the same kind and effect.
+  /// The most severe fault, merged with the same fault on other links; nil if the array is empty.
   ///
-  /// The array must be sorted with the most severe fault first.
+  /// Two faults are the same if they have equal `kind` and `effect`. The array must be sorted with
+  /// the most severe fault first.
   package var mostSevere: LinkCondition? {
     guard var merged = first else { return nil }
     merged.links = filter { $0.kind == self[0].kind && $0.effect == self[0].effect }.flatMap(
@@ -50,8 +50,9 @@ extension [LinkCondition] {
     return merged
   }
 
-  /// A label such as `COMMITs cut`, if all the faults have the same outcome for one kind of
-  /// message; otherwise nil.
+  /// One label that describes all the faults, such as `COMMITs cut`.
+  ///
+  /// The value is nil unless they all affect the same single message type in the same way.
   package var messagesLabel: String? {
     guard let first, first.messageFilter.kind != nil, allSatisfy(first.hasSameOutcome) else {
       return nil

@@ -1,14 +1,14 @@
 internal import PBFT
 internal import Simulation
 
-/// The keywords that are valid only in the part of a scenario file that holds a saved session.
+/// The keywords that are valid only in a saved session, after the file's `session` line.
 private let sessionOnlyKeywords = ["state", "reached", "check", "checksum", "skipped"]
 
 /// The maximum length of the program version in a `session` line, in bytes of UTF-8.
 private let maxVersionLength = 100
 
 extension Session.Heading {
-  /// Parses one line of a saved session, using this heading's format version.
+  /// Parses one line of a saved session, in the file format given by `formatVersion`.
   ///
   /// The returned entry is nil for a blank or comment line.
   package func entry(
@@ -23,16 +23,19 @@ extension Session.Heading {
       }
       return (entry, parser.hasComment)
     }
-    // Releases that wrote session format 1 treated curly quotes and no-break spaces as part of a
-    // value.
+    // In format 1, curly quotes and no-break spaces are ordinary characters rather than delimiters,
+    // so try that reading first.
     if formatVersion == 1, let literalResult = try? read(isLiteral: true) { return literalResult }
     return try read(isLiteral: false)
   }
 }
 
 extension Parser {
-  /// Parses the arguments of a `session` line: the format version, the program version, the engine
-  /// revision and the protocol.
+  /// Parses the arguments of the line that starts a saved session, such as `session 2 "0.4" engine
+  /// 3`.
+  ///
+  /// They are the versions of the file format, the program and (from format 2) the simulation
+  /// engine, followed by an optional protocol name.
   mutating func heading() throws(LanguageError) -> Session.Heading {
     let expectedText = "the format version, such as \(Session.currentFormatVersion)"
     let token = try word(expectedText)

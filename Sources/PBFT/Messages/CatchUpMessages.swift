@@ -27,7 +27,8 @@ public struct Status: Signed {
   /// *h*, the last stable checkpoint.
   public let lowWatermark: SequenceNumber
   public let lastExecuted: SequenceNumber
-  /// One entry for each sequence number that the sender has logged but not committed in its view.
+  /// One entry for each sequence number above the low watermark that the sender has logged but not
+  /// committed in its view.
   ///
   /// Each entry lists the messages that the sender already holds, so that receivers can resend the
   /// rest.

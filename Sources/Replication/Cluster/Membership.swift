@@ -31,8 +31,9 @@ public struct ReplicaSet: Hashable, Sendable {
 public struct Membership: Hashable, Sendable {
   /// The epoch number, 0 for the initial membership.
   public let epoch: Int
-  /// The previous epoch's last sequence number; this membership orders the sequence numbers above
-  /// it.
+  /// The previous epoch's last sequence number.
+  ///
+  /// This epoch starts at the next sequence number.
   public let since: SequenceNumber
   /// The member count, with the fault bounds and quorum sizes derived from it.
   public let cluster: Cluster

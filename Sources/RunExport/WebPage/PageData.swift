@@ -22,8 +22,8 @@ struct PageData {
 
   /// A message with its display name.
   ///
-  /// The name includes the letter (A, B, …) that labels the request, and that letter can differ
-  /// between branches of the history.
+  /// The same message can have several names, because a request may be labelled A in one branch of
+  /// the simulation's history and B in another.
   private struct NamedMessage: Hashable {
     let message: Message
     let name: String
@@ -39,8 +39,10 @@ struct PageData {
     ])
   }
 
-  /// Adds one exported range of steps: the name of its branch, and the messages in each cluster's
-  /// diagrams.
+  /// Adds the data for one range of simulation steps.
+  ///
+  /// The data consists of the name of the history branch and the messages in each cluster's
+  /// sequence diagrams.
   mutating func addPart(branch: String, _ clusters: [RecordedCluster]) {
     let encodedClusters: [JSON] = clusters.map { cluster in
       let messages: [(String, JSON)] = cluster.diagrams.flatMap(\.arrowHistories).map {

@@ -28,8 +28,10 @@ package struct Assignment: Hashable, Sendable {
     package let text: String
   }
 
-  /// Explains why one of the assignment's conditions can never hold in this cluster; nil if all of
-  /// them can.
+  /// Explains why one of the assignment's conditions can never hold in this cluster.
+  ///
+  /// The result is nil if no such condition is found, or if the emulated release did not make this
+  /// check.
   package func impossibleConditionReason(in world: World) -> String? {
     guard !world.settings.usesLegacy(.acceptingImpossibleConditions) else { return nil }
     for condition in goals.map(\.condition) + remarks.map(\.condition) {
@@ -59,7 +61,7 @@ package struct Assignment: Hashable, Sendable {
 }
 
 extension Command {
-  /// The command's keyword, such as `crash`, ignoring an `in PROTOCOL` prefix.
+  /// The command's keyword, such as `crash` for both `crash R0` and `in pbft crash R0`.
   package var keyword: String { String(withoutQualifiers.text.prefix { $0 != " " }) }
 
   /// Whether the command counts towards a task's command limit; `step` and `run` do not.
@@ -70,6 +72,7 @@ extension Command {
     }
   }
 
+  /// The command without its `in PROTOCOL` prefix and its `if any` suffix.
   fileprivate var withoutQualifiers: Command {
     switch self {
     case .among(_, let inner), .ifAny(let inner): inner.withoutQualifiers
@@ -110,7 +113,7 @@ extension Scenario {
     return assignment
   }
 
-  /// The scenario's first task and the index of its line; nil if the scenario is not an exercise.
+  /// The scenario's first graded assignment and its index in `lines`; nil if there is none.
   package var exercise: (line: Int, assignment: Assignment)? {
     for index in lines.indices {
       if let assignment = assignment(at: index), assignment.isTask { return (index, assignment) }

@@ -3,7 +3,7 @@ internal import Simulation
 
 /// Generates the client requests of an attack plan.
 ///
-/// The requests are timed so that each view's primary receives a different request first.
+/// The timing aims to make each view's primary receive a different request first.
 extension PlanGenerator {
   mutating func addRequests() {
     var random: RandomSource = seeds[.requests]
@@ -34,8 +34,10 @@ extension PlanGenerator {
     }
   }
 
-  /// Returns the commands that send the competing request at `index`, so that the primary of a
-  /// later view can propose it instead of the first request.
+  /// Returns the timed commands that send a second or third client request, chosen by `index`.
+  ///
+  /// If the attack includes a view change, the new primary can propose this request in place of the
+  /// first one.
   private func competingRequestCommands(_ index: Int, _ random: inout RandomSource)
     -> [TimedCommand]
   {
@@ -62,13 +64,14 @@ extension PlanGenerator {
     return commands.map { (0, Plan.Action.timeoutsTick, $0) }
   }
 
-  /// Returns the commands that make a client send the request at `index` in `competingRequests`.
+  /// Returns the commands that make a client send the request at `index` in `competingRequests`,
+  /// unless it has already been sent.
   ///
-  /// If `toAll` is true, the commands also fire the client's retry timer, so that the client sends
-  /// the request to all replicas (§4.1).
+  /// If `toAll` is true, the commands fire the client's retry timer in either case, so that the
+  /// client sends the request to all replicas (§4.1).
   private func commandsSendingRequest(_ index: Int, toAll: Bool) -> [Command] {
     let request: StartingState.CompetingRequest = startingState.competingRequests[index]
-    // The result of `append` shows the order of execution.
+    // Each request appends a different letter, so the stored value shows the order of execution.
     let operation: Operation = .append(key: "x", value: ["a", "b", "c"][index])
     return (request.isSent ? [] : [.request(request.name.client, operation)])
       + (toAll ? [.fire(.client(request.name.client), .retry)] : [])

@@ -1,12 +1,14 @@
 internal import PBFT
 internal import Simulation
 
-/// The starting states, limits and goal shared by all candidate attacks (plans) in one search.
+/// The inputs of a search for an attack: the goal, the limits and the states that an attack may
+/// start from.
 struct SearchSpace: Sendable {
   let goal: Condition
   /// The simulation run in its starting state, before any attack plan has been applied.
   let initialRun: PlanRun
   let seed: UInt64
+  /// The maximum number of faults and view changes in one attack plan.
   private let maxMoves: Int
   private let maxByzantine: Int
   private let startingStates: [RandomSource.WeightedChoice<StartingState>]
@@ -31,9 +33,9 @@ struct SearchSpace: Sendable {
     ]
   }
 
-  /// Generates a random attack plan from `seeds` and runs it.
+  /// Generates a random attack plan and runs it from a randomly chosen starting state.
   ///
-  /// The returned plan includes the stages that set up its starting state.
+  /// The returned plan begins with the steps that lead from `initialRun` to that state.
   func play(_ seeds: PlanSeeds) -> (plan: Plan, run: PlanRun) {
     var random: RandomSource = seeds[.startingState]
     let startingState: StartingState = random.draw(from: startingStates)

@@ -1,10 +1,10 @@
 internal import PBFT
 
-/// The results that correct replicas have sent before or without a commit: tentative results and
-/// answers to read-only requests (§5.1).
+/// The results that replicas have sent before or without a commit: tentative results and answers to
+/// read-only requests (§5.1).
 ///
 /// A client may accept such a result. An accepted tentative result is kept until its request
-/// commits.
+/// commits or other batches commit in its place.
 struct UncommittedResults: Equatable, Sendable {
   /// The read results and tentative results that replicas have computed for one request.
   struct Entry: Equatable, Sendable {
@@ -15,8 +15,7 @@ struct UncommittedResults: Equatable, Sendable {
 
   /// The requests that each client is waiting for.
   private var pendingRequests: [[Entry]]
-  /// The requests for which a client has accepted a result that replicas have only executed
-  /// tentatively.
+  /// The uncommitted requests whose clients have already accepted a tentative result.
   var acceptedEntries: [Entry] = []
 
   init(clients: Int) { pendingRequests = Array(repeating: [], count: clients) }
@@ -49,8 +48,10 @@ struct UncommittedResults: Equatable, Sendable {
   }
 }
 
-/// Checks that the result a client accepts before the request commits agrees with the correct
-/// replicas (the `client-agrees` invariant).
+/// Checks of the `client-agrees` invariant for uncommitted requests.
+///
+/// A client may accept a result before its request commits. That result must match what the correct
+/// replicas compute.
 extension ServiceInvariantChecker {
   mutating func recordTentativeExecution(_ execution: TentativeExecution, by replica: ReplicaID) {
     for outcome in execution.outcomes where !outcome.isSkipped {
@@ -98,10 +99,8 @@ extension ServiceInvariantChecker {
     reportWrongAcceptedResult(entry, against: [committedExecution], &newViolations)
   }
 
-  /// Reports a violation for each tentative result that a client accepted but that was superseded.
-  ///
-  /// A result is superseded when every sequence number at which the request ran tentatively has
-  /// committed a batch without that request.
+  /// Reports a violation if a correct client accepted a tentative result, and other batches then
+  /// committed in place of its request.
   mutating func checkAcceptedResults(_ newViolations: inout [Violation]) {
     for entry in uncommittedResults?.acceptedEntries ?? [] where areSuperseded(entry.executions) {
       uncommittedResults?.acceptedEntries.removeAll { $0.name == entry.name }
@@ -109,11 +108,11 @@ extension ServiceInvariantChecker {
     }
   }
 
-  /// Returns whether correct replicas have executed a committed batch at the sequence number of
-  /// every given tentative execution.
+  /// Returns whether committed batches have replaced all of these tentative executions.
   ///
-  /// Call this only for an uncommitted request, because it assumes that those batches do not
-  /// contain the request.
+  /// An execution counts as replaced once a correct replica has executed a committed batch at its
+  /// sequence number, or the checker has discarded that sequence number's record. The batch's
+  /// contents are not checked, so call this only for an uncommitted request.
   private func areSuperseded(_ executions: [Violation.Witness]) -> Bool {
     executions.compactMap(\.sequence).allSatisfy { n in
       n.number <= executionRecords.discardedUpTo

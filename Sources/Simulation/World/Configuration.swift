@@ -15,6 +15,7 @@ public struct Configuration: Hashable, Sendable {
   public var leastLatency: Duration
   /// The maximum message latency.
   public var mostLatency: Duration
+  /// The signature scheme.
   public var scheme: Scheme
   /// The maximum random delay before a backup sends its PREPAREs.
   ///

@@ -1,10 +1,10 @@
 internal import PBFT
 
 extension World: Equatable {
-  /// Compares all state that a user or a condition can observe, or that affects later steps.
+  /// Compares all state that is observable or that affects later steps.
   ///
-  /// The signature scheme is ignored, because a replay uses simulated signatures and sends the same
-  /// messages. The reusable buffer of effects is ignored too.
+  /// The signature scheme is ignored, so that a replay with simulated signatures equals the
+  /// original run. The scratch buffer `pendingEffects` is ignored too.
   public static func == (lhs: World, rhs: World) -> Bool {
     // The properties that differ most often are compared first.
     lhs.step == rhs.step && lhs.now == rhs.now && lhs.randomStreams == rhs.randomStreams

@@ -2,7 +2,9 @@ internal import PBFT
 
 /// Methods that write to a replica's stable storage and restart the replica from it.
 extension World {
-  /// Writes a record to a replica's disk, before any message that depends on the record is sent.
+  /// Writes a record to a replica's disk, if disks are simulated.
+  ///
+  /// The write happens before any message that depends on the record is sent.
   mutating func write(
     _ record: StableRecord, by replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
@@ -11,7 +13,8 @@ extension World {
     emit(.write(replica, record), &traceEvents)
   }
 
-  /// Restarts a crashed replica from its disk.
+  /// Restarts a crashed replica from its disk, or with its memory intact if disks are not
+  /// simulated.
   mutating func restart(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     crashedFlags[replica.index] = false
     if !mustRecover(replica) { invariantChecker.serviceChecker.recordRestart(of: replica, at: now) }
@@ -45,10 +48,11 @@ extension World {
       && disks[replica.index].crashTolerant?.isEmpty == true
   }
 
-  /// Rebuilds a replica from its disk, and reports each vote or promise that was lost because it
-  /// was not on the disk.
+  /// Rebuilds a replica from its disk, and reports any state that should have been saved but was
+  /// lost, such as a vote.
   ///
-  /// Under PBFT the invariant checker also records what the replica sent before the crash.
+  /// Under PBFT the invariant checker also records what the replica sent before the crash, to
+  /// detect later contradictions.
   private mutating func restore(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let disk = disks[replica.index]
     if usesOtherProtocol {

@@ -29,12 +29,14 @@ extension Exercise {
     return grade
   }
 
-  /// How closely a file resembles an answer to this exercise, whether or not the answer is correct.
+  /// Whether a submitted file looks like an answer to this exercise, correct or not.
   ///
-  /// The cases are ordered from least to most resemblance.
+  /// The cases are ordered from worst to best, so that the grader can pick the likeliest answer
+  /// among several files.
   package enum Resemblance: Comparable, Sendable {
     case unreadable
-    /// A text that does not begin with a command, or a session of another exercise.
+    /// The file is readable but is not an answer: either it does not begin with a simulator
+    /// command, or it was saved from another exercise.
     case unrelated
     case answer
   }
@@ -48,14 +50,13 @@ extension Exercise {
     }
   }
 
-  /// The exercise's goals that a student could reach just by letting time pass, with their line
-  /// numbers.
+  /// The goals that a student could reach just by letting time pass, with their line numbers.
   ///
-  /// A `keep` goal is a condition that must hold throughout the run. Such goals are listed only if
-  /// the task has no other kind of goal, because otherwise they earn no points on their own.
+  /// Goals that must hold throughout the run (`keep` goals) are listed only if the task has no
+  /// other goals. In a task with other goals, they earn no points on their own.
   package var goalsReachedByWaiting: [(line: Int, goal: LessonLine.Goal)] {
-    // Goals are already checked after every event. Between events only the clock changes, so add a
-    // check at each time that appears in a goal's `time` condition.
+    // Pause the run at each time that a goal mentions, as in `time 3s`. Otherwise the grader, which
+    // checks goals after each event, could miss a goal that holds only between two events.
     let start: Instant = history.world.now
     let instants: [Instant] = assignment.goals.flatMap(\.condition.instants)
       .filter { $0 > start && $0 <= start + assignment.timeLimit }.sorted()

@@ -3,11 +3,12 @@ internal import Platform
 internal import Scenarios
 internal import Screens
 
-/// Autosaves the running session, so that nothing is lost however the program ends.
+/// Autosaves the running session, so that it can be resumed however the program ends.
 ///
 /// A journal has the format of a saved session. New steps are appended in one write before the next
-/// frame is drawn, so everything shown on screen survives even `kill -9`. To survive a power cut,
-/// the file is synced to disk after each user action, and once a second during automatic playback.
+/// frame is drawn, so everything shown on screen survives even `kill -9`, unless the write fails.
+/// To survive a power cut, the file is synced to disk after each user action, and once a second
+/// during automatic playback.
 ///
 /// A sync took 0.2 ms on an idle disk and 4 ms on a busy one; `pbftscope bench --only journal`
 /// measures the cost with and without it.
@@ -72,7 +73,7 @@ struct Journal {
     initialText = writer.fileHeader(scenario, program: PBFTScope.version)
   }
 
-  /// Whether the journal file exists and holds every change so far; false before the first change.
+  /// Whether the journal file exists and no lines are waiting to be written.
   var isFullySaved: Bool { file != nil && pendingLines.isEmpty }
 
   /// Returns the journal lines for everything that happened since the last call.

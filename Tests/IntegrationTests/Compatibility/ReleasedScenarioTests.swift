@@ -12,7 +12,7 @@ import Testing
   }
 
   @Test(arguments: ["one-vote", "late-new-view", "old-request", "made-up", "twice"])
-  func `old scenarios that expect a repeated message to be refused still pass`(name: String) throws
+  func `old scenarios that expect replicas to reject duplicate messages still pass`(name: String) throws
   {
     for option in ["", "--with-rules"] {
       let result = try Program.run("run \(folder)/\(name).pbft \(option)")
@@ -21,7 +21,7 @@ import Testing
   }
 
   @Test
-  func `an old scenario that the "reconnect" rule breaks fails with advice to disable the rule`()
+  func `when a newer protocol rule breaks an old scenario, the error suggests disabling it`()
     throws
   {
     let text = try RepositoryFiles.text(of: "\(folder)/resend.pbft")
@@ -33,7 +33,7 @@ import Testing
     #expect(try !run(text + "expect R0 crashed\n").output.contains("earlier release"))
   }
 
-  @Test func `a scenario that needs the timers of release 0.1 fails with a compatibility hint`()
+  @Test func `a scenario that relies on old timer behaviour fails with a hint to set compat=0.1`()
     throws
   {
     let text = "fire R1 resend\nexpect not R1 sent STATUS\n"
@@ -48,7 +48,7 @@ import Testing
     "joiner-doubles-in-the-new-view", "transfer-asks-another-replica",
     "transfer-past-silent-sources", "macs-new-key-voids-new-view",
   ])
-  func `scenarios that need newer behaviour fail in compatibility mode for release 0.3`(
+  func `scenarios that rely on newer behaviour fail when release 0.3 is emulated`(
     name: String
   ) throws {
     let text = try RepositoryFiles.text(of: "Tests/IntegrationTests/ScenarioFiles/\(name).pbft")
@@ -98,8 +98,9 @@ import Testing
     #expect(result.output.contains("in line 1, write `partition R3 alice bob | R0 R1 R2`"))
   }
 
-  // A replica's verdict is "refused" for a rejected message, "nothing new" for a redundant one, and
-  // "not yet" for a condition that is still unmet.
+  // Each assertion names a verdict and a protocol rule. The verdict `refused` means that the rule
+  // rejected a message, `nothing new` that the message was redundant, and `not yet` that the rule's
+  // condition is still unmet. `expect R1 refused` also matches a redundant message.
   @Test(arguments: [
     ("expect R1 nothing new one-pre-prepare", true),
     ("expect R2 nothing new one-pre-prepare", false),
@@ -110,14 +111,14 @@ import Testing
     ("expect R1 not yet join", false), ("expect not not yet join", true),
     ("expect R1 refused committed", false),
   ])
-  func `scenario assertions can check for rejected messages, duplicates and unmet conditions`(
+  func `a scenario can assert the outcome of a replica's check of a protocol rule`(
     line: String, shouldPass: Bool
   ) throws {
     let result = try run(duplicateScenario + "run 1s\n\(line)\n")
     #expect(result.status == (shouldPass ? 0 : 1), "\(result.output)")
   }
 
-  @Test func `waiting for a duplicate to be "refused" fails and suggests "nothing new" instead`()
+  @Test func `a scenario that waits for a duplicate to be rejected fails with a suggested fix`()
     throws
   {
     let result = try run(duplicateScenario + "run until R1 refused one-pre-prepare\n")

@@ -63,7 +63,7 @@ import Testing
   }
 
   @Test(arguments: ["lesson.pbft", "lesson.svg", "lesson.txt"])
-  func `an export never overwrites a scenario, whatever the file's name`(name: String) throws {
+  func `an export does not overwrite a scenario file, even one with an .svg extension`(name: String) throws {
     let text = "# Exported by PBFTScope? No.\n\nworld n=4\nrequest alice get x\nrun 1s\n"
     _ = try scratch.file(text, name)
     for source in [name, "1"] {
@@ -76,7 +76,7 @@ import Testing
   }
 
   @Test
-  func `export succeeds with warnings if an assertion fails and a history branch is left out`()
+  func `a scenario with a failing assertion is still exported, with a warning`()
     throws
   {
     _ = try scratch.file(
@@ -94,7 +94,7 @@ import Testing
     #expect(try files == ["a.html", "a.pbft"])
   }
 
-  @Test func `exporting the course refuses to overwrite a file that is not an earlier export`()
+  @Test func `exporting all lessons as a website does not overwrite the user's own index.html`()
     throws
   {
     _ = try scratch.file("<p>My page</p>", "index.html")

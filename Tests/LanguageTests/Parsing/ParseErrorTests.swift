@@ -156,7 +156,7 @@ import Testing
   }
 
   @Test(arguments: ["world n=7", "title \"x\""])
-  func `cluster settings or a title outside a scenario file's header are rejected`(text: String) {
+  func `a line that belongs in a scenario's header is rejected in its body`(text: String) {
     let error = #expect(throws: LanguageError.self) {
       try Scenario.Statement(parsing: text, in: Vocabulary())
     }

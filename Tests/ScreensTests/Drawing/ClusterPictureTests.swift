@@ -30,7 +30,7 @@ import Testing
     try expectGolden(driver.render(80, 24), "cluster-\(replicaCount)-80x24")
   }
 
-  @Test func `a lesson with more than f faulty replicas matches its golden files`() throws {
+  @Test func `the screen of a lesson with two faulty replicas matches its golden files`() throws {
     let scenario = try Scenario(
       parsing: """
         title "An equivocating primary"
@@ -71,7 +71,7 @@ import Testing
     try expectGolden(driver.render(80, 24), "palette-mistake-80x24")
   }
 
-  @Test func `the fault menu, Why window and Rules tab match their golden files`() throws {
+  @Test func `the screens that list faults, explanations and protocol rules match their golden files`() throws {
     let windows: [(name: String, keys: [Key])] = [
       ("faults", [.character("1"), .character("b"), .pageDown]),
       ("why", [.escape, .character("y")]),
@@ -138,7 +138,7 @@ import Testing
     }
     for columns in stride(from: 0, through: 130, by: 7) {
       for rows in stride(from: 0, through: 50, by: 3) {
-        // Check only a third of the combinations, spread evenly over the drivers and sizes.
+        // Check only an evenly spread third of all combinations of screen and size.
         for (index, driver) in drivers.enumerated() where (columns + rows / 3 + index) % 3 == 0 {
           let screen = driver.render(columns, rows)
           #expect(screen.size == Size(columns: columns, rows: rows))

@@ -44,7 +44,7 @@ struct ScenarioHarness {
 }
 
 @Suite struct `Network faults filtered by message type, view and sequence number` {
-  @Test func `filtered message loss drops only matching messages and marks no replica as faulty`()
+  @Test func `a fault that loses selected COMMITs drops no other messages`()
     throws
   {
     var harness = try ScenarioHarness()
@@ -84,7 +84,7 @@ struct ScenarioHarness {
     #expect(delayedCount == 3)
   }
 
-  @Test func `healing the links for one message type releases the held messages of that type`()
+  @Test func `removing a fault that holds back COMMITs releases those COMMITs`()
     throws
   {
     var harness = try ScenarioHarness(
@@ -184,8 +184,6 @@ struct ScenarioHarness {
         _ = try world.perform(command)
         delayCommands.append((text, pattern, delayMilliseconds))
       }
-      // A delay for all messages on a link overrides any earlier delay that was set for only some
-      // messages on that link.
       _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
       let traceEvents = try world.perform(.run(.milliseconds(25)))
       for traceEvent in traceEvents {
@@ -197,6 +195,7 @@ struct ScenarioHarness {
           delayCommands[$0].pattern.matches(link)
             && delayCommands[$0].pattern.filter.matches(message)
         }
+        // A delay command without a message filter overrides earlier commands that have one.
         let lastUnfilteredIndex = matchingIndices.last {
           delayCommands[$0].pattern.filter == .everything
         }
@@ -245,7 +244,7 @@ struct ScenarioHarness {
   }
 
   @Test
-  func `a partition restricts only the clients that it names`()
+  func `a client that is not listed in a partition can still reach every replica`()
     throws
   {
     var harness = try ScenarioHarness(

@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct `Message commands made optional by the suffix "if any"` {
   @Test(arguments: ["deliver", "drop", "duplicate", "hold", "release", "alter"])
-  func `a command marked optional does nothing only when no message matches`(verb: String)
+  func `a command ending in "if any" acts on a matching message, or does nothing without one`(verb: String)
     throws
   {
     let alterationText = verb == "alter" ? " corrupt" : ""
@@ -28,7 +28,7 @@ import Testing
   }
 
   @Test
-  func `optional hold and release commands skip messages that are already held or released`()
+  func `repeating "hold ... if any" holds each matching message and then does nothing`()
     throws
   {
     var harness = try ScenarioHarness()
@@ -42,7 +42,7 @@ import Testing
     #expect(throws: CommandError.self) { try harness.play("release COMMIT *>*") }
   }
 
-  @Test func `an optional command still reports errors other than a missing message`() throws {
+  @Test func `an invalid command is rejected even if it ends in "if any"`() throws {
     var harness = try ScenarioHarness()
     try harness.play("request alice append x a\nrun 60ms")
     // R0 is correct, so the messages that it signs cannot be altered.
@@ -51,7 +51,7 @@ import Testing
   }
 
   @Test
-  func `after "run until" times out, a rejected command does not abort the scenario`()
+  func `after a wait times out, later command errors are recorded and the scenario continues`()
     throws
   {
     let scenario = try Scenario(

@@ -1,8 +1,11 @@
 /// The procedure that chooses a new view's checkpoint and re-proposals from VIEW-CHANGEs that use
 /// MACs (TOCS 2002, §4.5).
 ///
-/// It also records which replicas support each candidate. The new primary, the backups that check
-/// its NEW-VIEW and the user interface all use this type.
+/// Such a VIEW-CHANGE carries claims about what its sender prepared, instead of proofs. This type
+/// also records which replicas support each claim. The new primary, the backups that check its
+/// NEW-VIEW and the user interface all use it.
+///
+/// The conditions documented here assume that no protocol rule is disabled.
 public struct ClaimDecision: Hashable, Sendable {
   /// A checkpoint that some replica lists in the set *C* of its VIEW-CHANGE.
   public struct CheckpointCandidate: Hashable, Sendable {
@@ -43,8 +46,8 @@ public struct ClaimDecision: Hashable, Sendable {
     public let sequence: SequenceNumber
     /// The batches reported as prepared, sorted by descending view and then by digest.
     ///
-    /// The first eligible batch is chosen. This is safe because, if two batches are eligible,
-    /// neither has committed.
+    /// The first batch that meets conditions A1 and A2 of TOCS 2002 is chosen. If two batches meet
+    /// them, neither has committed, so either choice is safe.
     public let candidates: [Candidate]
     /// The replicas that prepared nothing at this sequence number and whose low watermark is below
     /// it.
@@ -54,7 +57,7 @@ public struct ClaimDecision: Hashable, Sendable {
     public let outcome: Outcome
   }
 
-  /// The quorum size, *2f + 1*.
+  /// The number of VIEW-CHANGEs that form a quorum, normally *2f + 1*.
   public let quorum: Int
   /// The size of the smallest group that is certain to include a correct replica, *f + 1*.
   public let weakQuorum: Int
@@ -64,6 +67,8 @@ public struct ClaimDecision: Hashable, Sendable {
   public private(set) var chosenCheckpoint: CheckpointCandidate?
   /// The decision for each sequence number above the chosen checkpoint, up to the highest that any
   /// replica reports as prepared.
+  ///
+  /// Reports above the new view's high watermark are ignored.
   public private(set) var rows: [Row] = []
 
   private let claims: [ReplicaClaims]
@@ -154,21 +159,24 @@ public struct ClaimDecision: Hashable, Sendable {
       })
   }
 
-  /// Returns whether a quorum of VIEW-CHANGEs shows that no other batch committed at this sequence
-  /// number (condition A1 of TOCS 2002).
+  /// Returns whether a quorum of replicas reports no conflicting batch (condition A1 of TOCS 2002),
+  /// or that check is disabled.
   private func isUnopposed(_ candidate: Candidate) -> Bool {
     candidate.nonConflictingReplicas.count >= quorum || rulesOff.contains(.noConflict)
   }
 
-  /// Returns whether f + 1 replicas pre-prepared the batch, which shows that it was really proposed
-  /// (condition A2 of TOCS 2002).
+  /// Returns whether f + 1 replicas pre-prepared the batch (condition A2 of TOCS 2002), or that
+  /// check is disabled.
+  ///
+  /// The condition shows that the batch was really proposed.
   private func isVouchedFor(_ candidate: Candidate) -> Bool {
     candidate.vouchingReplicas.count >= weakQuorum || rulesOff.contains(.vouchedPrepared)
   }
 
-  /// The rows that become the NEW-VIEW's set *O*.
+  /// The decisions that become the PRE-PREPAREs of the NEW-VIEW (its set *O*).
   ///
-  /// Trailing null requests are omitted, except those that prepared and so may have committed.
+  /// The list ends at the last chosen batch. A prepared null request counts as such a batch,
+  /// because it may have committed.
   private var proposedRows: ArraySlice<Row> {
     let lastProposedIndex: Int? = rows.lastIndex { row in
       guard case .chosen(let entry) = row.outcome else { return false }
@@ -177,10 +185,8 @@ public struct ClaimDecision: Hashable, Sendable {
     return rows[..<(lastProposedIndex.map { $0 + 1 } ?? 0)]
   }
 
-  /// The batches that the new view re-proposes.
-  ///
-  /// If no decision is possible yet, the value instead gives the number of votes held and the
-  /// number needed.
+  /// The overall decision: either the batches that the new view re-proposes, or the vote count that
+  /// is still too low to decide.
   public var choice: Selection.Choice {
     guard claims.count >= quorum else {
       return .waits(
@@ -215,10 +221,10 @@ public struct ClaimDecision: Hashable, Sendable {
         rows: selectionRows))
   }
 
-  /// The reason why no checkpoint can be chosen yet.
+  /// The vote count to report while no checkpoint can be chosen.
   ///
-  /// It compares the number of replicas that hold the best-supported checkpoint with the f + 1
-  /// needed. Only checkpoints at or above the low watermarks of a quorum are considered.
+  /// It gives the largest number of replicas that hold the same checkpoint, and the f + 1 needed. A
+  /// checkpoint is counted only if a quorum still has the log entries above it.
   private var checkpointShortage: Selection.Shortage {
     let maxHolderCount: Int? = checkpointCandidates.filter { $0.replicasAtOrBelow.count >= quorum }
       .map(
@@ -228,10 +234,10 @@ public struct ClaimDecision: Hashable, Sendable {
       sequence: nil, actualCount: maxHolderCount ?? 0, requiredCount: weakQuorum)
   }
 
-  /// The results of the checks made on candidate checkpoints and batches, which explain the
-  /// decision.
+  /// The result of each check that led to the decision.
   ///
-  /// Disabled rules, and candidates ranked after a chosen candidate, are omitted.
+  /// Candidates are checked in order until one is chosen. Checks that the user has disabled are
+  /// omitted.
   public var ruleResults: [RuleResult] {
     var results: [RuleResult] = []
     for candidate in checkpointCandidates {

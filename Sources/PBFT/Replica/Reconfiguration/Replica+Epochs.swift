@@ -26,8 +26,8 @@ extension Replica {
         reportDetail(.notYet(.changeAtCheckpoint, Values(.n, nextMembers.since.number)), &effects)
       }
     }
-    // If the user has disabled reconfiguration rules, the epoch may have begun without its proof,
-    // so try to build the proof here.
+    // The epoch may have begun before its membership proof could be built, if the user has disabled
+    // the wait for a stable checkpoint. Try to build the missing proof now.
     if epochProofs.count < view.epoch, buildEpochProof(settings.members, &effects) {
       announceEpoch(&effects)
     }
@@ -37,8 +37,8 @@ extension Replica {
   /// Starts a new membership epoch at its view 0, whether or not this replica belongs to the new
   /// membership.
   ///
-  /// A member adopts `checkpoint`, the previous epoch's last checkpoint, before it proposes or
-  /// votes.
+  /// A member adopts `checkpoint`, the previous epoch's last checkpoint, if one is given. It does
+  /// so before it proposes or votes, unless an old release is emulated.
   mutating func beginEpoch(
     _ nextMembers: Membership, from checkpoint: StableProof?, _ effects: inout [Effect]
   ) {
@@ -56,8 +56,8 @@ extension Replica {
     effects.observe(.epoch(nextMembers))
     guard isMember else {
       for entry in waitingRequests { relay(entry.request, &effects) }
-      // A non-member never uses `lastAssigned`. It is set only so that state fingerprints match
-      // those in old session files (format 1).
+      // A non-member never uses `lastAssigned`. However, the value is part of the state hash, which
+      // must match the hashes saved in session files of format 1.
       lastAssigned = max(lowWatermark, min(lastExecuted, nextMembers.since))
       waitingRequests.removeAll()
       bufferedMessages.removeAll()
@@ -67,9 +67,9 @@ extension Replica {
       return
     }
     if settings.usesLegacy(.keepingSlotsAcrossEpochs) {
-      // Emulate release 0.2, which processed the buffered messages before it adopted the
-      // checkpoint. To make that safe, drop the buffered messages for the old epoch's sequence
-      // numbers.
+      // When release 0.2 is emulated, buffered messages are processed before the checkpoint is
+      // adopted. That is safe only if the messages for the old epoch's sequence numbers are dropped
+      // first.
       bufferedMessages.removeAll {
         $0.kind != .viewChange && $0.sequence ?? nextMembers.since.next <= nextMembers.since
       }
@@ -82,16 +82,17 @@ extension Replica {
     if settings.usesLegacy(.keepingSlotsAcrossEpochs), let checkpoint {
       adoptStableCheckpoint(checkpoint, &effects)
     }
-    // Ask for retransmissions again, because a STATUS sent in an earlier epoch is answered only
-    // with reconfiguration proofs.
+    // Repeat the request for missing messages (STATUS). Other replicas answer a STATUS from an old
+    // epoch only with proof of the new membership, not with the missing messages.
     if hasRequestedCatchUp { effects.append(.broadcast(.status(statusMessage))) }
   }
 
   /// Requeues the requests that were proposed beyond the previous epoch's last sequence number, and
   /// discards their votes.
   ///
-  /// No replica has executed those requests, because execution is in order. Their log slots are
-  /// kept only if the user has disabled a reconfiguration rule.
+  /// No replica has executed those requests, because execution is in order. If the user has
+  /// disabled the rule `oldVotesVoid` or `changeAtCheckpoint`, the requests and votes stay in the
+  /// log instead.
   private mutating func carryOverRequests(
     from previousEpoch: EpochState, endingAt lastSequence: SequenceNumber, _ effects: inout [Effect]
   ) {

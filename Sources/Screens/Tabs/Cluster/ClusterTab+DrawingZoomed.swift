@@ -40,7 +40,9 @@ extension ClusterDrawing {
 
   /// The contents and regions of a zoomed pane, shared by drawing and wheel scrolling.
   struct ZoomLayout {
-    /// The region left of the log on a wide screen; the whole pane on a narrow one.
+    /// The region to the left of the event log.
+    ///
+    /// On a narrow screen, where the log is at the bottom, this is the whole pane.
     let leftRegion: Region
     let statusLines: [[Span]]
     let sequences: [SequenceNumber]
@@ -90,8 +92,9 @@ extension ClusterDrawing {
 
   private func sequencesInUse(_ id: ReplicaID) -> [SequenceNumber] {
     world.pbft(id).map { replica in
-      // Also list the sequence numbers of unverified proposals, forwarded batches and a rolled-back
-      // execution. The replica's log may hold no message for them.
+      // Add the sequence numbers that may be absent from the replica's log: those of PRE-PREPAREs
+      // that it cannot authenticate yet, of committed batches that other replicas forwarded, and of
+      // a rolled-back tentative execution.
       let extraSequences: [SequenceNumber] =
         replica.unverifiedProposals.map(\.prePrepare.sequence)
         + replica.forwardedDecisions.map(\.sequence)
@@ -101,8 +104,8 @@ extension ClusterDrawing {
       ?? world.nodeSummary(of: id, last: display.size.rows)?.logRows.map(\.sequence) ?? []
   }
 
-  /// Returns one line each for a replica's timers, key-value state, waiting requests and
-  /// optimisation details.
+  /// Returns the lines that show a replica's timers and key-value state and, under PBFT, its
+  /// waiting requests and optimisation details.
   private func detailLines(_ id: ReplicaID) -> [[Span]] {
     func timers(_ allTimers: [PendingTimer]) -> [PendingTimer] {
       allTimers.filter { $0.owner == .replica(id) && !$0.isTwin }
@@ -281,7 +284,7 @@ extension ClusterDrawing {
     ]
   }
 
-  /// Returns the message's sequence number as text, or an empty string if none applies.
+  /// Returns the text for the `seq` column; empty for the message types that are not listed here.
   private func sequenceText(of message: Message) -> String {
     switch message {
     case .prePrepare, .prepare, .commit, .checkpoint, .fetch, .data, .decided:
@@ -290,7 +293,8 @@ extension ClusterDrawing {
     }
   }
 
-  /// Describes a message's content other than its view, sequence number and digest.
+  /// Returns the text for the `content` column, such as a request's operation; empty for most
+  /// message types.
   private func contentSummary(_ message: Message) -> String {
     switch message {
     case .request(let request): "\(request) \(request.operation.text)"
