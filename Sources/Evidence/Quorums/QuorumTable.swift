@@ -12,15 +12,18 @@ public struct QuorumTable: Hashable, Sendable {
   /// A column for each replica, followed by a second column for each Byzantine replica that runs as
   /// two copies (twins).
   public let columns: [QuorumColumn]
+  /// The PRE-PREPAREs.
   public let proposals: QuorumBlock
   public let prepares: QuorumBlock
   public let commits: QuorumBlock
   public let checkpoints: QuorumBlock
-  /// A row of replies for each request accepted at this sequence number, followed by a row for each
-  /// client whose latest request is an unordered read (§5.1).
+  /// The replies to clients, with one row per request.
+  ///
+  /// The requests pre-prepared at this sequence number come first. Then comes each client's latest
+  /// request, if it uses the read-only optimisation (§5.1) and so has no sequence number.
   public let replies: [ReplyRow]
-  /// Every digest seen for the sequence number, sorted by request label (A, B, …), with unlabelled
-  /// digests last.
+  /// Every batch digest seen for the sequence number, sorted by request label (A, B, …), with
+  /// unlabelled digests last.
   public let digests: [Digest]
   /// The batches that `digests` identify, omitting any batch that is in no log or message.
   public let batches: [Batch]
@@ -28,13 +31,13 @@ public struct QuorumTable: Hashable, Sendable {
   /// The highest view that any member has entered.
   public var view: View { columns.filter(\.isMember).map(\.view).max() ?? View(0) }
 
-  /// Whether all members last entered the same view.
+  /// Whether the most recently entered view is the same at every member of the cluster.
   public var hasSingleView: Bool { columns.allSatisfy { $0.view == view || !$0.isMember } }
 
   /// Whether every member has discarded its messages for the sequence number.
   public var isDiscarded: Bool { columns.allSatisfy { $0.isDiscarded || !$0.isMember } }
 
-  /// The votes of one kind.
+  /// Returns the section of the table that holds one kind of vote, such as the PREPAREs.
   public func block(_ kind: VoteKind) -> QuorumBlock {
     switch kind {
     case .prePrepare: proposals
@@ -46,15 +49,16 @@ public struct QuorumTable: Hashable, Sendable {
 
   /// Builds the table from the simulation's current state.
   ///
-  /// `strays` holds the past trace events about replies and about votes that were not counted.
+  /// `strays` supplies the past trace events that the table also needs: those for replies and for
+  /// uncounted votes.
   public init(
     _ sequence: SequenceNumber, in world: World, strays: some Sequence<TraceEvent>
   ) {
     let builder = QuorumTableBuilder(sequence, world, strays)
     self.sequence = sequence
     checkpoint = builder.checkpoint
-    // The second copy of a replica that runs twice (its twin) has its own log and messages, so it
-    // gets its own column.
+    // A Byzantine replica can run as two copies. The second copy has its own log and messages, so
+    // it gets its own column.
     let receivers: [Replica] = Array(world.pbftReplicas)
     let twins = receivers.compactMap { world.twin(of: $0.id) }
     let twinBuilders = twins.map { QuorumTableBuilder(sequence, world, strays, toTwin: $0.id) }
@@ -88,8 +92,7 @@ public struct QuorumTable: Hashable, Sendable {
       return (leftIndex ?? .max, $0.firstWord) < (rightIndex ?? .max, $1.firstWord)
     }
     self.digests = digests
-    // Collect the requests of every digest that some replica has accepted, in the order of
-    // `digests`.
+    // Collect the requests of the batches that replicas have accepted, in the order of `digests`.
     let acceptedDigests = digests.filter { digest in
       columns.contains { $0.acceptedDigest == digest }
     }
@@ -101,12 +104,12 @@ public struct QuorumTable: Hashable, Sendable {
     replies = (requests.map { RequestName($0) } + reads).uniqued().map(builder.replyRow)
   }
 
-  /// Builds the table from the archived votes for `sequence` and its checkpoint, and the archived
-  /// replies to its requests and to each client's latest READ.
+  /// Builds the table, looking up past votes and replies in `archive`.
   package init(_ sequence: SequenceNumber, in world: World, using archive: EventArchive) {
     let checkpoint: SequenceNumber = QuorumTableBuilder.checkpoint(of: sequence, in: world)
     let votes: [TraceEvent] = archive.voteEvents(
       about: [.sequence(sequence), .sequence(checkpoint)], upTo: world.step)
+    // The nil element stands for the ordinary replicas.
     let twinIDs: [ReplicaID?] = [nil] + world.machines.filter(world.hasTwin)
     let requests: [Request] = twinIDs.flatMap {
       QuorumTableBuilder(sequence, world, votes, toTwin: $0).batches
@@ -120,8 +123,8 @@ public struct QuorumTable: Hashable, Sendable {
 
   /// Returns the sequence number to show by default.
   ///
-  /// That is the lowest one in use that some correct replica has not executed, or else the highest
-  /// one in use.
+  /// That is the first of `sequenceNumbers(in:)` that some correct replica has not executed. If
+  /// there is none, it is the last.
   public static func defaultSequence(in world: World) -> SequenceNumber {
     let usedSequences = sequenceNumbers(in: world)
     let correctSummaries = world.correctReplicas.map(world.summary)
@@ -144,8 +147,8 @@ public struct QuorumTable: Hashable, Sendable {
     }
     usedSequences.sort()
     let firstSequence = usedSequences[0].number
-    // List every sequence number in the range, even unused ones. Then add any used sequence numbers
-    // far above the range, such as forged ones, without filling the gaps.
+    // List consecutive sequence numbers, used or not, for at most 8,000 after the first. Beyond
+    // that, list only the used ones, because a forged sequence number can be very large.
     let lastNearbySequence =
       usedSequences.last { $0.number <= firstSequence + 8_000 }?.number ?? firstSequence
     return (firstSequence...lastNearbySequence).map { SequenceNumber($0) }

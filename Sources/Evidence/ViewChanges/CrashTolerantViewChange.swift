@@ -5,7 +5,9 @@ internal import Simulation
 struct CrashTolerantViewChange: Sendable {
   let view: View
   let replicaCount: Int
-  /// One tracked message per sender and kind; a resend is recorded under the original message.
+  /// The messages sent, at most one of each kind from each replica.
+  ///
+  /// A retransmission updates the entry of the original message.
   private var messages: [TrackedMessage<CrashTolerantMessage>] = []
   /// The digests that the leader of a ballot re-proposed when it was elected.
   private(set) var reproposals: [SequenceNumber: Digest] = [:]
@@ -34,8 +36,8 @@ struct CrashTolerantViewChange: Sendable {
       return
     }
     guard var status = event.status else { return }
-    // Show the message as accepted: the verdict `notYet` means only that the quorum is still
-    // incomplete.
+    // `notYet` means that the recipient is still waiting for a quorum, not that the message is
+    // invalid. Show the message as accepted.
     if case .judged(let result) = status, result.verdict == .notYet {
       status = .judged(.accepted(result.rule, result.values))
     }

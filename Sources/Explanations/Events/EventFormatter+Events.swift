@@ -95,8 +95,8 @@ extension EventFormatter {
       + "talk to both"
   }
 
-  /// Returns a message's short label, prefixed with the original author's name if `sender` is only
-  /// forwarding it.
+  /// Returns a message's short label, prefixed with the name of its stated author if that is not
+  /// `sender`.
   private func messageLabel(_ message: Message, sentBy sender: Principal) -> String {
     message.author == sender ? shortLabel(message) : "\(message.author)'s \(shortLabel(message))"
   }
@@ -110,11 +110,12 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the verdict in parentheses, such as ` (rejected)`, or an empty string if the verdict
-  /// is `accepted`.
+  /// Returns the outcome of a rule check in parentheses, such as ` (rejected)`.
+  ///
+  /// Returns an empty string if the check passed, and for the `rollBack` rule.
   func verdictNote(_ result: RuleResult) -> String {
-    // Omit the verdict for the check on whether to roll back a tentative execution. When no
-    // rollback is needed, the verdict's label would wrongly suggest that the replica is waiting.
+    // The `rollBack` rule decides whether to undo a tentative execution. When there is nothing to
+    // undo, its label would wrongly suggest that the replica is waiting.
     result.verdict == .accepted || result.rule == .rollBack ? "" : " (\(result.verdict.label))"
   }
 

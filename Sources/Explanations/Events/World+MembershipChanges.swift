@@ -5,7 +5,8 @@ package import Simulation
 extension World {
   /// Describes the effect of a change, as in `replicas 4 -> 5, f 1 -> 1, quorum 3 -> 4`.
   ///
-  /// The text warns if the change would be rejected or would leave too many faulty members.
+  /// The text warns if another change is pending, if the new size is unsupported, or if too many
+  /// members would be faulty.
   package func describeEffect(of change: MembershipChange) -> String {
     if let pendingMembership = pendingMembers {
       return
@@ -32,10 +33,11 @@ extension World {
     return "\(sizeChanges); \(riskText) with \(faultyCount) faulty"
   }
 
-  /// Returns a membership change that swaps `replica` with another replica.
+  /// Returns a membership change that swaps `replica` with another replica; nil if none is
+  /// available.
   ///
-  /// If `replica` is a member, a running non-member replaces it. Otherwise `replica` replaces the
-  /// member that is first in the order of primaries.
+  /// If `replica` is a member, a running non-member replaces it. Otherwise `replica` joins, and the
+  /// first member in the rotation of primaries leaves.
   package func replacement(of replica: ReplicaID) -> MembershipChange? {
     let isMember = members.contains(replica)
     guard

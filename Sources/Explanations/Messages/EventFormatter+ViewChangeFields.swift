@@ -60,8 +60,8 @@ extension EventFormatter {
 
   /// Explains whether the VIEW-CHANGEs in a NEW-VIEW justify one of its proposals (§4.4).
   ///
-  /// The proposal should match the highest-view prepared certificate for its sequence number, or be
-  /// the null request if there is no certificate.
+  /// With signed VIEW-CHANGEs, the proposal should match the highest-view prepared certificate for
+  /// its sequence number, or be the null request if there is no certificate.
   private func justification(of prePrepare: PrePrepare, in message: NewView) -> String {
     if message.viewChanges.contains(where: { $0.claims != nil }) {
       return justificationFromClaims(of: prePrepare, in: message)
@@ -102,8 +102,8 @@ extension EventFormatter {
     ]
   }
 
-  /// Describes the messages that a STATUS reports for an uncommitted sequence number, as in `seq 3
-  /// (has 1 PREPARE, 0 COMMITs)`.
+  /// Describes which messages a replica has for an uncommitted sequence number, as in `seq 3 (has 1
+  /// PREPARE, 0 COMMITs)`.
   private static func describeIncompleteSlot(
     _ n: SequenceNumber, hasPrePrepare: Bool, prepares: Int, commits: Int
   ) -> String {

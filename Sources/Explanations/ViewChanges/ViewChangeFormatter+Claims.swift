@@ -80,9 +80,11 @@ extension ViewChangeFormatter {
 
   // MARK: Choosing the checkpoint and proposals
 
-  /// Explains why each candidate checkpoint is rejected or chosen, ending with the chosen one.
+  /// Explains why each candidate checkpoint is rejected or chosen, ending with the chosen one, if
+  /// any.
   ///
-  /// Each explanation is a list of alternative texts, from longest to shortest.
+  /// If there are too few VIEW-CHANGEs to choose, it explains that instead. Each explanation is a
+  /// list of alternative texts, from longest to shortest.
   package func checkpointChoiceReasons(_ decision: ClaimDecision, of viewChangeCount: Int)
     -> [[String]]
   {

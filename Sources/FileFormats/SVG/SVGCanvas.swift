@@ -1,7 +1,8 @@
 internal import Cells
 
-/// Converts a grid of terminal cells into SVG background rectangles and foreground layers, with one
-/// layer for each text style.
+/// Converts a grid of terminal cells into SVG background rectangles and foreground layers.
+///
+/// Each layer holds the characters of one colour and font weight.
 struct SVGCanvas {
   private let buffer: CellBuffer
   private let theme: Theme
@@ -9,7 +10,7 @@ struct SVGCanvas {
   private let pageColour: String
   /// The SVG rectangles for cells whose background differs from `pageColour`.
   private(set) var backgrounds: [String] = []
-  /// The layers, in the order in which their styles first appear.
+  /// The foreground layers, in order of first use.
   private(set) var layers: [SVGLayer] = []
 
   init(painting buffer: CellBuffer, _ theme: Theme) {
@@ -74,7 +75,8 @@ struct SVGCanvas {
     return layers.count - 1
   }
 
-  /// Builds a background rectangle for each run of cells of one colour.
+  /// Builds a rectangle for each run of cells that share a background colour other than
+  /// `pageColour`.
   ///
   /// Identical runs in adjacent rows are merged, so that no seam shows between them.
   private mutating func paintBackgrounds(_ colour: (Style) -> String) {

@@ -4,7 +4,8 @@ internal import Simulation
 /// Conversion of the events that replicas and clients report, such as phase changes and executions,
 /// into trace lines.
 extension Trace {
-  /// Returns the kind and the fields of the trace line for an observation.
+  /// Converts an event that a replica or client reported into the kind and the fields of a trace
+  /// line.
   static func content(
     of observation: Observation, at owner: Principal
   ) -> (String, [(String, JSON)]) {

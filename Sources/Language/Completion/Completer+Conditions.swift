@@ -9,8 +9,8 @@ extension Completer {
   func conditionCompletions(_ words: [String], isRunUntil: Bool) -> [Completion] {
     if let last = words.last?.lowercased(), last == "within" { return durations }
     if words.contains(where: { $0.lowercased() == "within" }) { return [] }
-    // The conditions `not yet` and `nothing new` take the same arguments as `refused`, so complete
-    // them as `refused`.
+    // The keywords `not yet`, `nothing new` and `refused` take the same arguments. Replace the
+    // first two with `refused`, so that one case handles all three.
     let words: [String] = words.map { $0.lowercased() }
       .replacing(["not", "yet"], with: ["refused"]).replacing(
         ["nothing", "new"], with: ["refused"])
@@ -93,8 +93,9 @@ extension Completer {
     ]
   }
 
-  /// Returns the completions for a simple condition, given its words without any leading replica
-  /// name.
+  /// Returns the completions for one clause of a condition, such as `prepared 1`.
+  ///
+  /// The caller removes any replica or client name from the start of `clause`.
   private func predicateCompletions(
     _ clause: [String], ofReplica: Bool, _ continuations: [Completion]
   ) -> [Completion] {

@@ -6,9 +6,9 @@ package import Simulation
 ///
 /// These instructions never affect the cluster.
 package enum LessonLine: Hashable, Sendable {
-  /// `show view-change 1`: switches to this tab.
+  /// `show view-change 1`: switches to the named tab.
   case show(TabSelection)
-  /// `focus R1`: selects this replica.
+  /// `focus R1`: selects the named replica.
   case focus(ReplicaID)
   /// `big on`: switches on big mode, the enlarged layout for projectors.
   case largeLayout(Bool)
@@ -21,9 +21,11 @@ package enum LessonLine: Hashable, Sendable {
   /// `ask "…"`: pauses the lesson to ask the learner a question.
   case ask(String)
   case choice(Choice)
-  /// `answer R1 lacks COMMIT 1`: an expression for a question's correct answer.
+  /// `answer EXPRESSION`: computes a question's correct answer from the cluster's state when the
+  /// answer is revealed.
   ///
-  /// It is evaluated against the cluster's state when the answer is revealed.
+  /// For example, `answer R1 lacks COMMIT 1` gives the number of COMMITs that R1 still needs for
+  /// sequence number 1.
   case answer(AnswerExpression)
   /// `because "…"`: explains why a question's answer is correct.
   case because(AnswerExplanation)
@@ -31,13 +33,14 @@ package enum LessonLine: Hashable, Sendable {
   case reveal(String?)
   /// `free "…"` lets the learner experiment freely; `task "…"` does so with goals that are scored.
   case freePlay(String), task(String)
-  /// `when R1 changing 1 say "…"`: shows the text once the condition holds.
+  /// `when CONDITION say "…"`: shows the text once the condition holds.
   case when(Condition, String)
   /// `until R2 executed 3`: the condition that the learner should try to make true while
   /// experimenting.
   case until(Condition, text: String? = nil)
   case goal(Goal)
-  /// `allow crash restart`: restricts the learner to these commands.
+  /// `allow crash restart`: restricts the learner to these commands, in addition to `step` and
+  /// `run`.
   case allow([String])
   case limit(Limit)
   case hint(String)
@@ -72,7 +75,7 @@ package enum LessonLine: Hashable, Sendable {
     case query(Query)
   }
 
-  /// A condition that the learner must achieve in a task, and the points that it earns.
+  /// A condition that the learner must achieve or maintain in a task, and the points that it earns.
   package struct Goal: Hashable, Sendable {
     package let points: Int
     package let text: String?
@@ -95,7 +98,8 @@ package enum LessonLine: Hashable, Sendable {
     case commands(Int)
     /// `limit 1 fault`: the maximum number of replicas that may be faulty at the same time.
     case faults(Int)
-    /// `limit 30s`: the maximum simulated time after the last command.
+    /// `limit 30s`: the goals must be reached within this much simulated time after the learner's
+    /// last command.
     case time(Duration)
   }
 }
@@ -109,7 +113,8 @@ extension LessonLine {
     }
   }
 
-  /// The text shown while the lesson is paused at this line.
+  /// The text to show the learner if this instruction pauses the lesson, such as the question of an
+  /// `ask` line.
   package var caption: String? {
     switch self {
     case .ask(let text), .freePlay(let text), .task(let text): text
@@ -118,10 +123,10 @@ extension LessonLine {
     }
   }
 
-  /// Whether this line adds to the lesson pause that precedes it, as a `hint` line adds to the
-  /// `task` above it.
+  /// Whether this line belongs to an earlier line that pauses the lesson.
   ///
-  /// All other lines set up or begin the next pause.
+  /// For example, a `hint` belongs to the `task` above it. Other lines set up or begin the next
+  /// pause.
   package var belongsToPreviousStop: Bool {
     switch self {
     case .choice, .answer, .because, .when, .until, .goal, .allow, .limit, .hint, .solution,

@@ -1,7 +1,7 @@
-/// The proof of a reconfiguration (not in the paper).
+/// The proof that the cluster's membership has changed (not in the paper).
 ///
-/// The previous epoch's final state names the new members, and a quorum of the previous members has
-/// signed a CHECKPOINT for that state.
+/// Each membership lasts for one epoch, whose final state lists the next members. The proof holds
+/// CHECKPOINTs for that state from a quorum of the old members.
 public struct EpochProof: Hashable, Sendable {
   public let members: Membership
   /// The digest of the key-value store and of each client's last reply, at the end of the previous
@@ -50,7 +50,9 @@ public struct Epoch: Hashable, Sendable {
   public let number: Int
   /// The proof of each reconfiguration, oldest first.
   public let proofs: [EpochProof]
-  /// The sender: a replica, or a client that is requesting proofs.
+  /// The replica or client that sent this message.
+  ///
+  /// A client sends it to ask for the proofs of later reconfigurations.
   public let sender: Principal
   public let signature: Signature
 

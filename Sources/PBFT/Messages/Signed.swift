@@ -1,4 +1,4 @@
-/// A message, or part of a message, that a replica has signed.
+/// A message, or part of a message, that a replica has authenticated with a signature or MACs.
 public protocol Signed: Hashable, Sendable {
   /// The claimed sender.
   var replica: ReplicaID { get }
@@ -6,7 +6,7 @@ public protocol Signed: Hashable, Sendable {
 }
 
 extension Signed {
-  /// Whether the message was signed by its claimed sender.
+  /// Whether the message's signature or MACs were made by its claimed sender.
   @inlinable public var isFromClaimedSender: Bool { signature.signedBy == .replica(replica) }
 
   /// Whether the message has a digital signature, which third parties can verify, rather than MACs.

@@ -1,4 +1,5 @@
-/// The results of the rules for view changes (§4.4) and for the view-change timer (§4.5.2).
+/// The outcomes of the checks that a replica makes for view changes (§4.4) and for its view-change
+/// timer (§4.5.2).
 extension RuleResult {
   static func certificatesSent(_ count: Int, above n: SequenceNumber, for v: View) -> Self {
     RuleResult(

@@ -1,8 +1,8 @@
 internal import Language
 
-/// Informal wordings of the `request` command.
+/// Other ways to type the `request` command, such as `alice put x 1`.
 ///
-/// If the line names no client, the first client sends the request.
+/// If the user names no client, the first client sends the request.
 extension Phrasing {
   static let requestPhrasings: [Phrasing] = [
     Phrasing(

@@ -10,7 +10,7 @@ public struct Cluster: Hashable, Sendable {
   /// The number of Byzantine replicas tolerated: f for PBFT, and 0 for a crash-tolerant protocol.
   public let byzantineFaultsTolerated: Int
 
-  /// The replica counts that a PBFT cluster can have.
+  /// The replica counts that a PBFT cluster can have when every protocol rule is enabled.
   public static let supportedSizes = Array(ReplicationProtocol.pbft.supportedSizes)
 
   /// A cluster of 4 to 16 replicas, or nil for any other number.
@@ -39,7 +39,7 @@ public struct Cluster: Hashable, Sendable {
     self.init(validatedCount: memberCount, faults: faults, byzantineFaults: faults)
   }
 
-  /// The smallest cluster that tolerates a fault: n = 4, f = 1.
+  /// The smallest cluster that tolerates a Byzantine fault: n = 4, f = 1.
   public static let four = Cluster(validatedCount: 4, faults: 1, byzantineFaults: 1)
 
   /// An undersized cluster with n = 3 and f = 1, allowed only if the rule `cluster-size` is
@@ -66,9 +66,9 @@ public struct Cluster: Hashable, Sendable {
 
   /// The number of votes in a certificate: *2f + 1* when n = 3f + 1.
   ///
-  /// This is the smallest size at which any two quorums share f + 1 replicas, and so at least one
-  /// correct replica (§4). A crash-tolerant protocol needs only one shared replica, which gives *n
-  /// − f*.
+  /// In PBFT, a quorum is just large enough that any two quorums share f + 1 replicas, at least one
+  /// of which is correct (§4). In a crash-tolerant protocol, two quorums need to share only one
+  /// replica, so a quorum is a majority, *n − f*.
   @inlinable public var quorum: Int { (replicaCount + byzantineFaultsTolerated + 2) / 2 }
 
   /// The number of PREPAREs from different backups needed, with the PRE-PREPARE, to become
@@ -77,21 +77,22 @@ public struct Cluster: Hashable, Sendable {
   /// This is one less than a quorum: *2f* when n = 3f + 1.
   @inlinable public var prepareQuorum: Int { quorum - 1 }
 
-  /// The size of the smallest set of replicas that intersects every quorum.
+  /// The fewest replicas whose failure makes a quorum impossible: *f + 1* when n = 3f + 1.
   ///
-  /// This is *f + 1* when n = 3f + 1, and grows by at most one for each additional replica.
+  /// Each additional replica raises it by at most one. It is never less than `weakQuorum`, even in
+  /// an undersized cluster.
   @inlinable public var blockingSetSize: Int { max(replicaCount - quorum + 1, weakQuorum) }
 
-  /// Returns how many faulty replicas are tolerated in total, given how many are Byzantine.
+  /// Returns the limit on faulty replicas, counting both crashed and Byzantine ones.
   ///
-  /// The result is the number of replicas that can fail while a quorum remains, or *f* if too many
-  /// are Byzantine.
+  /// Normally, the limit is the number of replicas that can fail without making a quorum
+  /// impossible. If `byzantineCount` exceeds `byzantineFaultsTolerated`, the limit is *f*.
   public func toleratedFaults(byzantineCount: Int) -> Int {
     byzantineCount > byzantineFaultsTolerated ? faultsTolerated : blockingSetSize - 1
   }
 
-  /// The fewest votes that must include a correct replica's: *f + 1*, or 1 for a crash-tolerant
-  /// protocol.
+  /// The number of votes needed to be sure that one comes from a correct replica: *f + 1*, or 1 for
+  /// a crash-tolerant protocol.
   @inlinable public var weakQuorum: Int { byzantineFaultsTolerated + 1 }
 
   /// The IDs of all replicas, in ascending order.

@@ -27,8 +27,8 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
   guard model.display.meetsMinimumSize else { return [] }
   let selection: SelectedItem = model.selection
   let scene: Scene = Scene(model, highlightsReplica: selection == .replica(model.replica))
-  // The Compare tab can display another protocol's simulation instead of the main one. The lesson
-  // text and the timeline still use the main simulation's `scene`.
+  // On the Compare tab, `displayedScene` may be the simulation of another protocol. The lesson text
+  // and the timeline always use `scene`, the main simulation.
   let compareTab: CompareTab? = model.tabs[model.tab] as? CompareTab
   let displayedScene: Scene = compareTab?.expandedScene(in: scene) ?? scene
   let (screen, body): (ScreenLayout, BodyLayout) = (ScreenLayout(size), BodyLayout(scene))
@@ -73,7 +73,7 @@ package let minimumScreenSize = Size(columns: 60, rows: 18)
 package let minimumBigModeSize = Size(columns: 44, rows: 16)
 
 extension Model {
-  /// The component that draws the description of the current step below the tab.
+  /// The screen component that describes the current step in words.
   var commentary: CommentaryDrawing { CommentaryDrawing(scene: Scene(self), notice: notice) }
 
   /// Returns a copy of the model with this screen size.

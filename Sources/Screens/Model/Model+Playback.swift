@@ -9,6 +9,8 @@ extension Model {
   }
 
   /// Starts forward playback, or pauses it if it is already running.
+  ///
+  /// Shows an error if there is nothing left to play.
   mutating func runOrPause() {
     if playback.direction == .forwards {
       playback.direction = nil
@@ -21,6 +23,8 @@ extension Model {
   }
 
   /// Starts backward playback, or pauses it if it is already running.
+  ///
+  /// Shows an error at step 0.
   mutating func runBackOrPause() {
     if playback.direction == .backwards {
       playback.direction = nil
@@ -67,9 +71,10 @@ extension Model {
     showError("paused: \(violation.invariant.name) is violated")
   }
 
-  /// Shows the last note among the steps that playback has just moved through.
+  /// If playback has just moved past steps that have a text annotation, shows the annotation passed
+  /// last.
   ///
-  /// The note is shown as a notice, so it stays on screen while playback continues.
+  /// The text is stored in `notice`, so it stays on screen while playback continues.
   private mutating func showPassedNote(from step: Int, to nextStep: Int) {
     let notes = history.notes(along: history.path(of: history.branch))
     let passedNote =

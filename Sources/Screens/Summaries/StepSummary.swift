@@ -3,7 +3,7 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The text of the Cluster tab at one step, for export formats that do their own layout.
+/// The text that the Cluster tab shows at one step, for export to a web page.
 package struct ClusterSummary: Sendable {
   /// The text of one replica's box on the Cluster tab.
   package struct Card: Hashable, Sendable {

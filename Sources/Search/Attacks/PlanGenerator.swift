@@ -1,12 +1,11 @@
 internal import PBFT
 internal import Simulation
 
-/// Generates one random attack plan: a number of view changes, competing requests, and faults for
-/// each view.
+/// Generates one random attack plan, which consists of client requests, view changes and faults.
 ///
-/// A fault applies to all messages of one kind in one view. Choosing faults per view instead of per
-/// message makes the search likely to find the long runs that break agreement. Generation does not
-/// depend on which rules are disabled.
+/// Message faults are chosen for a whole view, not message by message. This makes the search likely
+/// to find the long runs that break agreement. Generation does not depend on which protocol rules
+/// are disabled.
 struct PlanGenerator {
   let seeds: PlanSeeds
   let startingState: StartingState
@@ -16,17 +15,19 @@ struct PlanGenerator {
   private(set) var byzantineReplicas: [ReplicaID] = []
   private var stages: [Plan.Stage]
   private var moveCount: Int = 0
-  /// The faults generated for the attack plan.
+  /// The faults generated so far.
   ///
-  /// Some are left out if faults and view changes together would exceed the plan's limit.
+  /// A plan has a limit on its total number of faults and view changes, so some of these may be
+  /// dropped.
   private var faults: [Plan.Move] = []
 
   /// A command and when to perform it: the stage of the attack plan (one stage per view), and the
   /// time within that stage.
   typealias TimedCommand = (stage: Int, tick: Int, command: Command)
 
-  /// Returns the attack plan that `seeds` determine, without the preparatory commands that lead to
-  /// `startingState`.
+  /// Generates a random attack plan from `seeds`.
+  ///
+  /// The plan begins at `startingState` and does not include the commands that set up that state.
   static func plan(
     from seeds: PlanSeeds, after startingState: StartingState, maxMoves: Int, maxByzantine: Int
   ) -> Plan {
@@ -86,6 +87,7 @@ struct PlanGenerator {
     addFault(commands.map { (stage, tick, $0) })
   }
 
+  // Adds the commands of one move, which is a fault, a view change or a client request.
   @discardableResult
   mutating func addMove(_ commands: [TimedCommand], isCounted: Bool, unlessInView: View? = nil)
     -> Plan.Move
@@ -99,22 +101,22 @@ struct PlanGenerator {
     return move
   }
 
-  /// Returns a random time within one stage of the plan, early enough that messages may still be in
+  /// Returns a random time early in one stage (view) of the attack, when messages may still be in
   /// flight.
   ///
-  /// The unit is a tick, which is half the maximum latency.
+  /// The time is measured in ticks. One tick is half the maximum network latency.
   func randomTick(in stage: Int, _ random: inout RandomSource) -> Int {
     random.number(0...(stage == 0 ? 7 : 11))
   }
 
   // MARK: View changes and restarts
 
-  /// Makes replicas time out, usually after cutting one replica off from the new view.
+  /// Starts a view change by making replicas time out, usually after blocking one replica's
+  /// messages for the new view.
   ///
-  /// - Parameters:
-  ///   - stage: The stage of the new view.
-  ///   - replicasReceivingAllVotes: The only replicas that received all votes of the old view. The
-  ///     view change is most likely to go wrong if one of them is cut off.
+  /// `stage` is the part of the attack plan that runs in the new view. The replica to block is
+  /// preferably one of `replicasReceivingAllVotes`. Only they received all votes of the old view,
+  /// so the view change is most likely to go wrong without them.
   private mutating func addViewChange(to stage: Int, replicasReceivingAllVotes: [ReplicaID]) {
     let (view, primary): (View, ReplicaID) = (
       startingState.view(at: stage), startingState.primary(at: stage)

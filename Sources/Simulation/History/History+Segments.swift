@@ -17,10 +17,7 @@ public struct BranchSegment: Hashable, Sendable {
   }
 }
 
-/// Queries along a path, which is a branch together with the steps of its ancestors that lead to
-/// it.
-///
-/// The queries are cheap even on a long path.
+/// Queries about a path through the history tree, from step 0 to the end of one branch.
 extension History {
   /// Returns the segments of the path from step 0 to the end of a branch, earliest first.
   public func path(of branch: Int) -> [BranchSegment] {
@@ -61,7 +58,9 @@ extension History {
     }
   }
 
-  /// Returns the last view entered in a range of steps along a path.
+  /// Returns the last view that began within `steps` on `path`, if any.
+  ///
+  /// A view begins when the first replica enters it.
   public func viewEntered(in steps: ClosedRange<Int>, along path: [BranchSegment]) -> View? {
     for segment in path.reversed() {
       guard let steps = segment.overlap(with: steps) else { continue }
@@ -70,7 +69,7 @@ extension History {
     return nil
   }
 
-  /// Returns the notes along a path, in step order.
+  /// Returns the text annotations attached to the steps of `path`, in step order.
   public func notes(along path: [BranchSegment]) -> [Note] {
     path.flatMap { segment in
       branches[segment.branch].notes.filter {
@@ -79,7 +78,8 @@ extension History {
     }
   }
 
-  /// Returns the steps after which another branch leaves the path, in ascending order.
+  /// Returns the steps of `path` at which the history splits into several branches, in ascending
+  /// order.
   public func forks(along path: [BranchSegment]) -> [Int] {
     var lastStepByBranch: [Int: Int] = [:]
     for segment in path { lastStepByBranch[segment.branch] = segment.lastStep }
@@ -95,8 +95,10 @@ extension History {
     return forkSteps.sorted()
   }
 
-  /// Counts, for each kind of event in `targets`, the steps with such an event before and after the
-  /// current step.
+  /// Counts the steps at which each kind of event in `targets` occurs.
+  ///
+  /// Steps before the current step count as `behind`, and later steps as `ahead`. For `.note`, the
+  /// notes themselves are counted.
   public func count(_ targets: [NavigationTarget]) -> [(behind: Int, ahead: Int)] {
     let path = path(of: branch)
     let masks = targets.map(StepMarks.matching)

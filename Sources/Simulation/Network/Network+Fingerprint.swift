@@ -7,7 +7,8 @@ extension Instant: Fingerprintable {
 extension Envelope: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(id, message, from, to, sent, due, heldByLink, toTwin)
-    // Older saved sessions were hashed without `fromTwin`, so the legacy layout must omit it.
+    // Release 0.1 did not hash `fromTwin`, so omit that field when verifying a session saved by
+    // that release.
     if fromTwin, !fingerprint.usesLegacyLayout { fingerprint.combine(1) }
   }
 }

@@ -35,7 +35,9 @@ package struct Submission: Sendable {
   static let maxCommands: Int = 1_000
   /// The maximum size of a submitted list of commands.
   private static let maxCommandListBytes: Int = 100_000
-  /// The maximum size of a submitted file; only a saved session may be this large.
+  /// The maximum size of a submitted file.
+  ///
+  /// Lists of commands have a lower limit, `maxCommandListBytes`.
   package static let maxFileBytes: Int = 16_000_000
 
   /// Reads the bytes of a file, in any encoding that ``DecodedText`` knows.

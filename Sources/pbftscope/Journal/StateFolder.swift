@@ -139,8 +139,8 @@ extension StateFolder.Entry {
     else { return "unreadable: permission denied" }
     let lines = ((try? DecodedText(head).text) ?? "").split(
       separator: "\n", omittingEmptySubsequences: false)
-    // Parse the scenario that precedes the `session` line. If that line is beyond the bytes that
-    // were read, assume that the scenario is valid.
+    // A journal starts with a scenario, followed by a `session` line. Check that the scenario
+    // parses, unless it is too long to fit in `head`.
     if let sessionLineIndex = lines.dropLast().firstIndex(where: { $0.hasPrefix("session ") }) {
       do throws(LanguageError) {
         _ = try Scenario(parsing: lines[...sessionLineIndex].joined(separator: "\n"))

@@ -74,8 +74,8 @@ struct OpenCommand: ParsableCommand {
     var model = Model(
       history: loadedRun.history, lesson: loadedRun.lesson, theme: preferences.theme)
     let folder = historyOptions.journal ? StateFolder() : nil
-    // By default, show the introductory tour on the first start, unless a file or `--plain` was
-    // given.
+    // By default, show the introductory tour on the first start. Skip it if a file or `--plain` was
+    // given, or if autosave is off.
     if tour ?? (!plain && file == nil && folder?.isFirstRun() == true) { model.toggleTour() }
     if let tab { model.start(on: tab) }
     let journal = folder.map { Journal(of: model, from: loadedRun, in: $0) }

@@ -57,7 +57,7 @@ import Testing
     ("2-primary-crash", "committed"), ("4-equivocation", "proofs-in-view-change"),
     ("9-checkpoints", "highest-view"),
   ])
-  func `an attack search started in the middle of a lesson finds an agreement violation`(
+  func `with a safety rule disabled midway through a lesson, a search finds an attack`(
     lesson: String, rule: String
   ) throws {
     var scenario = try Scenario(parsing: RepositoryFiles.text(of: "demos/\(lesson).pbft"))
@@ -84,7 +84,7 @@ import Testing
   }
 
   @Test(arguments: [("search --plans 1100", "plans"), ("soak --simulations 9", "simulations")])
-  func `splitting a run into shards does not change the totals that it reports`(
+  func `the counts from the shards of a search add up to the counts of an unsharded search`(
     command: String, unit: String
   )
     throws
@@ -103,7 +103,7 @@ import Testing
     ("search --without committed", 0, "\"attack\":{\"plan\":"),
     ("soak --without committed --print", 1, "\"failure\":{\"seed\":"),
   ])
-  func `with --json, an attack or failure is printed as one line of JSON`(
+  func `with --json, the search and soak subcommands print their result as one line of JSON`(
     command: String, status: Int32, expectedText: String
   ) throws {
     let result = try Program.run("\(command) --json")
@@ -111,7 +111,7 @@ import Testing
     #expect(try JSON(parsing: Array(result.output.utf8)).text + "\n" == result.output)
   }
 
-  @Test func `in --plain mode, a found attack is explained and becomes the current history branch`()
+  @Test func `in plain-text mode, a search explains the attack that it finds and applies it`()
     throws
   {
     let result = try Program.shell(

@@ -30,7 +30,7 @@ import Testing
     }
   }
 
-  @Test func `every screenshot is in the screenshot list and appears in the README or the manual`()
+  @Test func `every stored screenshot can be regenerated and is used in the README or the manual`()
     throws
   {
     let files = try RepositoryFiles.entryNames(in: "demos/pictures").filter { $0.hasSuffix(".svg") }
@@ -79,7 +79,7 @@ import Testing
     ("--stop 16", "has stops 1 to 15"), ("-o x.png", "ends in .svg or .txt"),
     ("--keys foo", "there is no key \"foo\""), ("-o /nowhere/x.svg", "/nowhere/x.svg"),
   ])
-  func `invalid screenshot options give a one-line error with the valid values`(
+  func `an invalid screenshot option exits 2 with a one-line error`(
     arguments: String, expectedText: String
   ) throws {
     let result = try Program.run("shot demos/2-primary-crash.pbft \(arguments)")

@@ -30,7 +30,7 @@
     }
 
     @Test(arguments: FileEvent.allCases)
-    func `a randomised soak test finishes saving its scenario file despite a SIGTERM`(
+    func `the soak subcommand finishes saving a failing scenario despite a SIGTERM`(
       event: FileEvent
     ) throws {
       let folder = try runUntilSignalled("soak --without committed --seed 1", at: event)

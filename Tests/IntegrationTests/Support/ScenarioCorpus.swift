@@ -46,8 +46,8 @@ enum ScenarioCorpus {
       play(file, into: &results)
       play(file, withRules: true, into: &results)
     }
-    // The cluster-size rule is checked before a simulation exists, so its results are added
-    // separately.
+    // The check that a cluster has enough replicas happens before a simulation starts, so record a
+    // passing and a failing result here.
     for settings in [Settings(), Settings(cluster: .three)] {
       results.coverage = .merge(results.coverage, Coverage(of: settings))
       results.examples.record(settings.clusterSizeResult, EventFormatter(cluster: settings.cluster))
@@ -89,8 +89,7 @@ enum ScenarioCorpus {
     results.coverage = .merge(results.coverage, world.coverage)
   }
 
-  /// Replays a scenario and periodically records the reasons why requests and sequence numbers are
-  /// waiting.
+  /// Replays a scenario, pausing regularly to record why requests have not completed yet.
   private static func sampleWaitReasons(_ file: String, into results: inout Results) {
     guard var scenario = try? Scenario(parsing: RepositoryFiles.text(of: file)) else { return }
     scenario.configuration.scheme = .ideal

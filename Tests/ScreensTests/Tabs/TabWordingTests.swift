@@ -7,7 +7,8 @@ import Testing
 
 @testable import Screens
 
-/// Looks for unreadable text on every tab, in runs with faults and view changes.
+/// Checks every tab for missing descriptions, truncated rule names and hexadecimal digests, in runs
+/// with faults and view changes.
 @Suite struct `The wording of every tab in every protocol` {
   private static let sizes: [Size] = [Size(columns: 80, rows: 24), Size(columns: 120, rows: 36)]
 
@@ -51,7 +52,8 @@ import Testing
     return problems
   }
 
-  /// Returns the legend entries and the kinds of in-flight message that have no description.
+  /// Returns the items that lack a description, checking the legend's symbols and the kinds of
+  /// message in flight.
   private static func itemsWithoutDescription(_ scene: Scene) -> [String] {
     let legend: [String] = LegendDrawing(scene: scene).legend.flatMap(\.lines).filter {
       $0.meaning.isEmpty || $0.meaning.hasSuffix(": ")
@@ -65,7 +67,7 @@ import Testing
   @Test(
     arguments: ["protocol=pbft", "auth=macs tentative=on", "protocol=vr", "protocol=paxos"],
     Seeds.part(0, of: 1, outOf: 3))
-  func `no tab shows an empty description, a clipped rule name or a raw digest`(
+  func `no tab shows an empty description, a truncated rule name or a hexadecimal digest`(
     _ settings: String, _ seed: UInt64
   ) throws {
     var driver: ScreenDriver = try ScreenDriver("\(settings) seed=\(seed)")
@@ -89,7 +91,7 @@ import Testing
     }
   }
 
-  @Test func `this suite's helper detects each kind of unreadable screen text`() throws {
+  @Test func `the wording check detects hexadecimal digests, truncated names and empty descriptions`() throws {
     let world: World = try ScreenDriver("", "run 1s").model.world
     let digestPrefix: Substring = world.requestLabels[0].description.prefix(4)
     #expect(

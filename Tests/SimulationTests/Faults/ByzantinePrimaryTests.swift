@@ -28,7 +28,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a PRE-PREPARE with a wrong digest is rejected, and view 1 commits the request`()
+  @Test func `backups reject a PRE-PREPARE whose digest does not match its request`()
     throws
   {
     var testCluster = TestCluster()

@@ -2,7 +2,8 @@ import PBFT
 import Simulation
 import Testing
 
-/// Tests every fault that can be given to a Viewstamped Replication or Multi-Paxos replica.
+/// Tests the Byzantine faults that can be given to a Viewstamped Replication or Multi-Paxos
+/// replica.
 @Suite struct `Byzantine faults in VR and Multi-Paxos` {
   private static let protocolFaultPairs = [ReplicationProtocol.vr, .paxos].flatMap {
     replicationProtocol in
@@ -42,7 +43,7 @@ import Testing
   }
 
   @Test(arguments: protocolFaultPairs)
-  func `every fault changes the messages that a VR or Multi-Paxos replica sends`(
+  func `a replica with a Byzantine fault sends different messages from a correct replica`(
     replicationProtocol: ReplicationProtocol, kind: FaultKind
   ) throws {
     // The `byHand` fault only lets the user alter a replica's messages manually, so it changes

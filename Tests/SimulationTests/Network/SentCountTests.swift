@@ -6,10 +6,10 @@ import Testing
 
 /// Compares the simulation's incremental count of sent messages with a count over the whole trace.
 @Suite struct `Counting sent messages` {
-  /// Replays a random faulty run into a history.
+  /// Returns the history of a run with random faults, and the messages sent at each step.
   ///
-  /// Returns the history and, for each step, the messages sent, each described by a `LinkPattern`
-  /// without wildcards.
+  /// Each message is represented by a `LinkPattern` with its sender, recipient, kind, view and
+  /// sequence number.
   private func randomHistory(_ seed: UInt64) -> (history: History, sent: [[LinkPattern]]) {
     var walk = RandomWalk(seed: seed)
     walk.injectFaults(rounds: 60)
@@ -50,7 +50,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `running until N matching messages are sent stops at the step that sends the Nth`(part: Int)
+  func `a run that waits for a number of sent messages stops as soon as that number is reached`(part: Int)
     throws
   {
     for seed in Seeds.part(part, of: 4, outOf: 24) {

@@ -2,7 +2,6 @@ import FileFormats
 import Testing
 
 @Suite struct `A zip archive` {
-  /// The expected bytes are those that Python's `zipfile` writes for the same entries.
   @Test func `a zip archive matches the bytes written by Python's zipfile`() {
     var archive = ZipArchive()
     archive.add("é", contents: Array("123456789".utf8))

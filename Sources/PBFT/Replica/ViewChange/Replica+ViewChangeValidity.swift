@@ -45,8 +45,10 @@ extension Replica {
     return countDistinct(matchingCheckpoints.map(\.replica))
   }
 
-  /// Returns whether a certificate has a PRE-PREPARE from a view before v, signed by that view's
-  /// primary, and 2f valid PREPAREs.
+  /// Returns whether a prepared certificate is valid in a VIEW-CHANGE for view v.
+  ///
+  /// It must come from an earlier view of the same epoch, and hold a PRE-PREPARE signed by that
+  /// view's primary and 2f valid PREPAREs.
   private func isValid(_ proof: PreparedProof, before v: View) -> Bool {
     guard proof.view >= View(0), proof.view < v, proof.view.epoch == v.epoch else { return false }
     let primary: ReplicaID = members(of: proof.view).primary(of: proof.view)
@@ -57,6 +59,8 @@ extension Replica {
 
   /// Counts the certificate's PREPAREs that are signed by different backups and match its view,
   /// sequence number and digest.
+  ///
+  /// A check is skipped if its protocol rule is disabled.
   private func validPrepareCount(in proof: PreparedProof) -> Int {
     guard proof.view >= View(0) else { return 0 }
     let members: Membership = members(of: proof.view)

@@ -11,8 +11,10 @@ enum ViewChangeItem: Hashable, Sendable {
 }
 
 extension ViewChangeTable {
-  /// The selectable items in navigation order: each column's message deliveries from top to bottom,
-  /// then the sequence numbers.
+  /// The items that the user can select, in navigation order.
+  ///
+  /// Message deliveries come first, column by column and from top to bottom. Sequence numbers
+  /// follow.
   var items: [ViewChangeItem] {
     let rows: [Row] = rows
     return deliveryColumns.flatMap { column in
@@ -31,13 +33,13 @@ extension ViewChangeTable.Row {
 enum ViewChangeAction: TabAction {
   /// Selects the next or previous item.
   case move(Int)
-  /// Selects the next or previous column of the same row.
+  /// Selects the next or previous column of the same row, or changes pane if nothing is selected.
   case moveAcross(Int)
   case choose(ViewChangeItem)
   /// Shows the next view change, wrapping around after the last.
   case nextView
   case show(View)
-  /// Opens a window that describes the selected item and then the rest of the view change.
+  /// Opens a window with the details of the view change, starting with those of the selected item.
   case showDetails
 
   func perform(on tab: inout ViewChangeTab, _ context: inout ActionContext) {
@@ -96,9 +98,10 @@ extension ViewChangeTab {
     choose(items[(currentIndex + distance + items.count) % items.count], in: table)
   }
 
-  /// Returns a delivery still in flight, preferring a NEW-VIEW to a VIEW-CHANGE.
+  /// Returns a delivery that is in flight or held back, if there is one.
   ///
-  /// Within each type, a message from or to the selected replica is preferred.
+  /// The search order is: NEW-VIEWs to `replica`, other NEW-VIEWs, VIEW-CHANGEs from `replica`,
+  /// other VIEW-CHANGEs.
   private func firstPendingDelivery(in table: ViewChangeTable, at replica: ReplicaID)
     -> ViewChangeItem?
   {
@@ -157,7 +160,8 @@ extension ViewChangeTab {
 
   /// Shows the view change that leads to `view`.
   ///
-  /// Choosing the latest view change makes the tab switch to each new one as it begins.
+  /// If it is the latest view change, the tab will also switch automatically to any view change
+  /// that begins later.
   fileprivate mutating func show(_ view: View, in scene: Scene) {
     let latestView: View = ViewChangeTable(
       of: nil, viewChangeEvents.pastEvents(of: scene.history), in: scene.world

@@ -1,6 +1,7 @@
 internal import PBFT
 
-/// An adversary that reports an empty log to the next leader.
+/// A Byzantine VR or Multi-Paxos replica that hides its log by reporting an empty one to the next
+/// leader.
 struct HiddenLog: Adversary {
   func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message? {
     guard let original = nodeContext.ownMessage(in: message) else { return nil }

@@ -50,7 +50,8 @@ struct DiffReport {
     return pluralised(steps, "step")
   }
 
-  /// The lines that describe the first difference and its context; nil if the runs do not differ.
+  /// The lines that describe the first difference and its context; nil if the runs have the same
+  /// events and length.
   var differenceLines: [String]? {
     switch (firstDifference.entryA, firstDifference.entryB) {
     case (let first?, let second?): return mismatchLines(first, second)
@@ -110,8 +111,10 @@ struct DiffReport {
     return ["just before, in both:"] + firstDifference.commonEntries.map { "   \(describe($0))" }
   }
 
-  /// Formats an entry like `run --plain` if both runs are scenarios, and otherwise as its trace
-  /// fields.
+  /// Describes one event of a run.
+  ///
+  /// When two scenarios are compared, the text is what `pbftscope run --plain` prints, if
+  /// available. Otherwise it is a summary of the event's trace fields, or the raw trace line.
   private func describe(_ entry: DiffSide.Entry) -> String {
     if sideA.isScenario, sideB.isScenario, let plainText = entry.plainText {
       return String(plainText.drop { $0 == " " })
@@ -119,8 +122,9 @@ struct DiffReport {
     return entry.fields?.summary ?? String(decoding: entry.bytes, as: UTF8.self)
   }
 
-  /// The report on history branches that differ or exist in only one run; nil if there are no such
-  /// branches.
+  /// The report on history branches that differ or exist in only one run.
+  ///
+  /// It is nil if there are no such branches, or if either run lacks information about branches.
   var branchDifferenceLines: [String]? {
     guard let branchesA = sideA.branches, let branchesB = sideB.branches else { return nil }
     func missingNames(
