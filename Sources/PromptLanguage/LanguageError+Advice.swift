@@ -11,8 +11,10 @@ extension LanguageError {
     $0.suggestingCanonicalCommand(for: $1, in: $2)
   }
 
-  /// Returns this error with a suggested correction, if the scenario line `text` is an informal
-  /// wording that the interactive prompt would understand.
+  /// Returns this error with a suggested correction for the scenario line `text`, if one is found.
+  ///
+  /// The interactive prompt accepts informal wording, but scenario files do not. For such wording,
+  /// the standard command is suggested.
   func suggestingCanonicalCommand(for text: String, in configuration: Configuration)
     -> LanguageError
   {
@@ -47,7 +49,7 @@ extension LanguageError {
   }
 
   /// Returns this error with a hint about the cluster setting that would add the unknown replica or
-  /// client.
+  /// client, if there is such a setting.
   func addingSettingHint(in text: String, _ context: PromptContext) -> LanguageError {
     let vocabulary: Vocabulary = context.vocabulary
     guard kind == .unknownNode, let terms = Term.all(in: text),

@@ -19,8 +19,8 @@ import Testing
     var error: LanguageError?
 
     init(_ scenario: Scenario, keepingPast: Bool) {
-      // The option `isControlRun` enables every protocol rule, and skips any command that is
-      // invalid as a result.
+      // With `isControlRun`, the player keeps every protocol rule enabled and skips the commands
+      // that then fail.
       var player = ScenarioPlayer(scenario, isControlRun: true, keepingPast: keepingPast)
       do throws(LanguageError) { try player.play { traceEvents += $1 } } catch {
         self.error = error

@@ -8,12 +8,14 @@ package struct DiagramIndex: Sendable {
   /// The subject of each diagram, such as a sequence number or a view change, in order of first
   /// appearance.
   package private(set) var subjects: [Subject] = []
-  /// The subject of the diagram to show; nil before the first message.
+  /// The subject of the diagram to show; nil if there is no diagram.
   ///
   /// The first of these that exists is chosen:
   /// - The sequence number at which the last step violated an invariant.
-  /// - A view change whose messages are still being delivered.
-  /// - The oldest sequence number whose messages are still being delivered.
+  /// - The latest view change whose messages are still being delivered.
+  /// - The oldest sequence number or checkpoint whose messages, other than replies, are still being
+  ///   delivered.
+  /// - The oldest subject whose replies are still being delivered.
   /// - The newest subject.
   package private(set) var currentSubject: Subject?
   /// For each diagram, the indices of its messages in `records`.
@@ -23,8 +25,8 @@ package struct DiagramIndex: Sendable {
 
   package init(_ log: MessageLog, in world: World) {
     (records, step) = (log.pastRecords, log.step)
-    // Requests and checkpoints are drawn in the diagram of a sequence number; this maps each of
-    // them to that diagram. Replies appear in the same diagram as their request.
+    // A sequence number's diagram also shows its requests, their replies and its checkpoint. This
+    // maps each request or checkpoint to the diagram that contains it.
     var parentSubjects: [Subject: Subject] = [:]
     var batches: [Digest: Batch] = [:]
     var (activeSubjects, subjectsWithActiveReplies): (Set<Subject>, Set<Subject>) = ([], [])
@@ -34,8 +36,9 @@ package struct DiagramIndex: Sendable {
       let record: MessageLog.Record = records[index]
       let state: MessageLog.Record.State = record.state(at: step)
       let kind: Message.Kind = state.message.kind
-      // A resent message is background traffic unless its recipient still needed it. The same holds
-      // for a DECIDED message, which forwards a committed batch in answer to a STATUS.
+      // Keep routine messages out of the main diagrams. They are STATUS and NEW-KEY messages,
+      // resent requests, other resent messages that the recipient has not counted, and forwarded
+      // decisions (DECIDED) that arrived too late.
       let isHousekeeping: Bool =
         kind == .decided
         ? state.status.category == .late
@@ -69,8 +72,8 @@ package struct DiagramIndex: Sendable {
           }
         }
       } else if let parentSubject = parentSubjects[subject] {
-        // A request resent after its proposal did not cause that proposal, so it stays out of the
-        // proposal's diagram.
+        // The request has already been proposed, so this copy is a retransmission. Leave it out of
+        // the proposal's diagram.
         if case .request(let request) = state.message {
           if log.keepsAllMessages {
             add(index, to: .retransmission(request.client, request.timestamp))
@@ -144,10 +147,10 @@ package struct DiagramIndex: Sendable {
     return activeSubjects.first { if case .request = $0 { false } else { true } }
   }
 
-  /// Returns the diagram for `subject`; without messages, it has node lines and phase columns but
-  /// no arrows.
+  /// Returns the diagram for `subject`, with one arrow per message.
   ///
-  /// Messages whose state last changed before `firstStep` are left out.
+  /// A message is left out if nothing has happened to it at or after `firstStep`. The diagram may
+  /// have no arrows.
   package func diagram(of subject: Subject, in world: World, since firstStep: Int = 0)
     -> MessageDiagram
   {

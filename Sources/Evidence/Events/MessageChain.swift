@@ -1,24 +1,21 @@
 internal import PBFT
 
-/// Counts the one-way message delays that a request takes.
+/// Counts the one-way message delays (network hops) that a request takes.
 ///
-/// The depth of a message is one more than the depth of the messages that its sender had to wait
-/// for. Other messages that happened to arrive earlier are ignored, so the count does not depend on
-/// latencies.
+/// A message's hop count is one more than that of the messages that its sender had to wait for: 1
+/// for the REQUEST, 2 for the PRE-PREPARE, and so on. Other messages that happened to arrive
+/// earlier are ignored.
 struct MessageChain {
-  /// The depth of each message, keyed by ID: the number of message delays from the client's request
-  /// up to and including this message.
+  /// For each message ID, the number of hops from the client's request up to and including that
+  /// message.
   private var depths: [Int32: Int] = [:]
-  /// For each node and message kind, the number of message delays from the request to the first
-  /// such message received.
+  /// The hop count of the first message of each kind that each node accepted.
   ///
-  /// For replies, the greatest number is stored instead.
+  /// For replies, the highest hop count is stored instead.
   private var receivedDepths: [Principal: [Message.Kind: Int]] = [:]
-  /// The greatest number of message delays from the request to any reply sent so far, whether or
-  /// not the reply arrived.
+  /// The highest hop count of any reply sent so far, whether or not the reply arrived.
   private var maxReplyDepth: Int = 0
-  /// The arrival step of the most recently received REQUEST or READ, and its depth in message
-  /// delays.
+  /// The step at which the latest accepted REQUEST or READ arrived, and that message's hop count.
   private var lastRequest: (step: Int32, depth: Int)?
 
   /// Returns the number of message delays from the request to the replies that `client` has
@@ -42,17 +39,17 @@ struct MessageChain {
     }
   }
 
-  /// Returns the number of message delays that the sender had to wait through before it could send
-  /// the message in `entry` (§4.1, §4.2, §5.1).
+  /// Returns the hop count of the messages that had to arrive before the message in `entry` could
+  /// be sent (§4.1, §4.2, §5.1).
   private func awaitedDepth(by entry: CostLedger.Entry, isRelayed: Bool, _ reply: Reply.Kind?)
     -> Int
   {
     let depthsAtSender: [Message.Kind: Int] = receivedDepths[entry.node] ?? [:]
-    // A client that retries has first waited for replies, even if they were all lost.
+    // Count a client's retry as coming after the replies to its earlier attempt, even if those
+    // replies were all lost.
     if case .client = entry.node { return depthsAtSender[.reply] ?? maxReplyDepth }
     let requestDepth: Int? = lastRequest.flatMap { $0.step == entry.step ? $0.depth : nil }
-    // A replica that relays a request has waited only for the request that it received in this
-    // step.
+    // A forwarded request depends only on the request that the replica has just received.
     if entry.kind == .request, let requestDepth { return requestDepth }
     let prerequisiteKinds: [Message.Kind] =
       switch (entry.kind, reply) {
@@ -64,8 +61,8 @@ struct MessageChain {
       default: [.request]
       }
     let prerequisiteDepth: Int = prerequisiteKinds.compactMap { depthsAtSender[$0] }.first ?? 0
-    // A replica resends a cached reply only after it has both executed the request and received the
-    // client's retry, so count the longer chain of messages.
+    // A resent reply depends on both the request's execution and the client's retry, so use the
+    // higher of the two hop counts.
     return entry.kind == .reply ? max(prerequisiteDepth, requestDepth ?? 0) : prerequisiteDepth
   }
 }

@@ -5,7 +5,7 @@ package import Simulation
 /// Progress towards a quorum.
 package struct VoteCount: Hashable, Sendable {
   package let kind: Message.Kind
-  /// The number of votes received, capped at `need`.
+  /// The number of votes received, capped at `requiredCount`.
   package let have: Int
   package let need: Int
 
@@ -19,7 +19,9 @@ package struct VoteCount: Hashable, Sendable {
 }
 
 extension World {
-  /// The votes that a replica holds for the view that it is changing to; nil if it is not changing.
+  /// Returns the votes that a replica holds for the view that it is changing to.
+  ///
+  /// Returns nil if the replica is not changing views, or is a VR backup.
   package func viewChangeVotes(at id: ReplicaID) -> VoteCount? {
     guard viewStatus(of: id)?.isActive == false else { return nil }
     if let replica = pbft(id) { return VoteCount(.viewChange, viewChangeTally(with: replica)) }

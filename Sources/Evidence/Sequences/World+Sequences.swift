@@ -15,19 +15,20 @@ extension World {
     return (lastUsedSequences + lastCertifiedSequences).max() ?? .zero
   }
 
-  /// The first sequence number that some correct replica has not executed, or else the last one in
-  /// use.
+  /// The sequence number that the cluster is working on; at least 1.
   ///
-  /// Sequence numbers covered by a stable checkpoint count as finished, even if a replica lags
-  /// behind.
+  /// This is the lowest one above the latest stable checkpoint that some correct replica has not
+  /// executed. If all are finished, it is the highest one in use.
   package var sequenceInProgress: SequenceNumber {
     let executedByAll: SequenceNumber = correctReplicas.map(lastExecuted).min() ?? .zero
     let lastFinishedSequence: SequenceNumber = max(executedByAll, latestStableCheckpoint)
     return max(min(lastFinishedSequence.next, lastSequence), SequenceNumber(1))
   }
 
-  /// A sequence number for which replicas have executed, logged or been sent different requests;
-  /// nil if there is none.
+  /// A sequence number that is assigned to conflicting requests; nil if none is found.
+  ///
+  /// A violation of agreement takes priority. Otherwise, proposals and logs are searched from
+  /// `sequenceInProgress` onwards.
   package var sequenceInConflict: SequenceNumber? {
     if let violation = gravestViolation, violation.invariant == .agreement {
       return violation.sequence

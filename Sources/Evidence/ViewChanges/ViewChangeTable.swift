@@ -3,9 +3,9 @@ package import Simulation
 
 /// The data of a table that shows one view change.
 ///
-/// Each replica has one row for its VIEW-CHANGE (a DO-VIEW-CHANGE in VR, a PROMISE in Multi-Paxos).
-/// A further row holds the new primary's proposals. There is a column for each sequence number, and
-/// further columns show which replicas have received each row's message.
+/// There are rows for the replicas' VIEW-CHANGEs (DO-VIEW-CHANGEs in VR, PROMISEs in Multi-Paxos)
+/// and for the new primary's proposals. The columns show the latest sequence numbers, and which
+/// replicas have received each row's message.
 package struct ViewChangeTable: Sendable {
   package enum RowID: Hashable, Sendable {
     /// The row of a replica's VIEW-CHANGE, or of the corresponding VR or Multi-Paxos message.
@@ -15,8 +15,7 @@ package struct ViewChangeTable: Sendable {
     case report(ReplicaID, version: Int)
     /// The row of a NEW-VIEW, or of the new leader's proposals in VR or Multi-Paxos.
     ///
-    /// A Byzantine primary may send several different messages; the value is the zero-based index
-    /// among them.
+    /// A Byzantine primary may send conflicting NEW-VIEWs, so these rows are numbered from 0.
     case result(Int)
   }
 
@@ -28,7 +27,7 @@ package struct ViewChangeTable: Sendable {
     case rejected(View)
     /// A Byzantine replica omitted part of its genuine VIEW-CHANGE.
     case altered
-    /// The replica runs twice, and its second copy (the twin) sent the message.
+    /// The message came from the replica's twin, a second instance with the same identity.
     case sentByTwin
     case notStarted, crashed
     /// The replica entered the view, or moved on to a later one, without sending a VIEW-CHANGE or
@@ -79,7 +78,7 @@ package struct ViewChangeTable: Sendable {
     /// Whether `entries` is known; false for a replica that has not sent its VIEW-CHANGE or
     /// equivalent.
     package var hasEntries: Bool = false
-    /// The stable checkpoint in PBFT.
+    /// The sequence number of the stable checkpoint that the row's message refers to (PBFT only).
     package var checkpoint: SequenceNumber?
     /// The last view in which a VR replica was in normal operation.
     package var lastNormalView: View?
@@ -111,7 +110,7 @@ package struct ViewChangeTable: Sendable {
   package private(set) var sequences: [SequenceNumber] = []
   /// In PBFT, how the proposals in each NEW-VIEW row follow from the VIEW-CHANGEs (the set V).
   package internal(set) var derivations: [NewViewDerivation] = []
-  /// The count of view-change votes at each running replica that has not entered the view yet.
+  /// The count of view-change votes at each running replica that is still collecting them.
   package private(set) var voteCounts: [ReplicaID: VoteCount] = [:]
   /// The number of completed stages out of four: view requested, votes collected, new view
   /// announced, and view entered.
@@ -123,10 +122,11 @@ package struct ViewChangeTable: Sendable {
   package var view: View { record.view }
   package var rows: [Row] { viewChangeRows + newViewRows }
 
-  /// Builds the table for `requestedView`, if a change to that view has begun.
+  /// Builds the table for the change to `requestedView`.
   ///
-  /// Otherwise the table shows the latest view change or, if there has been none, a preview of the
-  /// change to the next view. `pastEvents` comes from an `EventArchive` of view changes.
+  /// If that view change has not begun, the table shows the latest one. If there has been none, it
+  /// previews the next one. `pastEvents` are the view-change events that an `EventArchive` has
+  /// collected.
   package init(of requestedView: View?, _ pastEvents: ArraySlice<TraceEvent>, in world: World) {
     let recordedViews: (all: [View], latest: View?) = ViewChangeRecord.views(in: pastEvents)
     views = recordedViews.all.filter { $0 > View(0) }

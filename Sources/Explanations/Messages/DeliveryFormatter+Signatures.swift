@@ -81,8 +81,8 @@ extension DeliveryFormatter {
     }
   }
 
-  /// Labelled rows for the verification result, the public key and the signature's bytes; empty if
-  /// signatures are only simulated.
+  /// Labelled rows for the verification result, the public key and the signature's bytes; empty
+  /// unless the message has an Ed25519 signature.
   package var verificationRows: [(label: String, value: String)] {
     guard let signatureCheck else { return [] }
     let keyLabel: String =
@@ -152,7 +152,10 @@ extension DeliveryFormatter {
     }
   }
 
-  /// Returns the batch's signed requests; requests with MACs are checked per receiver instead.
+  /// Returns the batch's signed requests.
+  ///
+  /// Requests with MACs are left out, because a MAC can be valid for one receiver and invalid for
+  /// another.
   private static func embeddedMessages(_ batch: Batch) -> [EmbeddedMessage] {
     batch.requests.filter(\.signature.authenticator.isEmpty).map {
       ("REQUEST \($0)", $0.isFromClaimedSender)

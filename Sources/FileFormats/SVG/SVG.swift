@@ -3,9 +3,9 @@ internal import Language
 
 /// Renders a grid of terminal cells as an SVG document, for a handout, a README or a slide.
 ///
-/// The same cells and theme always give the same bytes. Lines, blocks, arrowheads and dots are
-/// drawn as shapes, so that they join without gaps. Words remain text that can be searched, copied
-/// and read aloud; each has an explicit position and width, so that columns line up in any font.
+/// The same input always gives the same bytes. Lines, blocks, arrowheads and dots are drawn as
+/// shapes, so that they join without gaps. Words remain text that can be searched, copied and read
+/// aloud; each has an explicit position and width, so that columns line up in any font.
 package enum SVG {
   /// Renders a cell buffer as an SVG document.
   ///

@@ -62,7 +62,8 @@ extension Completer {
     return trafficCompletions + alternatives.filter { !trafficCompletions.contains($0) }
   }
 
-  /// Returns the completions that select one message, or several with `each`.
+  /// Returns the completions that select one message or, after the keyword `each`, all matching
+  /// messages.
   func messageSelection(_ rest: [String], or otherCompletions: () -> [Completion] = { [] })
     -> [Completion]
   {
@@ -131,8 +132,8 @@ extension Completer {
   }
 }
 
-/// Completions for the contents of a forged VIEW-CHANGE, such as `stable n10 bogus from R0 R1 R2
-/// prepared n11 v0 A`.
+/// Completions for the stable checkpoint and the prepared certificates that a forged VIEW-CHANGE
+/// claims.
 extension Completer {
   func forgedViewChangeContents(after words: ArraySlice<String>) -> [Completion] {
     let preparedCompletion = Completion(

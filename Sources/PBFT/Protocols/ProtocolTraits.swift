@@ -82,8 +82,9 @@ extension ReplicationProtocol {
     }
   }
 
-  /// Whether view changes carry certificates and every replica, not only the leader, counts votes
-  /// (§4.2, §4.4).
+  /// Whether the protocol uses quorum certificates, as PBFT does (§4.2, §4.4).
+  ///
+  /// Every replica then counts votes itself, and view changes carry those votes as proof.
   package var hasCertificates: Bool {
     switch self {
     case .pbft: true

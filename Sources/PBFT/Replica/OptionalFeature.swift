@@ -3,8 +3,8 @@ package enum OptionalFeature: Sendable {
   case macs, keyRefresh, decisionForwarding, tentativeExecution, digestReplies, fastReads
   case replyQuorum, reconfiguration, clockAgreement, clientPipelining, idleProposals
 
-  /// The settings that enable the feature, as written in a scenario's configuration line (`world
-  /// …`).
+  /// Example settings that enable the feature, in the syntax of a scenario's `world` configuration
+  /// line.
   package var settingsText: String {
     switch self {
     case .macs: "auth=macs"

@@ -19,10 +19,11 @@ extension ReplyTable.Entry {
       ? result : otherReplies.first { $0.timestamp == timestamp }?.result
   }
 
-  /// Returns the entry updated for one more executed request, keeping the replies to the last
-  /// `count` requests.
+  /// Returns a copy of this client's stored replies with one more reply added.
   ///
-  /// With `inOrder`, all earlier timestamps count as executed or skipped.
+  /// A reply is discarded once it is `count` or more timestamps behind the last consecutively
+  /// executed request. If `inOrder` is true, all requests before `timestamp` count as executed or
+  /// skipped.
   package func adding(
     _ timestamp: Timestamp, _ result: String, keeping count: Int, inOrder: Bool
   ) -> Self {

@@ -9,8 +9,9 @@ extension SequenceListing {
   /// The height of a line of text in PlantUML's default font, rounded up.
   private static let lineHeightInPixels: Int = 16
 
-  /// Returns the source of a PlantUML sequence diagram, in which the arrows of a broadcast share
-  /// one row.
+  /// Returns the source of a PlantUML sequence diagram.
+  ///
+  /// The solid arrows of a broadcast share one row if they have the same label.
   func plantUML() throws(ExportError) -> String {
     let titleLines: [String] = title.lines(ofAtMost: 60)
     let headerLines: [String] =

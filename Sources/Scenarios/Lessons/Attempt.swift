@@ -16,16 +16,18 @@ package struct Attempt: Sendable {
   /// For a goal that must hold throughout the run, the entry is instead the step at which the goal
   /// was first violated.
   package private(set) var goalSteps: [Int?]
-  /// For each of the assignment's remarks, the step at which its condition first held, or nil if it
-  /// has not held yet.
+  /// For each remark, the step at which it was first triggered, or nil if it has not been.
+  ///
+  /// A remark is a message that is shown to the student once a given condition holds.
   package private(set) var remarkSteps: [Int?]
   /// The student's commands that count towards the command limit.
   package private(set) var commands: [Command] = []
   /// The first violation of the task's rules, after which no further goal can be reached.
   package private(set) var taskViolation: TaskViolation?
-  /// Whether all goals have been reached, not counting goals that must hold throughout the run.
+  /// Whether the student has reached the last outstanding goal, which makes the score final.
   ///
-  /// The score is then final.
+  /// Goals that must hold throughout the run are ignored. If there are no other goals, this stays
+  /// false.
   private var hasReachedGoals: Bool = false
   private var lastCommandTime: Instant
   private var cursor = HistoryCursor()
@@ -50,7 +52,8 @@ package struct Attempt: Sendable {
 
   /// Evaluates the steps taken since the last call.
   ///
-  /// After a rewind or a change of branch, evaluates the attempt again from its start.
+  /// After a rewind or a change of branch, evaluates the attempt again from its start. Evaluates
+  /// nothing if the history was rewound or branched before `startStep`.
   package mutating func follow(_ history: History) {
     let lastCommonStep = cursor.adoptPath(of: history)
     guard history.step != lastEvaluatedStep || lastCommonStep < lastEvaluatedStep else { return }
@@ -94,8 +97,8 @@ package struct Attempt: Sendable {
 
   private mutating func evaluateStep(in world: World, after action: RecordedAction?) {
     if case .command(let command)? = action, command.countsTowardsLimit { record(command, world) }
-    // A faulty standby replica counts against the fault limit only once it joins the cluster, so
-    // check the limit at every step.
+    // Reconfiguration can add an already faulty replica to the cluster. The fault limit can
+    // therefore be exceeded at a step without a command.
     if world.settings.isReconfigurable, !commands.isEmpty { checkFaults(in: world) }
     evaluateConditions(in: world)
   }
@@ -152,8 +155,8 @@ package struct Attempt: Sendable {
 extension Attempt {
   /// Returns whether the goal at `index` is met.
   ///
-  /// Some goals must hold throughout the run. If the task also has ordinary goals, such a goal
-  /// counts only after an ordinary goal has been reached.
+  /// A goal that must hold throughout the run is not met by doing nothing: if the task has goals to
+  /// reach, the student must also have reached one of them.
   package func isReached(_ index: Int) -> Bool {
     guard assignment.goals[index].mustHoldThroughout else { return goalSteps[index] != nil }
     let ordinaryGoals = assignment.goals.indices.filter { !assignment.goals[$0].mustHoldThroughout }
@@ -161,7 +164,7 @@ extension Attempt {
       && (ordinaryGoals.isEmpty || ordinaryGoals.contains { goalSteps[$0] != nil })
   }
 
-  /// Whether every goal is reached.
+  /// Whether the assignment has goals and all of them are met.
   package var isSolved: Bool {
     !assignment.goals.isEmpty && assignment.goals.indices.allSatisfy(isReached)
   }

@@ -11,9 +11,9 @@ extension Model {
     do throws(LanguageError) {
       return execute(try PromptCommand(parsing: line, in: Vocabulary(world.configuration)))
     } catch {
-      // The line is not a command, so try it as the name of a key binding. Exclude the Space key's
-      // binding, named `run`: Space also advances the guided tour and lessons, whereas typing `run`
-      // should only run the simulation.
+      // The line is not a command, so try it as the name of a key binding. Skip `.advance`, whose
+      // name is `run`: typing `run` should run the simulation, not advance a lesson or the guided
+      // tour.
       if let binding = bindingWithoutCommand(line), binding.action != .advance {
         return perform(binding, typed: line)
       }
@@ -48,7 +48,8 @@ extension Model {
       echo(commands)
       return effect
     } catch {
-      // Fall back to the name that a key binding has in the settings file, such as `run back`.
+      // As a last resort, treat the line as the name of a key binding from the settings file, such
+      // as `run back`.
       if let binding = keyBinding(named: String(line.trimmingPrefix("toggle "))),
         binding.command == nil || binding.group == .time
       {
@@ -89,7 +90,8 @@ extension Model {
       do throws(LanguageError) {
         let effect: UpdateEffect = try execute(command)
         overlay = nil
-        // If `reset` was rejected because no exercise is active, restart the run instead.
+        // `reset` fails if no exercise is open. In that case restart the current run instead,
+        // unless the Start tab is showing.
         guard command == .reset, notice?.isError == true, tab != .start else { return effect }
         notice = nil
         return execute(FileCommand.openAgain)
@@ -102,8 +104,8 @@ extension Model {
 
   /// Opens the window that answers a query.
   ///
-  /// A query about whether one replica has reached a phase opens a `WhyWindow`; any other query
-  /// opens a `QueryWindow`.
+  /// A query about whether an existing replica has reached a phase opens a `WhyWindow`; any other
+  /// query opens a `QueryWindow`.
   private mutating func showAnswer(_ query: Query) {
     if case .milestone(let queriedReplica, let milestone, let n) = query,
       queriedReplica.index < world.machines.count
@@ -173,8 +175,9 @@ extension Model {
       : commands.map(\.text).joined(separator: "; ")
   }
 
-  /// Prefixes the current notice or error with the commands in their standard spelling, to show how
-  /// the typed line was understood.
+  /// Shows the user which commands the typed line was understood to mean.
+  ///
+  /// The commands appear before any current notice or error. Nothing is added for an `expect`.
   private mutating func echo(_ commands: [PromptCommand]) {
     if case .statement(.expect) = commands[0] { return }
     let text: String = Self.canonicalText(of: commands)

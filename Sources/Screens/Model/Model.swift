@@ -12,7 +12,9 @@ package struct Model: SharedState, Sendable {
   package var display: Display = Display()
   package internal(set) var cursor: Cursor = Cursor()
   package internal(set) var teachingAids: TeachingAids
+  /// The scenarios that can be opened, and the one that is open.
   package var library: Library = Library()
+  /// The cached results of scanning the history.
   @CopyOnWrite package internal(set) var lookups: Lookups = Lookups()
   package var pending: WorkQueue = WorkQueue()
   var tabs: Tabs = Tabs()
@@ -40,8 +42,7 @@ package struct Model: SharedState, Sendable {
     _modify { yield &teachingAids.lesson }
   }
 
-  /// The time to wait for the next ``Input/tick``; nil if no work, playback, animation or scan is
-  /// in progress.
+  /// The time to wait for the next ``Input/tick``; nil if the interface is idle and needs no ticks.
   package var tickInterval: Duration? {
     if isWorking { return .seconds(0) }
     if isRunning { return playbackTickInterval }

@@ -2,9 +2,9 @@ internal import Simulation
 
 /// Shortens an attack plan that reached its goal, by testing one smaller version at a time.
 struct PlanMinimiser: Sendable {
-  /// What one minimisation pass tries to remove: single commands, or whole moves.
+  /// What one minimisation pass tries to remove: single commands, or whole attacker moves.
   ///
-  /// A move consists of all the commands of one fault, view change or request.
+  /// An attacker move consists of all the commands of one fault, view change or request.
   private enum Pass: Sendable { case moves, commands }
 
   private let planNumber: Int
@@ -12,13 +12,10 @@ struct PlanMinimiser: Sendable {
   private var shortestRun: PlanRun
   /// The minimisation passes that have not finished yet.
   ///
-  /// The `.moves` pass runs twice, because removing single commands can make a whole fault
+  /// The last pass repeats the first, because removing single commands can make a whole fault
   /// unnecessary.
   private var passes: [Pass] = [.moves, .commands, .moves]
-  /// The delta debugger for the current pass.
-  ///
-  /// Each element that it may remove is either a single action, or all the actions of one fault,
-  /// view change or request.
+  /// Chooses which groups of actions the current pass tries to remove next, by delta debugging.
   private var debugger: DeltaDebugger<[Plan.Action]> = DeltaDebugger([])
   private let goal: Condition
 
@@ -33,8 +30,8 @@ struct PlanMinimiser: Sendable {
   /// The shortest attack so far.
   var attack: Attack {
     let moveCount: Int = shortestRun.performedActions.moves.count(where: \.isCounted)
-    // `moveCount` excludes link cuts that only keep a request from the primary. If the attack has
-    // no other fault or view change, count those cuts as one move.
+    // A link cut that only keeps a request from the primary is not counted above. An attack that
+    // needs only such cuts is still reported as one attacker move, not as zero.
     let hasLinkCut: Bool = shortestRun.performedActions.contains {
       if case .cut = $0.command { true } else { false }
     }
@@ -62,7 +59,7 @@ struct PlanMinimiser: Sendable {
     debugger.accept(removableUnits)
   }
 
-  /// The performed actions, divided into the groups that the current pass tries to remove.
+  /// The groups of performed actions that the current pass tries to remove.
   private var removableUnits: [[Plan.Action]] {
     let actions: [Plan.Action] = shortestRun.performedActions
     guard passes.first == .commands else {
@@ -77,9 +74,10 @@ struct PlanMinimiser: Sendable {
 }
 
 extension Command {
-  /// Whether the command may be removed only together with the other commands of the same fault.
+  /// Whether the command is the core of a fault, so that the minimiser removes it only by removing
+  /// the whole fault.
   ///
-  /// Removing it alone would make the reported attack hard to understand.
+  /// Without the command, the rest of the fault would be hard to understand in the reported attack.
   fileprivate var isEssentialToMove: Bool {
     switch self {
     case .misbehave, .crash, .restart, .restartEmpty: true

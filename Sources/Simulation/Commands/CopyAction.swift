@@ -1,6 +1,8 @@
 internal import PBFT
 
 /// An action on one in-flight message, or on all that match a pattern.
+///
+/// "Copy" refers to the copy of a message that travels to one recipient.
 public enum CopyAction: String, Hashable, Sendable, CaseIterable {
   case deliver, drop, hold, release
 
@@ -16,7 +18,10 @@ public enum CopyAction: String, Hashable, Sendable, CaseIterable {
 }
 
 extension World {
-  /// Returns the in-flight messages that match the pattern and allow the action, oldest first.
+  /// Returns the in-flight messages that match the pattern, oldest first.
+  ///
+  /// For `.hold`, messages that are already held are left out. For `.release`, only held messages
+  /// are returned.
   package func inFlightMessages(matching pattern: LinkPattern, for action: CopyAction) -> [Envelope]
   {
     inFlight.filter { envelope in
@@ -30,8 +35,8 @@ extension World {
 
   /// Expands a `deliver each` command into one `deliver` command per matching message.
   ///
-  /// Returns nil for any other command, or if no message matches. Each command delivers the oldest
-  /// match, so messages sent in response stay in flight.
+  /// Returns nil for any other command, or if no message matches. The commands deliver only the
+  /// messages that are in flight now, not those sent in response.
   func singleDeliveries(of command: Command) -> [Command]? {
     switch command {
     case .ifAny(let inner): return singleDeliveries(of: inner)
@@ -46,7 +51,8 @@ extension World {
 }
 
 extension Command {
-  /// The action and its target message, if this command acts on one in-flight message.
+  /// The action and its target message, if this command delivers, drops, holds or releases one
+  /// message.
   package var messageAction: (action: CopyAction, reference: MessageReference)? {
     switch self {
     case .deliver(let reference): (.deliver, reference)

@@ -13,20 +13,21 @@ struct PreCrashStatements: Equatable, Sendable {
     let digest: Digest
   }
 
-  /// The highest view that the replica had voted in or sent a VIEW-CHANGE for.
+  /// The highest view that the replica had entered or was changing to.
   private(set) var view = View(0)
   /// The replica's votes in `view`, within its watermarks.
   private(set) var votes: [SentVote] = []
   /// The requests that the replica had prepared within its watermarks, as shown by its COMMITs and
   /// certificates.
   private(set) var preparedVotes: [SentVote] = []
-  /// With MACs, the set Q: the requests that the replica had pre-prepared within its watermarks.
+  /// With MACs, the set Q: the requests that the replica had pre-prepared above its low watermark.
   private(set) var prePreparedEntries: [Claims.Entry] = []
   /// Whether the set Q keeps only the latest digest for each sequence number, as it does when the
   /// rule `pre-prepared-set` is disabled.
   private var keepsLastDigestOnly: Bool = false
-  /// The number of sequence numbers above the low watermark h that a MAC-authenticated VIEW-CHANGE
-  /// can report on.
+  /// The distance between the low and high watermarks; `Int.max` if the high watermark is ignored.
+  ///
+  /// It is set only with MACs, and limits the sequence numbers that a VIEW-CHANGE must report.
   private var reportableSequenceCount: Int = 0
   /// The last NEW-VIEW that the replica sent.
   private(set) var newView: NewView?
@@ -57,8 +58,8 @@ struct PreCrashStatements: Equatable, Sendable {
         replies[client] = lastReply
       }
     }
-    // With the rules below disabled, a replica may contradict itself even without a restart, so the
-    // affected statements are not recorded.
+    // If one of the rules tested below is disabled, a replica may contradict itself even without a
+    // restart. Do not record the votes that such a rule protects.
     let rulesOff = replica.settings.rulesOff
     if replica.settings.usesMACs {
       prePreparedEntries.removeAll { $0.sequence <= replica.lowWatermark }
@@ -93,8 +94,7 @@ struct PreCrashStatements: Equatable, Sendable {
     return votes
   }
 
-  /// Returns a violation if the message contradicts a statement that the replica made before its
-  /// crash.
+  /// Returns a violation if the message contradicts one that the replica sent before its crash.
   func violation(by message: Message, of replica: ReplicaID) -> Violation? {
     guard message.author == .replica(replica) else { return nil }
     switch message {
@@ -196,9 +196,9 @@ struct PreCrashStatements: Equatable, Sendable {
     where earlierEntry.sequence > viewChange.lowWatermark && earlierEntry.view < viewChange.view
       && earlierEntry.view.epoch == viewChange.view.epoch
     {
-      // Skip entries above this VIEW-CHANGE's high watermark H. They can exist for two reasons: the
-      // disk stores even those NEW-VIEW proposals that lie above H, and a resent VIEW-CHANGE keeps
-      // its old low watermark.
+      // A VIEW-CHANGE need not report entries above its high watermark H. Such entries can exist
+      // because the disk stores NEW-VIEW proposals even above H. They also arise when a VIEW-CHANGE
+      // is resent with its old watermarks.
       guard earlierEntry.sequence <= viewChange.lowWatermark + reportableSequenceCount else {
         continue
       }
@@ -250,7 +250,7 @@ extension InvariantChecker {
     preCrashStatements[replica.id.index, default: PreCrashStatements()].add(replica)
   }
 
-  /// Whether `owner` is a replica that has restarted.
+  /// Whether `owner` is a replica that has restarted and whose earlier messages were recorded.
   ///
   /// The check is cheap as long as no replica has restarted.
   @inline(__always)
@@ -261,6 +261,8 @@ extension InvariantChecker {
 
   /// Checks that a message from a restarted replica does not contradict those that it sent before
   /// its crash.
+  ///
+  /// Faulty replicas are not checked.
   mutating func checkAfterRestart(_ message: Message, by owner: Principal) -> [Violation] {
     guard case .replica(let replica) = owner, !isFaulty(replica),
       let violation = preCrashStatements[replica.index]?.violation(by: message, of: replica)

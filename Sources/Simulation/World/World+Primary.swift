@@ -1,11 +1,11 @@
 package import PBFT
 
 extension World {
-  /// The current primary, as shown in the status line and as meant by the word `primary` in
-  /// commands.
+  /// The primary that the status line shows and that the word `primary` means in commands.
   ///
-  /// During a view change this is the old primary until it stops leading, and then the primary of
-  /// the highest requested view.
+  /// During a view change, this is the old primary for as long as it acts as leader. After that it
+  /// is the primary of the highest requested view. With a custom protocol, it is nil unless exactly
+  /// one leader is running.
   package var currentPrimary: ReplicaID? {
     guard `protocol` != nil else { return runningLeaders.count == 1 ? runningLeaders[0] : nil }
     let (requestedView, enteredView): (View, View?) = highestViews

@@ -9,6 +9,8 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
   case phase
   case missingPrepares = "missing-prepares"
   case missingCommits = "missing-commits"
+  /// These ask, respectively, which message lets a replica execute, which rule rejects a message,
+  /// and which sequence numbers a replica accepts.
   case executes, refusal, window
   case replies, retry
   case checkpoint

@@ -23,7 +23,7 @@ import Testing
     #expect(try scratch.text(of: "bank.gift").matches(of: #/\n::/#).count == 13)
   }
 
-  @Test func `in every output mode, a quiz export warns exactly when it has too few questions`()
+  @Test func `interactive and exported quizzes warn only if there are too few distinct questions`()
     throws
   {
     for outputOptions in [
@@ -39,7 +39,7 @@ import Testing
     }
   }
 
-  @Test func `a QTI export has the same files in a zip archive as in a folder`() throws {
+  @Test func `a quiz exported in the QTI format has the same files in a zip archive as in a folder`() throws {
     for name in ["bank.zip", "AGAIN.ZIP", "folder"] {
       let result = try Program.run(
         "\(quizCommand) --count 2 --export qti -o \(scratch.path)/\(name)")

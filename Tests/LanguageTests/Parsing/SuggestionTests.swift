@@ -3,8 +3,8 @@ import PBFT
 import Simulation
 import Testing
 
-/// Parser limits that allow every generated replica and client name, so that only a deliberately
-/// damaged word causes an error.
+/// Makes the parser accept every replica and client name that the tests generate, so that only
+/// deliberate typos cause errors.
 private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
 @Suite struct `Suggestions in parse errors` {
@@ -98,7 +98,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     #expect(suggestionCount > 1_000)
   }
 
-  @Test func `a "did you mean" suggestion fixes a mistyped command for navigating the history`() {
+  @Test func `a "did you mean" suggestion fixes a mistyped navigation command, such as "goto"`() {
     var generator = SyntaxGenerator(seed: 13)
     var suggestionCount = 0
     for round in 0..<2_000 {

@@ -112,7 +112,7 @@ import Testing
     #expect(problem?.description == message)
   }
 
-  @Test func `a session file with a wrong state hash loads up to the last hash that matches`()
+  @Test func `if a saved state hash is wrong, the session loads only up to the last correct hash`()
     throws
   {
     let problem = try loadingError(replacingLine: 13, with: "check 9 ~0000000000000000 a")
@@ -121,7 +121,7 @@ import Testing
   }
 
   @Test
-  func `loading a session too long for the history fails with an error that states the limit`()
+  func `loading a session with too many steps fails with an error that states the limit`()
     throws
   {
     let problem = try loadingError(replacingLine: 7, with: "step 12", limit: 5)
@@ -145,7 +145,7 @@ import Testing
     }
   }
 
-  @Test func `a session truncated at any byte loads its complete lines`() throws {
+  @Test func `a session truncated anywhere after its header loads its complete lines`() throws {
     let lines = try Self.sampleLines()
     let fullText = Self.text(lines)
     let headerLength = fullText.utf8.count - Self.text(Array(lines[4...])).utf8.count
@@ -210,7 +210,7 @@ import Testing
     }
   }
 
-  @Test func `replaying a session with a wrong state hash reports a failed expectation`() throws {
+  @Test func `replaying a session with a wrong state hash reports where it differs from the saved run`() throws {
     var lines = try Self.sampleLines()
     var player = ScenarioPlayer(try Scenario(parsing: Self.text(lines)))
     try player.play()

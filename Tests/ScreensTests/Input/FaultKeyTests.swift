@@ -46,7 +46,7 @@ import Testing
   }
 
   @Test
-  func `after a primary crash, stepping pauses at each new VIEW-CHANGE until the NEW-VIEW`()
+  func `after a primary crash, stepping stops at each VIEW-CHANGE but skips redundant ones`()
     throws
   {
     var driver = try ScreenDriver("")
@@ -91,7 +91,7 @@ import Testing
   }
 
   @Test(arguments: ["", "N", "D"])
-  func `the screen shows the phase that an equivocating primary has reached in its own log`(
+  func `an equivocating primary is shown as prepared, though too few correct replicas agree`(
     _ tab: String
   ) throws {
     var driver = try ScreenDriver("")
@@ -101,7 +101,7 @@ import Testing
     #expect(driver.shows(phase) && driver.shows("too few correct replicas agree"))
   }
 
-  @Test func `stepping does not skip a redundant COMMIT if it makes a Paxos leader step down`()
+  @Test func `stepping stops at a COMMIT that makes a Paxos leader step down`()
     throws
   {
     var driver = try ScreenDriver(
@@ -112,7 +112,7 @@ import Testing
   }
 
   @Test
-  func `skipping routine events stops at a note, a breakpoint or the maximum number of steps`()
+  func `the right arrow key never skips past a user's note or a breakpoint, nor runs forever`()
     throws
   {
     var driver = try ScreenDriver("", "crash R0", "step 13", "note \"here\"", "goto 7")

@@ -10,8 +10,7 @@ import Testing
 
 /// Tests the `--plain` mode, which reads one command per line and prints lines of text.
 @Suite struct `Plain mode` {
-  /// A session in the line-based `--plain` mode that records a transcript: each input line after `>
-  /// `, then its output.
+  /// A session in the line-based `--plain` mode that records a transcript of its input and output.
   struct Conversation {
     var driver: ScreenDriver
     private(set) var lines: [String] = []
@@ -90,7 +89,7 @@ import Testing
 
   // MARK: Agreement with the full-screen interface
 
-  @Test func `after the "full" command, every event is printed once, in order`() throws {
+  @Test func `with full output switched on, every event is printed once, in order`() throws {
     var session = Conversation(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
     var output: [String] = []
     session.enter("full")
@@ -101,8 +100,8 @@ import Testing
     let formatter = EventFormatter(labelledDigests: history.world.requestLabels)
     var expectedLines: [String] = []
     history.visit(1...history.step) { expectedLines += $0.map(formatter.traceLine) }
-    // The letters (A, B, …) that label requests are assigned during the run, so only the columns
-    // before those letters are compared.
+    // Compare only the first 40 characters. The rest of a line may name a request by a letter (A,
+    // B, …), and those letters are assigned as the run proceeds.
     #expect(output.map { $0.prefix(40) } == expectedLines.map { $0.prefix(40) })
     #expect(output.count > 100)
   }
@@ -155,7 +154,7 @@ import Testing
     #expect(session.enter("goto 4").output.count == 1)
   }
 
-  @Test func `typing a condition prints whether it currently holds`() throws {
+  @Test func `typing a condition such as "R1 prepared 1" prints whether it is true`() throws {
     var session = Conversation(try ScreenDriver())
     for _ in 0..<30 {
       session.enter("")
@@ -168,7 +167,7 @@ import Testing
     }
   }
 
-  @Test func `--plain mode leaves file access, screenshots and quitting to its caller`() throws {
+  @Test func `file, screenshot and quit commands return an action for the main program to perform`() throws {
     var session = Conversation(try ScreenDriver())
     #expect(session.enter("save \"x y.pbft\"").response == .save("x y.pbft"))
     #expect(session.enter("load \"a.pbft\" to line 7").response == .load("a.pbft", toLine: 7))
@@ -190,13 +189,13 @@ import Testing
   }
 
   @Test
-  func `after a lesson's history branch is deleted, the user is told how to reopen the lesson`()
+  func `a user who deletes the steps of a running lesson is told how to reopen the lesson`()
     throws
   {
     var session = Conversation(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
     session.driver.model.openFile = "2-primary-crash"
-    // The user enters commands during the lesson's first pause, so the lesson continues on a new
-    // branch, which can be deleted.
+    // Interrupt the lesson with other commands. This forks the history, so that the test can then
+    // delete the branch on which the lesson continues.
     for line in ["", "crash R2", "step", ""] { session.enter(line) }
     let branch = try #require(session.driver.model.history.branches.last?.name)
     for line in ["goto 0 of main", "forget \(branch)", ""] { session.enter(line) }

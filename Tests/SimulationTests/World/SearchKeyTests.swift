@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test(arguments: 0..<2)
-  func `two states share a key exactly if they differ only in event order, time or randomness`(
+  func `two states have the same hash exactly when only event order, time or randomness differ`(
     part: Int
   )
     throws

@@ -1,14 +1,15 @@
 /// Rebuilding a batch from requests that the replica already holds, so that it fetches only missing
 /// batches (§4.4).
 extension Replica {
-  /// The maximum number of request combinations to try when rebuilding a batch from its digest,
-  /// before fetching the batch instead.
+  /// The maximum number of combinations of two or more requests to try when rebuilding a batch from
+  /// its digest, before fetching the batch instead.
   private static let maxCandidateBatches: Int = 400
 
   /// Returns the batch with this digest, if it is in the log or can be rebuilt from waiting
   /// requests.
   ///
-  /// A batch that also carries a clock reading cannot be rebuilt from its requests alone.
+  /// A batch that the primary has timestamped cannot be rebuilt from its requests alone. Returns
+  /// nil under the legacy behaviour `fetchingHeldRequests`.
   func localBatch(with digest: Digest) -> Batch? {
     guard !settings.usesLegacy(.fetchingHeldRequests) else { return nil }
     if let loggedBatch = log.slots.lazy.flatMap(\.batches).first(where: { $0.digest == digest }) {
@@ -32,6 +33,8 @@ extension Replica {
 
   /// Resumes processing each PRE-PREPARE that was accepted without its requests, if the requests
   /// have since arrived.
+  ///
+  /// Batches that the primary has timestamped are skipped.
   mutating func completeBatches(_ effects: inout [Effect]) {
     for n in log.sequenceNumbers {
       guard log.hasSlot(n), let prePrepare = log[at: n].prePrepare,

@@ -33,8 +33,8 @@ struct LogEntry {
 
   /// Returns whether both entries can be merged into one line.
   ///
-  /// With `showsVerdicts`, two received messages must also have been accepted or rejected by the
-  /// same rule.
+  /// Two copies of a received message must have the same verdict from the same rule if either was
+  /// rejected, or if `showsVerdicts` is true.
   func canMerge(_ other: LogEntry, showsVerdicts: Bool) -> Bool {
     if statusGroup != nil || other.statusGroup != nil {
       return statusGroup != nil && other.statusGroup != nil
@@ -56,30 +56,29 @@ struct LogEntry {
       (messageID, ruleResult) = (nil, nil)
     } else {
       repeatCount += earlierEntry.repeatCount
-      // Keep the earliest message's result, because its duplicates cannot have had an effect.
+      // Show how the replica handled the first copy of the message, not its later duplicates.
       ruleResult = earlierEntry.ruleResult
     }
   }
 }
 
-/// A log in which repeats of an event are merged into one line.
+/// A log that shows repeated occurrences of an event as one line.
 ///
-/// Interleaved repeats are merged too, such as the resent VIEW-CHANGEs of two replicas. Repeats are
-/// never merged across an event that happened only once.
+/// Alternating events are merged too: A B A B becomes two lines. An event that occurs only once
+/// ends the merging: A B A stays three lines.
 struct LogWithCollapsedRepeats {
   /// The merged entries, newest first.
   private(set) var entries: [LogEntry] = []
-  /// The number of entries, counted from the newest, that are complete: no older event can be
-  /// merged into them.
+  /// The number of entries at the start of `entries` into which no more events can be merged.
   private(set) var completeEntryCount: Int = 0
 
-  /// Merges the repeats among the latest events of a log.
+  /// Creates a log from the given events, merging repeated ones.
   ///
   /// - Parameters:
   ///   - events: The events, newest first.
   ///   - isComplete: Whether `events` reaches back to the start of the log.
-  ///   - maxRepeatDistance: How many events apart two repeats may be.
-  ///   - showsVerdicts: Whether the log shows the verdict on every message.
+  ///   - maxRepeatDistance: How many older events to search for another occurrence of an event.
+  ///   - showsVerdicts: Whether the log shows if each message was accepted or rejected.
   init(_ events: [LogEntry], isComplete: Bool, maxRepeatDistance: Int, showsVerdicts: Bool) {
     for (index, event) in events.dropLast(isComplete ? 0 : maxRepeatDistance).enumerated() {
       func isRepeat(_ other: LogEntry) -> Bool {

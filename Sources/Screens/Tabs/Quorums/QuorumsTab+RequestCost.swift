@@ -5,10 +5,12 @@ internal import Simulation
 
 /// Answers the `cost` command of the line-based `--plain` mode.
 extension QuorumsDrawing {
-  /// Describes how many message delays, messages and cryptographic operations a request needed.
+  /// Describes how many message delays, messages and cryptographic operations a PBFT request
+  /// needed.
   ///
-  /// `words` names the request, as in `alice/1`. If it is empty, each client's latest request is
-  /// described. Returns nil if the name is invalid.
+  /// `words` holds the command's argument, such as `alice/1` for the first request of the client
+  /// alice. Without an argument, each client's latest request is described. Returns nil if the
+  /// argument is invalid. For other protocols, returns a line saying that costs are not counted.
   func costLines(_ words: [String]) -> [String]? {
     guard world.supports(.certificates) else {
       return ["the cost of a request is counted only in PBFT; `diagram` lists its messages"]

@@ -24,7 +24,8 @@ struct SettingWindow: ListWindow {
   /// The maximum length of a typed value.
   static let maxTypedLength = 40
 
-  /// Creates the window with the current value selected.
+  /// Creates the window and selects the current value, or the first line if that value is not
+  /// listed.
   init(_ subject: Subject, of draftConfiguration: Configuration, in scene: Scene) {
     (self.subject, self.draftConfiguration) = (subject, draftConfiguration)
     currentValue =
@@ -61,8 +62,7 @@ struct SettingWindow: ListWindow {
   /// Whether the user may type a value other than the suggested ones.
   var acceptsTypedValue: Bool { if case .cluster = subject { true } else { false } }
 
-  /// Returns the value on the given line of the list; nil for the text-entry line while it is
-  /// empty.
+  /// Returns the suggested or typed value on the given line; nil if the user has yet to type it.
   func value(_ line: Int) -> String? {
     if suggestedValues.indices.contains(line) { return suggestedValues[line].text }
     return typedValue.isEmpty ? nil : typedValue
@@ -78,8 +78,9 @@ struct SettingWindow: ListWindow {
     }
   }
 
-  /// Returns the error message for an invalid value, with a valid alternative if there is one; nil
-  /// if the value is valid.
+  /// Returns the error message for an invalid value, or nil if the value is valid.
+  ///
+  /// The message offers the nearest valid suggested value, if there is one.
   func validationError(for text: String) -> String? {
     guard case .cluster(let setting) = subject,
       case .failure(let error) = applying(setting, to: text)
@@ -150,6 +151,7 @@ struct SettingWindow: ListWindow {
     context.request(.closeWindow)
   }
 
+  /// Returns the window's content: the list of values, the selection and an explanation.
   func chooser(in scene: Scene) -> Chooser {
     let width = (suggestedValues.map(\.text.columns).max() ?? 0) + 2
     var lines: [Chooser.Line] = []
