@@ -67,6 +67,6 @@ package enum QuitReason: Hashable, Sendable {
   case hangUp
   /// The user pressed Ctrl-\ (SIGQUIT).
   case quit
-  /// Another signal that ends a program, by its number.
+  /// The program received a terminating signal not listed above; the value is the signal number.
   case signal(Int32)
 }

@@ -51,7 +51,7 @@ extension [Span] {
     return (Swift.max(end - start, 1), 0)
   }
 
-  /// Whether the space at `position` is next to an operator.
+  /// Whether the space at `position` is next to a `+` or `=` that stands between two words.
   ///
   /// Such a space is part of a formula like `2f + 1 = 3`, which should stay on one line.
   private static func isInFormula(_ position: Int, of graphemes: ArraySlice<Grapheme>) -> Bool {

@@ -40,7 +40,10 @@ extension Unicode.Scalar {
     }
   }
 
-  /// Whether the scalar is wide according to Unicode's East Asian Width annex, or is an emoji.
+  /// Whether the scalar is in one of the wide East Asian ranges listed here, or is shown as an
+  /// emoji by default.
+  ///
+  /// The ranges follow Unicode's East Asian Width annex.
   private var isWide: Bool {
     switch value {
     case 0x1100..<0x1160, 0x2329..<0x232B, 0x2E80..<0xA4D0, 0xA960..<0xA980: true
@@ -50,7 +53,7 @@ extension Unicode.Scalar {
     }
   }
 
-  /// Whether the scalar combines with the preceding character.
+  /// Whether the scalar is a zero-width mark or joiner that attaches to the preceding character.
   var isCombiningMark: Bool {
     guard value >= 0x300 else { return false }
     switch properties.generalCategory {
@@ -61,10 +64,10 @@ extension Unicode.Scalar {
     }
   }
 
-  /// Whether the scalar is in one of the common Unicode ranges whose scalars never combine with
-  /// each other.
+  /// A quick test for common scalars, such as Latin letters and Chinese characters, that never
+  /// combine with each other.
   ///
-  /// This is a fast path: a false result does not mean that the scalar combines.
+  /// It does not cover all such scalars, so false means "unknown".
   var isKnownNonCombining: Bool {
     switch value {
     case 0x20..<0x7F, 0xA0..<0xAD, 0xAE..<0x300, 0x370..<0x483, 0x2010..<0x2028: true

@@ -14,11 +14,11 @@ package struct Minimiser: Sendable {
     self.maxReplays = maxReplays
   }
 
-  /// Returns a shorter run that fails like the original: it violates the same invariant, or fails
+  /// Tries to shorten a failing run so that it still violates the same invariant, or still fails
   /// the liveness check.
   ///
   /// After `maxReplays` replays, or when `isOver` returns true, the result is the shortest run
-  /// found so far.
+  /// found so far. A run that succeeded, or whose failure does not recur, is returned unchanged.
   package static func minimised(
     _ outcome: WalkOutcome, maxReplays limit: Int = 2_000, until isOver: () -> Bool = { false }
   ) -> WalkOutcome {
@@ -64,8 +64,8 @@ package struct Minimiser: Sendable {
       trial.attempt(command)
       if trial.world.violations.contains(where: { $0.invariant == invariant }) { return trial }
     }
-    // The original violation may have occurred only in the recovery phase, after the faults
-    // stopped.
+    // Stop injecting faults and let the cluster recover, unless the original run violated its
+    // invariant before that point.
     guard invariant == nil || outcome.commands.count > outcome.faultCommandCount else { return nil }
     trial.recover(until: isOver)
     if let invariant {

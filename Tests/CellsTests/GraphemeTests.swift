@@ -2,12 +2,13 @@ import Cells
 import SeedSupport
 import Testing
 
-/// A sample character, its width in columns, and a portable form of the character whose width all
-/// terminals agree on.
+/// A sample character, with its expected width in columns and the text expected when it is drawn.
 struct GraphemeSample: CustomTestStringConvertible {
   let name: String
   let text: String
   let columns: Int
+  /// A form of the character that has the same width in all terminals, such as `DE` for the German
+  /// flag.
   let portableText: String
   /// The text that the buffer stores, which differs from `text` if the character is shortened or
   /// replaced.

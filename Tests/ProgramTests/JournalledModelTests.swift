@@ -11,13 +11,13 @@ import TmuxSupport
 /// Tests the autosave journal under random key presses, clicks and commands.
 @Suite struct `The autosave journal under random input` {
   @Test(arguments: UInt64(1)...12)
-  func `replaying the autosave journal reproduces the history, even for a resumed session`(
+  func `replaying the autosave journal restores the session exactly`(
     seed: UInt64
   ) throws {
     var session = try JournalledModel(seed: seed)
     for round in 1...160 {
       session.performRandomAction()
-      // Update the journal after most inputs, but sometimes only after several, as happens when a
+      // Skip every fifth update, so that one journal write covers two actions, as happens when a
       // key is held down.
       if round % 5 != 3 { session.updateJournal() }
       guard round % 40 == 0 else { continue }
@@ -177,6 +177,7 @@ private struct JournalledModel {
 
   // MARK: Journalling
 
+  /// The points at which the lesson has paused so far.
   private var reachedStops: [ReachedStop] {
     (model.lesson?.reachedMoments ?? []).enumerated().map { ReachedStop($0.offset + 1, $0.element) }
   }

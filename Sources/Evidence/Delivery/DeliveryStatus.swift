@@ -9,6 +9,7 @@ public enum DeliveryStatus: Hashable, Sendable {
   case unsent
   /// The recipient is also the sender, so the message needs no delivery.
   case own
+  /// The message is in flight and will arrive at this time.
   case onItsWay(arrives: Instant)
   /// The network holds the message back until it is released.
   case held
@@ -37,7 +38,7 @@ public enum DeliveryStatus: Hashable, Sendable {
     case absent
     case unknown
 
-    /// Whether the message can still arrive.
+    /// Whether the message is in flight or held back by the network.
     public var isPending: Bool { self == .inFlight || self == .held }
     /// Whether the status is known and the message is neither in flight nor held.
     package var isFinal: Bool { !isPending && self != .unknown }
@@ -62,7 +63,7 @@ public enum DeliveryStatus: Hashable, Sendable {
     if case .judged(let result) = self, result.verdict == .refused { result } else { nil }
   }
 
-  /// The scheduled arrival time, or nil if the message is not in flight.
+  /// The scheduled arrival time, or nil if the message is held back or is not in flight.
   package var arrivalTime: Instant? {
     if case .onItsWay(let instant) = self { instant } else { nil }
   }
@@ -70,7 +71,7 @@ public enum DeliveryStatus: Hashable, Sendable {
   /// Whether the message has reached its recipient.
   package var hasArrived: Bool { if case .judged = self { true } else { false } }
 
-  /// Whether the message can still arrive.
+  /// Whether the message is in flight or held back by the network.
   public var isPending: Bool { category.isPending }
 
   /// Whether the status is known and the message is neither in flight nor held.
@@ -78,7 +79,7 @@ public enum DeliveryStatus: Hashable, Sendable {
 }
 
 extension RuleResult {
-  /// Whether the result accepts a PREPARE or COMMIT that arrived after the quorum was reached
+  /// Whether the message was a valid PREPARE or COMMIT that arrived after the quorum was reached
   /// (§4.2).
   package var isSurplusVote: Bool {
     guard verdict == .accepted, rule == .prepareCounts || rule == .commitCounts,
@@ -97,13 +98,12 @@ extension RuleResult {
       .contains(rule)
   }
 
-  /// Whether the result rejects a message because of its MAC authentication rather than its
-  /// content.
+  /// Whether the message was rejected because of its signature or MACs rather than its content.
   package var rejectsMAC: Bool {
     verdict == .refused && [.authentic, .keyCurrent, .ownWords].contains(rule)
   }
 
-  /// The delivery category of a message that its recipient processed with this result.
+  /// The delivery category that corresponds to this result.
   package var deliveryCategory: DeliveryStatus.Category {
     switch verdict {
     case .accepted: isSurplusVote ? .late : .counted

@@ -12,7 +12,8 @@ struct CostLedger: Sendable {
       case request
       /// A node sends a message.
       ///
-      /// `identity` is a hash of the message, or nil if the node only forwards it.
+      /// `contentHash` is nil if the node is not the message's author, as when it forwards the
+      /// message.
       case send(identity: Int32?, macCount: UInt8, reply: Reply.Kind?)
       /// The network duplicates the message with this ID.
       case duplicate(of: Int32)
@@ -25,7 +26,8 @@ struct CostLedger: Sendable {
     let step: Int32
     /// The event's position within its step.
     let position: Int32
-    /// The ID of the message, which is different for each recipient.
+    /// The ID of the message, which is different for each recipient; zero if the entry is not about
+    /// a message in transit.
     let id: Int32
     let kind: Message.Kind
     let node: Principal
@@ -170,7 +172,8 @@ struct CostLedger: Sendable {
         if isSigned { cost.signatures.verified += 1 } else { cost.macs.verified += 1 }
       case .acceptResult:
         cost.isAccepted = true
-        // A READ needs no primary, so a view change does not affect its count of message delays.
+        // Message delays are not counted across a view change. Read-only requests that bypass the
+        // primary are an exception; they send no REQUEST message.
         let hasChangedView: Bool =
           cost.messages.requests > 0
           && viewEntrySteps.contains { entries[0].step <= $0 && $0 <= entry.step }

@@ -50,14 +50,16 @@ extension EventFormatter {
     }
   }
 
-  /// Returns every field of a message, named and ordered as in the paper.
+  /// Returns the fields to display for a message: its type, content, sender and authentication.
+  ///
+  /// Fields that appear in the paper have the paper's names.
   package func fields(_ message: Message) -> [MessageField] {
     let signerName =
       message.signedBy.map(\.description) ?? "nobody"
     let forgeryNote =
       message.isFromClaimedSender ? "" : ", but the message names \(message.author) as its sender"
-    // Protocols without signatures trust the sender's name, so the signer is shown only for a
-    // forged message.
+    // If the protocol does not sign messages, show who really sent a message only when it is
+    // forged.
     let omitsSigner: Bool = !`protocol`.signsMessages && message.isFromClaimedSender
     let authentication: MessageField =
       message.authenticator.isEmpty
@@ -117,9 +119,9 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the fields of the proof of a membership change.
+  /// Returns the fields to display for a reconfiguration proof.
   ///
-  /// The fields give the new members, the last sequence number of the old membership, and the
+  /// They give the new members, the last sequence number of the old membership, and the
   /// checkpoint's signers and digest.
   private func epochFields(_ proof: EpochProof) -> [MessageField] {
     let members = proof.members

@@ -53,7 +53,7 @@ extension Completer {
   }
 
   /// Returns the completions for the kind of event that `next` or `back` jumps to, such as `view`
-  /// or `at R1`; nil if no further word can follow.
+  /// or `at R1`; nil or empty if no further word can follow.
   private func navigationTargetCompletions(_ rest: [String]) -> [Completion]? {
     if rest.isEmpty {
       return NavigationTarget.withoutArguments.map {

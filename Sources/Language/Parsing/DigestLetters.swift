@@ -37,8 +37,10 @@ package enum DigestLetters {
     return ordinal - reservedOrdinals.count { $0 < ordinal }
   }
 
-  /// Returns the word's index in the sequence a, b, …, z, aa, ab, …, including reserved words; nil
-  /// if it is not all letters.
+  /// Returns the word's index in the full sequence a, b, …, z, aa, ab, …, so `a` gives 0 and `aa`
+  /// gives 26.
+  ///
+  /// Returns nil if the word is empty or has a character outside `a` to `z`.
   private static func alphabeticOrdinal(_ word: String) -> Int? {
     var oneBasedOrdinal = 0
     for scalar in word.unicodeScalars {

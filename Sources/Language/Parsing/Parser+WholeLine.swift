@@ -3,8 +3,7 @@
 extension Parser {
   typealias ParseFunction<Value> = (inout Parser) throws(LanguageError) -> Value
 
-  /// The maximum number of times that one line is reparsed with some of its words converted to
-  /// ASCII.
+  /// The maximum number of successful conversions to ASCII in one line.
   private static let maxConversions: Int = 200
 
   private static let firstNonLatinLetter: Unicode.Scalar = "\u{370}"
@@ -12,8 +11,8 @@ extension Parser {
   /// Parses the whole line with `read`.
   ///
   /// If parsing fails, words near the error are converted to ASCII and the line is parsed again. A
-  /// conversion is kept only if parsing then gets further, so valid non-ASCII text, such as the
-  /// value in `put x 你好，世界`, is never changed.
+  /// conversion is kept only if parsing then gets further. A valid line, such as `put x 你好，世界`, is
+  /// never changed.
   func parseLine<Value>(_ read: ParseFunction<Value>) throws(LanguageError) -> Value {
     var parser: Parser = self
     var result: Result<Value, LanguageError> = attempt(read)
@@ -85,7 +84,8 @@ extension Parser {
     return parser
   }
 
-  /// Returns the error for a number with a comma, such as `1,5s`; nil for other errors.
+  /// Returns a specific error if the line's only mistake is a comma in a number, as in `1,5s`;
+  /// otherwise nil.
   ///
   /// Commas are rejected because `1,500s` is ambiguous.
   private func decimalCommaError<Value>(
@@ -122,10 +122,11 @@ extension Parser {
     return nil
   }
 
-  /// If the rejected word contains an invisible or look-alike character, adds that character's name
-  /// to the error.
+  /// Names the rejected word's first non-ASCII character in the error, if that character is easy to
+  /// overlook.
   ///
-  /// An example is a Cyrillic letter in `сrash`.
+  /// This applies to non-letters, and to non-Latin letters among ASCII characters, such as the
+  /// Cyrillic letter in `сrash`.
   private func addingCharacterName(in error: LanguageError) -> LanguageError {
     guard let token = tokens.first(where: { $0.column == error.column }),
       error.problem.contains(token.quotedExcerpt), let scalar = token.firstNonASCII,

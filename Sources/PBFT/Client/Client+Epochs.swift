@@ -3,10 +3,10 @@ extension Client {
   /// Checks that a reply is from the client's current membership epoch and from a member of that
   /// epoch.
   ///
-  /// Returns nil if so, and otherwise a rejection.
+  /// Returns a rejection if the check fails, and nil if it passes or does not apply.
   mutating func checkEpoch(of reply: Reply, _ effects: inout [Effect]) -> RuleResult? {
-    // Skip the check for crash-tolerant protocols: Multi-Paxos uses a view's epoch field for the
-    // ballot's round.
+    // Crash-tolerant protocols skip the check, because in Multi-Paxos `view.epoch` holds the
+    // ballot's round instead of a membership epoch.
     if settings.protocol.toleratesOnlyCrashes || isOff(.repliesOfEpoch) { return nil }
     if reply.view.epoch == view.epoch, settings.members.contains(reply.replica) { return nil }
     requestEpochProofs(of: reply, &effects)
@@ -15,6 +15,8 @@ extension Client {
 
   /// Asks the sender of a reply for proof of the new membership if the reply comes from a later
   /// membership epoch.
+  ///
+  /// Normally the client asks only once per epoch.
   private mutating func requestEpochProofs(of reply: Reply, _ effects: inout [Effect]) {
     // The first replica to reply may be Byzantine and withhold the proof, so after repeated retries
     // the client asks every replier.
@@ -52,7 +54,9 @@ extension Client {
     return .accepted(.epochProof, values)
   }
 
-  /// Switches to a new membership and discards the replies from the previous members.
+  /// Switches to a new membership.
+  ///
+  /// Replies from the previous members are discarded unless the rule `repliesOfEpoch` is disabled.
   private mutating func adopt(_ members: Membership) {
     memberships.append(members)
     settings.members = members

@@ -7,7 +7,9 @@ public struct ViewChange: Signed {
   public let evidence: Evidence
   public let replica: ReplicaID
   public let signature: Signature
-  /// The digest of the content, which identifies this VIEW-CHANGE in a NEW-VIEW's signed bytes.
+  /// The digest of this message's content.
+  ///
+  /// The signature of a NEW-VIEW covers this digest in place of the whole VIEW-CHANGE.
   public let digest: Digest
 
   /// The evidence that a VIEW-CHANGE gives for its sender's checkpoint and prepared batches.

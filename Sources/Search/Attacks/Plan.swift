@@ -8,7 +8,10 @@ internal import Simulation
 struct Plan: Hashable, Sendable {
   var stages: [Stage] = []
 
-  /// The part of a plan that covers one view, or the preparations before the first view.
+  /// One part of a plan, usually the actions for one view.
+  ///
+  /// A plan may begin with set-up stages, which repair faults or run requests before the attack
+  /// starts.
   struct Stage: Hashable, Sendable {
     /// The stage's actions, sorted by tick.
     var actions: [Action] = []
@@ -17,7 +20,8 @@ struct Plan: Hashable, Sendable {
 
   /// The condition that ends a stage.
   enum End: Hashable, Sendable {
-    /// The stage ends when no more messages are about to arrive.
+    /// The stage ends when no message is due within the normal network latency, or at a time limit
+    /// if the network stays busy.
     case whenQuiet
     /// The stage ends at this tick, even if messages are in flight.
     case atTick(Int)
@@ -29,27 +33,32 @@ struct Plan: Hashable, Sendable {
 
   /// A command, scheduled for one tick of a stage.
   struct Action: Hashable, Sendable {
+    /// The fault, view change or request that this command helps to cause.
     let move: Move
+    /// The time since the start of the stage, in units of half the maximum network latency.
     let tick: Int
     let command: Command
-    /// For a command that forces a timeout, the view to which the timeout should lead.
+    /// The view that a forced timeout should move its replica to.
     ///
-    /// The command is skipped if its replica has already reached that view.
+    /// The timeout is skipped if the replica has already reached that view.
     var unlessInView: View?
 
-    /// Two special ticks at the start of a stage: the second is for forced timeouts, and the first
-    /// for actions that must precede them.
+    /// The `tick` values for actions that run at the very start of a stage.
     ///
-    /// Both are negative so that they sort before all other ticks. No simulated time passes between
-    /// them.
+    /// Forced timeouts use `timeoutsTick`, and actions that must precede them use
+    /// `beforeTimeoutsTick`. Both are negative so that they sort first. No simulated time passes
+    /// between them.
     static let (beforeTimeoutsTick, timeoutsTick): (Int, Int) = (-2, -1)
   }
 
-  /// One fault, view change or request, which may take several commands.
+  /// One move by the attacker: a fault, a view change or a request.
+  ///
+  /// A move may take several commands.
   struct Move: Hashable, Sendable {
     let id: Int
-    /// Whether the move counts towards the search's limit on faults and view changes; false for a
-    /// client request.
+    /// Whether this counts towards the maximum number of faults and view changes in an attack.
+    ///
+    /// Client requests do not count.
     let isCounted: Bool
   }
 
@@ -60,8 +69,7 @@ struct Plan: Hashable, Sendable {
 }
 
 extension [Plan.Action] {
-  /// The faults, view changes and requests to which these actions belong, in order of first
-  /// appearance.
+  /// The distinct faults, view changes and requests that these actions cause, in order.
   var moves: [Plan.Move] {
     var moves: [Plan.Move] = []
     for action in self where !moves.contains(action.move) { moves.append(action.move) }

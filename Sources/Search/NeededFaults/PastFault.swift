@@ -1,16 +1,18 @@
 internal import PBFT
 package import Simulation
 
-/// An injected fault, represented by the commands that caused it, which are undone together.
+/// A fault that was injected earlier in a run.
 ///
-/// Most faults are a single command. Blocking one kind of message takes several consecutive
-/// commands: `cut` for future messages and `drop each` for those in flight.
+/// It holds the commands that caused it, so that they can be undone together. Most faults take one
+/// command. Blocking one kind of message takes several in a row: `cut` blocks future messages, and
+/// `drop each` removes those in flight.
 package struct PastFault: Hashable, Sendable {
   /// The step at which the fault's first command was performed.
   package let step: Int
   package private(set) var commands: [Command]
 
-  /// Groups the commands of a branch into faults.
+  /// Returns the faults that these commands injected; consecutive commands that block the same kind
+  /// of message form one fault.
   static func all(in commands: [(step: Int, command: Command)]) -> [PastFault] {
     commands.reduce(into: []) { faults, next in
       if faults.last?.isContinued(by: next.command, at: next.step) == true {

@@ -16,7 +16,7 @@ struct EventQueue: Sendable {
     /// The replica's or client's timer; nil for the timer that generates periodic client requests.
     var pendingTimer: PendingTimer?
     var due = 0
-    /// The timer's key in the heap; `key.ticket` is zero if the timer is not in the heap.
+    /// The timer's entry in the heap; all its fields are zero if the timer is not in the heap.
     var key = EventQueueKey(due: 0, ticket: 0, slot: 0)
 
     var pendingEvent: PendingEvent? {
@@ -30,6 +30,7 @@ struct EventQueue: Sendable {
   private var timers: [Timer]
   /// The in-flight messages, which occupy the slots from `timers.count` upwards.
   private var messages = InFlightMessages()
+  /// The serial number of the most recently queued event.
   private var lastTicket = 0
   private(set) var count = 0
 
@@ -83,7 +84,8 @@ struct EventQueue: Sendable {
     timers[timerSlot].ticket = lastTicket
     timers[timerSlot].pendingTimer = pendingTimer
     timers[timerSlot].due = due.microseconds
-    // An existing heap key can be reused if it is due no later than the new time.
+    // If the timer is only being postponed, keep its heap entry. `next()` corrects the entry's time
+    // later.
     if timers[timerSlot].key.ticket == 0 || timers[timerSlot].key.due > due.microseconds {
       insertKey(of: timerSlot)
     }

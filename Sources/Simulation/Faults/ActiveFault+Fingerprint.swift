@@ -1,8 +1,7 @@
 public import PBFT
 
 extension ActiveFault: Equatable, Fingerprintable {
-  /// Two faults are equal if they have the same behaviour, and the `Adversary` values that
-  /// implement them have the same state.
+  /// Two faults are equal if they have the same behaviour and the same internal state.
   public static func == (lhs: ActiveFault, rhs: ActiveFault) -> Bool {
     lhs.behaviour == rhs.behaviour && lhs.adversary.isEqual(to: rhs.adversary)
   }

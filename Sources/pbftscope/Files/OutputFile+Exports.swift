@@ -26,12 +26,12 @@ extension OutputFile {
   }
 
   /// Returns whether any of the file's first three lines, ignoring blank lines and comments, parses
-  /// as part of a scenario.
+  /// as part of a scenario; false for an exported file.
   private static func beginsAsScenario(_ path: String) -> Bool {
     let bytes: [UInt8] = readBytes(of: path, from: 0, count: 100_000) ?? []
     let text: String = (try? DecodedText(bytes).text) ?? String(decoding: bytes, as: UTF8.self)
-    // Append a `step` command, because a configuration line such as `world n=4` does not parse as a
-    // scenario by itself.
+    // A configuration line such as `world n=4` is not a complete scenario, so add a dummy command
+    // (`step`) before parsing each line.
     return !isExport(bytes)
       && TextLines(text).filter { !TextLines.isBlankOrComment($0) }.prefix(3).contains {
         (try? Scenario(parsing: $0 + "\nstep")) != nil
@@ -39,7 +39,7 @@ extension OutputFile {
   }
 }
 
-/// Whether a file that begins with these bytes is a run that this program exported.
+/// Returns whether these bytes are the start of a file that this program exported.
 func isExport(_ bytes: [UInt8]) -> Bool {
   ["<", "{", "sequenceDiagram", "```mermaid", "@startuml"].contains { bytes.starts(with: $0.utf8) }
     && bytes.prefix(1_000).contains(exportSignature.utf8)

@@ -1,6 +1,8 @@
 internal import Platform
 
-/// Deletes the partly written file if a signal ends the program.
+/// Deletes a partly written file if a signal such as SIGINT or SIGTERM ends the program.
+///
+/// It tracks one file at a time, and does not take over signals that already have a handler.
 enum PartialFileCleanup {
   private static let terminatingSignals: [Int32] = [SIGHUP, SIGINT, SIGQUIT, SIGPIPE, SIGTERM]
   private nonisolated(unsafe) static var path: UnsafeMutablePointer<CChar>?
@@ -16,7 +18,7 @@ enum PartialFileCleanup {
     }
   }
 
-  /// Runs `body`, and delays the signals that would end the program until it has returned.
+  /// Runs `body`, and delays the signals in `terminatingSignals` until it has returned.
   static func withSignalsBlocked<Value, Failure: Error>(
     _ body: () throws(Failure) -> Value
   ) throws(Failure) -> Value {
@@ -43,7 +45,7 @@ enum PartialFileCleanup {
         signal(signalNumber, SIG_DFL)
         raise(signalNumber)
       }
-      // Restore the previous action if the signal was ignored or already had a handler.
+      // If the program was already handling or ignoring this signal, restore that behaviour.
       if previousHandler != nil { sigaction(signalNumber, &previousAction, nil) }
     }
   }

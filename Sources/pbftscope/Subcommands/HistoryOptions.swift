@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import Simulation
 
-/// The command-line options for the maximum length of the history and for autosaving (the journal).
+/// The command-line options that limit the number of stored steps and turn autosaving on or off.
 struct HistoryOptions: ParsableArguments {
   @Option(
     help: "The maximum number of steps in the history, including alternatives that you tried.")

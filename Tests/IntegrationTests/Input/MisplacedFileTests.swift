@@ -9,8 +9,8 @@ import Testing
 
   private let scenarioPath = "demos/1-normal-case.pbft"
 
-  /// Checks that every command except `validCommand` rejects the file with an error that contains
-  /// `words`.
+  /// Checks that the commands listed below, except `validCommand`, reject the file with an error
+  /// that contains `words`.
   private func expectRejected(_ path: String, _ words: [String], except validCommand: String? = nil)
     throws
   {
@@ -61,7 +61,7 @@ import Testing
     }
   }
 
-  @Test func `the "resume" command rejects a scenario that is not a saved session`() throws {
+  @Test func `the "resume" command rejects a scenario file and says how to open it instead`() throws {
     let result = try Program.run("resume \(scenarioPath)")
     #expect(result.status == 2)
     #expect(result.output.contains("holds no session to resume"), "\(result.output)")

@@ -32,8 +32,7 @@ import Testing
     case unsupportedVersion, unknownWord, impossibleCommand, wrongHash, malformedHash,
       invalidScenario
 
-    /// Damages the lines, and returns the line number and the words that the error message must
-    /// contain.
+    /// Applies this damage to `lines`, and returns the line number and text of the expected error.
     func apply(to lines: inout [String]) throws -> (line: Int, words: String) {
       func lineIndex(_ prefix: String) throws -> Int {
         try #require(lines.firstIndex { $0.hasPrefix(prefix) })
@@ -105,7 +104,7 @@ import Testing
     #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == Data(text.utf8))
   }
 
-  @Test func `a session file truncated anywhere after its heading can be resumed`() throws {
+  @Test func `a truncated session file can be resumed as long as its header is complete`() throws {
     let sessionBytes = Array((try Self.sessionLines().joined(separator: "\n") + "\n").utf8)
     let headingRange = try #require(
       sessionBytes.firstRange(of: Array("engine \(engineRevision)\n".utf8)))
@@ -124,7 +123,7 @@ import Testing
     }
   }
 
-  @Test func `a session with random byte damage is loaded or rejected with a one-line error`()
+  @Test func `randomly corrupted session files never crash the program`()
     throws
   {
     let sessionBytes = Array((try Self.sessionLines().joined(separator: "\n") + "\n").utf8)
@@ -174,7 +173,7 @@ import Testing
         + "only A has crash-R1; only B has other\n")
   }
 
-  @Test func `comparing two sessions finds differences outside the current branch too`()
+  @Test func `the diff command compares all branches of two sessions, not just the current ones`()
     throws
   {
     let lines = try Self.sessionLines()
@@ -252,7 +251,7 @@ import Testing
     #expect(nonNumericResult.output.contains("'many'"), "\(nonNumericResult.output)")
   }
 
-  @Test func `the error on reaching the history limit names the option that increases the limit`()
+  @Test func `a run with too many steps to store fails with an error that suggests --history-limit`()
     throws
   {
     let scenarioPath = try scratch.file("request alice get x\nrun 1s\nrun 1s\nback\n")
@@ -289,7 +288,7 @@ import Testing
     #expect(try scratch.text(of: "page.pbft") == "request alice get x\n")
   }
 
-  @Test func `protocol rules cannot be disabled from the command line for a saved session`() throws
+  @Test func `the --without option is rejected when opening a saved session`() throws
   {
     let path = try scratch.file(
       try Self.sessionLines().joined(separator: "\n") + "\n", "session.pbft")

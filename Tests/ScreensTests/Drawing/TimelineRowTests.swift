@@ -7,7 +7,7 @@ import Testing
 @Suite struct `The timeline row and its bar` {
   @Test
   func
-    `with details shown, the timeline row has the step, branch, state hash and seed`()
+    `pressing # shows the step, branch, state hash and seed beside the timeline bar`()
     throws
   {
     var driver = try GoldenState.changing.driver()
@@ -51,8 +51,8 @@ import Testing
     var driver = try GoldenState.changed.driver()
     driver.press(.end)
     let row = driver.timeline(160, 45)
-    // The bar marks the crash, the start of two view changes, the entry into view 1 and the current
-    // step.
+    // The bar marks the crash (✗), the start of a view change (V), the entry into view 1 (1) and
+    // the current step (●).
     #expect(row.firstMatch(of: #/├[━V]*✗[━V]*V[━V]*1[━V]*●/#) != nil, "\(row)")
     driver.press(.home, .home)
     #expect(driver.timeline(160, 45).firstMatch(of: #/●─*✗[─V]*V[─V]*1[─V]*┤/#) != nil)
@@ -104,7 +104,7 @@ import Testing
   }
 
   @Test
-  func `a drag changes the step only if it starts on the timeline bar`() throws {
+  func `a mouse drag moves through the run only if it starts on the timeline bar`() throws {
     var driver = try GoldenState.changed.driver()
     driver.resize(80, 24)
     driver.press(.end)
@@ -124,7 +124,7 @@ import Testing
     driver.mouse(.press, 10, 5)
     driver.mouse(.drag, left, 22)
     #expect(driver.model.history.step == end)
-    // The bar can still be dragged while a window is open.
+    // Dragging on the timeline bar still works while the help window is open.
     driver.press(.character("?"))
     driver.mouse(.press, right, 22)
     driver.mouse(.drag, left, 3)

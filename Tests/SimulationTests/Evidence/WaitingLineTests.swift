@@ -11,8 +11,8 @@ import Testing
 /// Tests the on-screen "Waiting for" line, which predicts the next event that advances a pending
 /// request.
 ///
-/// Each prediction is compared with the events that really follow, without using the predictor's
-/// own measure of progress.
+/// The test runs the simulation forward, finds that event independently, and compares it with the
+/// prediction.
 @Suite struct `The event predicted by the "Waiting for" line` {
   private func makeWorld(_ clusterIndex: Int, seed: UInt64) -> World {
     guard clusterIndex == 3 else { return FaultyCluster.allCases[clusterIndex].world(seed: seed) }
@@ -168,8 +168,8 @@ import Testing
         worldBefore.viewstamped(id)?.doViewChanges.map(\.replica)
         ?? worldBefore.paxos(id)?.promises.map(\.replica)
       let senders = worldBefore.viewStatus(of: id)?.view == view ? receivedFrom ?? [] : []
-      // In VR, once the new primary has enough START-VIEW-CHANGE messages, its own log counts
-      // towards the view-change quorum.
+      // In Viewstamped Replication, the new primary counts itself towards the view-change quorum
+      // once it has enough START-VIEW-CHANGE messages.
       if message.kind == .startViewChange {
         return result.rule == .twoExchanges && result.verdict == .accepted && !senders.contains(id)
       }

@@ -34,7 +34,7 @@ import Testing
       #expect(!testCluster.replicas(thatEnteredView: 1).contains(backup))
     }
     try testCluster.run(until: .executed(1))
-    // The test forced three timeouts, and the rejected NEW-VIEW causes at least one more.
+    // `clusterInViewChange` forced three timeouts. The rejected NEW-VIEW causes at least one more.
     #expect(testCluster.replicas(thatTriggered: .timeout).count > 3)
     #expect(testCluster.reproposals(inView: 2).count == 1)
     #expect(testCluster.reproposals(inView: 2).first?.first?.hasPrefix("1:alice/1 v0") == true)
@@ -104,7 +104,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a backup that entered view 1 alone joins the f + 1 replicas that ask for view 2`()
+  @Test func `the only backup to enter view 1 moves on to view 2 when f + 1 replicas ask for it`()
     throws
   {
     var testCluster = try clusterInViewChange(.withhold, .message(.newView), to: [r0, r3])
@@ -163,19 +163,20 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `replicas split evenly between two NEW-VIEWs commit late but still agree`()
+  @Test func `a request still commits when each half of the cluster gets a different NEW-VIEW`()
     throws
   {
     var testCluster = try clusterWithTwoNewViews(to: [r2, r3])
     #expect(testCluster.reproposals(inView: 1).count == 2)
-    // In view 1, only R0 and R1 have alice's request, and two replicas are not a quorum.
+    // Only R0 and R1 entered view 1 with alice's request re-proposed, and two replicas are not a
+    // quorum.
     #expect(
       testCluster.world.correctReplicas.allSatisfy {
         testCluster.phase($0, 1, in: 1) != "committed alice/1"
       })
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
-    // R2 and R3 report that they have nothing at sequence number 1. R1 then proposes alice's
-    // request to them, and only that request can gather a quorum.
+    // R2 and R3 reported that they had no proposal for sequence number 1, so R1 sent them alice's
+    // request. No other request can gather a quorum for that sequence number.
     #expect(
       testCluster.world.correctReplicas.allSatisfy {
         testCluster.phase($0, 1, in: 1) == "committed alice/1"

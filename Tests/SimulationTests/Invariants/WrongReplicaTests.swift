@@ -124,7 +124,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `counting the primary's PREPARE lets two requests prepare at one sequence number`()
+  @Test func `conflicting requests can both become prepared if a PREPARE from the primary is counted`()
     throws
   {
     let clusterWithoutRule = try runWithPrepareFromPrimary(without: [.notFromPrimary])

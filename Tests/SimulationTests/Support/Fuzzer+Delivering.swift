@@ -26,7 +26,8 @@ extension Fuzzer {
     return deliver(message, to: recipient, in: &world)
   }
 
-  /// Delivers `message` from the fuzzer's replica, and returns whether the recipient processed it.
+  /// Delivers `message` as if the replica `sender` had sent it, and returns whether the recipient
+  /// processed it.
   @discardableResult
   func deliver(_ message: Message, to: Principal, in world: inout World) -> Bool {
     var traceEvents: [TraceEvent] = []

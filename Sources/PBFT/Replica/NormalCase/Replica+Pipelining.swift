@@ -11,8 +11,11 @@ extension Replica {
       && (settings.maxOutstanding == 1 || first.timestamp == second.timestamp)
   }
 
-  /// Returns a rejection if a request's timestamp is too far ahead of its client's last executed
-  /// timestamp, otherwise nil.
+  /// Checks that a request's timestamp is not too far ahead of its client's last executed
+  /// timestamp.
+  ///
+  /// Returns nil if the request may proceed. A request also fails if `hasTimestampBelowOne` is true
+  /// for it.
   ///
   /// The limit bounds the size of the last-reply table. A client that skips timestamps blocks only
   /// its own requests.
@@ -30,8 +33,10 @@ extension Replica {
     return nil
   }
 
-  /// Returns whether a request's timestamp is below 1, so that execution in timestamp order would
-  /// never reach it.
+  /// Returns whether a request can never execute because its timestamp is below 1.
+  ///
+  /// This applies only if pipelined requests must execute in timestamp order, which starts at 1.
+  /// Some earlier releases lacked the check, so it is skipped when emulating them.
   @inline(__always)
   func hasTimestampBelowOne(_ request: Request) -> Bool {
     settings.maxOutstanding > 1 && settings.keepsOrder && request.timestamp.number < 1
@@ -68,9 +73,9 @@ extension Replica {
 
   /// Whether the replica should ask for retransmissions because requests are waiting to execute.
   ///
-  /// If all waiting requests are blocked because an earlier request of their client is missing, the
-  /// replica asks for only three periods of the resend timer. Asking is still useful, because other
-  /// replicas may have executed the missing request.
+  /// A request may be blocked because an earlier one from its client is missing. Asking can still
+  /// help, since other replicas may have executed the missing request. If every waiting request is
+  /// blocked, the replica gives up after three resend periods without progress.
   @inline(__always)
   var waitsForRequests: Bool {
     !waitingRequests.isEmpty && (periodsWithoutProgress < 3 || !oldestExecutableRequest.isNil)
@@ -78,7 +83,8 @@ extension Replica {
 
   /// Returns whether the primary may assign a sequence number to a pipelined request.
   ///
-  /// If timestamp order is kept, the client's previous request must already have a sequence number.
+  /// If requests must execute in timestamp order, the client's previous request must already have a
+  /// sequence number.
   func mayPropose(_ request: Request) -> Bool {
     assert(settings.maxOutstanding > 1)
     guard settings.keepsOrder, isOn(.clientOrder) else {
@@ -92,19 +98,19 @@ extension Replica {
       }
   }
 
-  /// Returns whether sequence number n has already been executed, so that a request still waiting
-  /// at n needs a new sequence number.
+  /// Returns whether the batch at sequence number `n` has already been executed.
   ///
-  /// The result is always false unless clients may have several requests outstanding.
+  /// Any request that was postponed from that batch needs a new sequence number. The result is
+  /// false without pipelining, or when emulating a release that lacked this check.
   func isSequenceConsumed(_ n: SequenceNumber) -> Bool {
     settings.maxOutstanding > 1 && n <= lastExecuted
       && !settings.usesLegacy(.waitingOnUnexecutableRequests)
   }
 
-  /// Puts a request back in the queue to get a new sequence number, because it was ordered before
-  /// an earlier request of the same client.
+  /// Puts a request back in the queue to get a new sequence number, because it must wait for an
+  /// earlier request of the same client.
   ///
-  /// All replicas skip the request at the same point.
+  /// All correct replicas make the same decision when they execute the batch.
   mutating func postpone(_ request: Request) {
     enqueue(request)
     for index in waitingRequests.indices where waitingRequests[index].request == request {
@@ -112,8 +118,10 @@ extension Replica {
     }
   }
 
-  /// Adds a result to the last-reply table, which keeps as many results per client as the client
-  /// may have requests outstanding.
+  /// Stores a request's result in the reply table.
+  ///
+  /// The table keeps several recent results per client, because the client may be waiting for up to
+  /// `maxOutstanding` of them.
   mutating func storeAmongLastReplies(_ result: String, to request: Request) {
     let entry: ReplyTable.Entry =
       state.replies[request.client] ?? ReplyTable.Entry(timestamp: Timestamp(0), result: "")
@@ -133,10 +141,12 @@ extension Settings {
     return didOverflow || timestamp.number <= maxTimestamp
   }
 
-  /// Returns whether a correct primary could get `request` executed, given a replica's stored
+  /// Returns whether `request` could be executed under a correct primary, given a replica's stored
   /// replies and waiting requests.
   ///
-  /// If timestamp order is kept, each earlier request of the client must be executed or waiting.
+  /// If requests must execute in timestamp order, each earlier request of the client must be
+  /// executed or waiting. The result is always true when emulating a release that lacked this
+  /// check.
   fileprivate func isExecutable(
     _ request: Request, after replies: ReplyTable, among waiting: [Replica.WaitingRequest]
   ) -> Bool {

@@ -6,7 +6,8 @@ extension Replica {
   {
     let (t, c) = (request.timestamp, request.client)
     let isFromClient: Bool = if case .client = link { true } else { false }
-    // If the request has been executed, the replica only resends the reply.
+    // If the request has been executed, the replica only resends the reply, provided that it still
+    // has the result.
     if isOn(.requestFresh), state.replies.hasExecuted(request), let lastReply = state.replies[c] {
       guard let result = lastReply.result(of: t) else {
         return .oldRequest(t, last: lastReply.timestamp)
@@ -33,7 +34,8 @@ extension Replica {
     enqueue(request, evenIfExecuted: isOff(.requestFresh))
     if isFetchingReproposals { completeBatches(&effects) }
     guard isPrimary else {
-      // A backup relays the request to the primary, and starts its timer (§4.4).
+      // A backup relays a request that came directly from a client to the primary, and starts its
+      // timer if needed (§4.4).
       let result: RuleResult = isFromClient ? relay(request, &effects) : .notRelayed(to: primary)
       startTimerIfNeeded(&effects)
       return result
@@ -45,8 +47,8 @@ extension Replica {
     return resultOfProposing(request)
   }
 
-  /// Queues a request that arrives during a view change until the new view starts (not in the
-  /// paper).
+  /// Queues a request that arrives during a view change, so that the new view can handle it (not in
+  /// the paper).
   private mutating func keepForNewView(_ request: Request, _ effects: inout [Effect]) -> RuleResult
   {
     let v: View = view
@@ -56,7 +58,10 @@ extension Replica {
     return .requestBuffered(changingTo: v)
   }
 
-  /// Adds a request to the waiting queue, replacing an older request from the same client.
+  /// Adds a request to the waiting queue, unless it is outdated or already there.
+  ///
+  /// If clients have one request outstanding at a time, it normally replaces the client's older
+  /// request.
   mutating func enqueue(_ request: Request, evenIfExecuted: Bool = false) {
     if state.replies.hasExecuted(request), !evenIfExecuted { return }
     if hasTimestampBelowOne(request) { return }
@@ -90,8 +95,8 @@ extension Replica {
     }
   }
 
-  /// Builds a batch from the oldest requests that have no sequence number yet, or returns nil if
-  /// there are none.
+  /// Builds a batch from the oldest requests that are ready for a sequence number, or returns nil
+  /// if there are none.
   private mutating func takeNextBatch() -> Batch? {
     var requests: [Request] = []
     for index in waitingRequests.indices where !waitingRequests[index].isAssigned {
@@ -110,11 +115,12 @@ extension Replica {
 
   /// Returns whether the primary may assign sequence number `n`.
   ///
-  /// `n` must not exceed the high watermark H, and may be at most `assignAhead` above the last
-  /// executed sequence number.
+  /// Normally `n` must not exceed the high watermark H, and may be at most `assignAhead` above the
+  /// last executed sequence number. The settings can disable these limits.
   @inline(__always)
   func mayAssign(_ n: SequenceNumber) -> Bool {
-    // Sequence numbers stop increasing at `Int.max`, so check that n has not been assigned already.
+    // `nextSequence` saturates at `Int.max`. The first check keeps that number from being assigned
+    // twice.
     guard n > lastAssigned, n <= epochEnd else { return false }
     if isOff(.flowControl) { return true }
     return n <= lastExecuted + settings.assignAhead

@@ -9,8 +9,7 @@ package struct Library: Sendable {
   /// opened.
   package var isAutosaved: Bool = true
 
-  /// The names of the scenarios that demonstrate why a protocol rule is needed; nil if none have
-  /// been found.
+  /// The names of the demos that show why a protocol rule is needed; nil if `demos` has none.
   var ruleScenarioNames: [String]? {
     let scenarios = demos.filter { $0.kind == .rule }.map(\.name)
     return scenarios.isEmpty ? nil : scenarios

@@ -168,7 +168,7 @@ import Testing
   }
 
   @Test
-  func `after a rewind, the user can jump to the step that sends the displayed message`()
+  func `for a message that is not sent yet, the Message tab can jump ahead to when it is sent`()
     throws
   {
     var driver = try GoldenState.request.driver()

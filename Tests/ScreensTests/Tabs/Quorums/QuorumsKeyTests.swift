@@ -33,7 +33,7 @@ extension QuorumsTabTests {
   }
 
   @Test
-  func `a shortcut cycles through the votes at the selected replica and explains each`() throws {
+  func `pressing the slash key repeatedly explains each vote sent to the selected replica`() throws {
     var driver = try Fixture.equivocation.driver()
     driver.press(.character("3"), .character("/"))
     #expect(driver.shows("R3 counts R0's PRE-PREPARE v0 seq 1 B"))
@@ -49,12 +49,12 @@ extension QuorumsTabTests {
       }
       driver.press(.character("/"))
     }
-    // The loop above visits nine rows: the initially selected PREPARE, two more PREPAREs, four
-    // COMMITs and the replies to two requests.
+    // The nine rows are three PREPAREs (the first was selected before the loop), four COMMITs and
+    // two rows of replies.
     #expect(rows.count == 1 + 2 + 4 + 2 && driver.quorumStatusContains("R3 needs 1 more"))
   }
 
-  @Test func `a rejected vote records the rule that rejected it`() throws {
+  @Test func `the Quorums tab marks a rejected vote and identifies the rule that it broke`() throws {
     var driver = try Fixture.refused.driver()
     driver.press(.character("1"))
     #expect(driver.render(160, 45).text.contains("✗"))
@@ -65,7 +65,7 @@ extension QuorumsTabTests {
     #expect(rejectingRules.contains(.oneVote), "\(rejectingRules)")
   }
 
-  @Test func `pressing Enter opens an explanation for the selected replica and sequence number`()
+  @Test func `pressing Enter twice explains why the selected replica has not prepared a request`()
     throws
   {
     var driver = try Fixture.equivocation.driver()
@@ -75,7 +75,7 @@ extension QuorumsTabTests {
     #expect(driver.shows("R3 has not prepared seq 1"))
   }
 
-  @Test func `stepping and the Esc key work on the Quorums tab`() throws {
+  @Test func `on the Quorums tab, the Left and Right keys step the simulation and Esc leaves the tab`() throws {
     var driver = try Fixture.equivocation.driver()
     let bindings = KeyTable.table.filter { $0.group == .tab(.quorums) }
     #expect(bindings.count == 3)
