@@ -4,23 +4,26 @@ internal import Simulation
 
 /// Suggestions of valid commands to add to a prompt error.
 extension PromptInterpreter {
-  /// Adds suggested commands to `problem`, an error in an informally worded command.
+  /// Adds suggested commands to `problem`, the error from interpreting an informally worded line.
   ///
-  /// The result takes its line and column from `strictError`, which the strict parser threw.
+  /// The result takes its position from `strictError`, the error from parsing the same line with
+  /// the exact command syntax.
   func addingSuggestions(to problem: LanguageError, at strictError: LanguageError) -> LanguageError
   {
     var error: LanguageError = problem
     (error.line, error.column) = (strictError.line, strictError.column)
-    // Drop the spelling suggestion, because it may refer to a word that the interpreter generated
-    // and the user never typed.
+    // The interpreter rewrites the line before parsing it. If that led to a different error, drop
+    // the spelling suggestion, which may be for a word that the user never typed.
     if problem.problem != strictError.problem { error.closestValidWord = nil }
     error.suggestions = error.suggestions.compactMap(validatedLine)
     if error.suggestions.isEmpty { error.suggestions = correction(strictError) ?? examples(guide) }
     return error
   }
 
-  /// Adds suggestions to the strict parser's error: a corrected line if one is found, or otherwise
-  /// examples of the command that the user probably meant.
+  /// Adds suggestions to a parse error that has none.
+  ///
+  /// Suggests a corrected line if one is found, or otherwise examples of the command that the user
+  /// probably meant.
   func addingSuggestions(to strictError: LanguageError) -> LanguageError {
     var error: LanguageError = strictError.addingSettingHint(in: line, context)
     guard error.suggestions.isEmpty else { return error }
@@ -61,7 +64,9 @@ extension PromptInterpreter {
     return error
   }
 
-  /// The error from parsing the line as a condition, if the line starts like one.
+  /// The error from parsing the line as a condition, such as `R1 prepared 2`.
+  ///
+  /// It is nil if the line is a valid condition or does not start like one.
   private var conditionError: LanguageError? {
     do throws(LanguageError) {
       _ = try Condition(parsing: line, in: context.vocabulary)
@@ -78,9 +83,9 @@ extension PromptInterpreter {
     }
   }
 
-  /// Returns nil if the prompt would reject the line.
+  /// Returns the line if it can be interpreted as commands, and otherwise nil.
   ///
-  /// Otherwise returns the line, converted to canonical form if it is a single command.
+  /// A single command is returned in canonical form.
   private func validatedLine(_ line: String) -> String? {
     guard case .commands(let commands)? = PromptInterpreter(line, in: context)?.outcome else {
       return nil
@@ -110,15 +115,17 @@ extension PromptInterpreter {
     guard terms[start].startsToken else { return nil }
     for end in (start..<min(start + 3, terms.count)).reversed() {
       let word: String = terms[start...end].map(\.text).joined()
-      // Ignore a single letter unless it is the whole first word: the `r` of `R0` is not a verb.
+      // Ignore a single letter unless it is the whole first word, so that the `R` of `R0` is not
+      // taken for a command.
       guard word.count > 1 || terms[start].token.text.count == 1 && start == 0 else { continue }
       if let guide = CommandGuide(meaning: word) { return guide }
     }
     return nil
   }
 
-  /// Returns up to two examples of a command, using the replica that the user's line mentions, if
-  /// any.
+  /// Returns up to two examples of a command, or `help commands` if there are none.
+  ///
+  /// The examples use the replica that the user's line mentions, if any.
   func examples(_ guide: CommandGuide?) -> [String] {
     var context: PromptContext = context
     let replicas: [String] = context.vocabulary.replicas.map(\.description)

@@ -6,12 +6,14 @@ internal import Language
 /// `Replica_0` splits into `replica` and `0`, and `500ms` into `500` and `ms`. A pattern therefore
 /// matches whether the user writes spaces, hyphens or underscores.
 struct Term {
-  /// The term in lower case; empty for a quoted string, which never matches a word.
+  /// The term's text in lower case; empty for a quoted string, so that quoted text is never taken
+  /// for a keyword.
   let text: String
   /// The token that contains this term, as it was typed.
   let token: Token
   let startsToken: Bool
-  /// Whether the term is punctuation that a pattern may skip.
+  /// Whether the term is punctuation that may be ignored when the line is matched against a command
+  /// pattern.
   var isPunctuation: Bool
 
   /// The maximum length of a line that can be interpreted, in UTF-8 bytes.

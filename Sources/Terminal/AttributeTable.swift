@@ -30,7 +30,8 @@ struct AttributeTable {
 
   private func colourNumber(of colour: Colour) -> Int32 {
     guard case .index(let index) = colour, colourCount >= 8 else { return -1 }
-    // A direct-colour terminal takes RGB values, and would show the palette index 234 as blue.
+    // A terminal with more than 256 colours reads the number as an RGB value, so convert the
+    // palette index. Otherwise index 234 (dark grey) would appear as 0x0000EA (blue).
     if colourCount > 256 { return Int32(bitPattern: RGB(paletteIndex: index).packed) }
     if Int(index) < colourCount { return Int32(index) }
     return index < 16 ? Int32(index) - 8 : -1

@@ -14,6 +14,7 @@ public struct RequestCost: Hashable, Sendable {
     public internal(set) var verified: Int = 0
   }
 
+  /// The number of messages sent for the request, by kind.
   public internal(set) var messages: Cost = Cost()
   public internal(set) var signatures: Operations = Operations()
   public internal(set) var macs: Operations = Operations()
@@ -22,8 +23,9 @@ public struct RequestCost: Hashable, Sendable {
   /// The number of message delays between the client's first message and the replies that it
   /// accepted (§5.1).
   ///
-  /// Time spent waiting for a timer is not counted, but the delay of a lost reply is. The value is
-  /// nil before the client accepts a result, and stays nil if a view change interrupted the
-  /// request.
+  /// A reply counts as one delay even if it is lost. Waiting for a timer does not count.
+  ///
+  /// The value is nil until the client accepts a result. It stays nil if a view change interrupted
+  /// the request, except for a read that bypassed the primary.
   public internal(set) var messageDelays: Int?
 }

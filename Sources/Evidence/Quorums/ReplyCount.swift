@@ -2,9 +2,10 @@ package import PBFT
 
 /// A client's progress towards a quorum of matching replies (§4.1, §5.1).
 ///
-/// It holds the group of replies that is closest to a quorum, and the rule that sets the quorum
-/// size.
+/// `replies` is a group of matching replies that forms a quorum or, if there is none, the largest
+/// group.
 package struct ReplyCount: Hashable, Sendable {
+  /// The protocol rule that sets the quorum size.
   package let rule: Rule
   package let replies: [Reply]
   package let requiredCount: Int
@@ -18,8 +19,8 @@ package struct ReplyCount: Hashable, Sendable {
 
   /// Counts a client's matching replies.
   ///
-  /// If no reply has arrived, `rule` is set to the quorum rule that applies in a run without
-  /// faults.
+  /// The quorum size depends on the kind of reply, such as tentative or committed. Until a reply
+  /// arrives, the size for a run without faults is used.
   package init(_ receivedReplies: [Reply], at client: Client, isRead: Bool) {
     cluster = client.settings.members.cluster
     let groups: [Client.ReplyGroup] = receivedReplies.map {

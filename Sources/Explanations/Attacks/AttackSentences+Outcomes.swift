@@ -9,8 +9,8 @@ extension AttackSentences {
 
   /// Describes the attack's effects in chronological order.
   ///
-  /// The effects are timeouts, new views, equivocations, and the progress of the sequence number
-  /// under attack.
+  /// The effects are timeouts, new views, the first equivocation, and the progress of the sequence
+  /// number under attack.
   func outcomes(of events: [TraceEvent]) -> [Outcome] {
     (timeouts(in: events) + newViews(in: events) + equivocations(in: events) + progress(in: events))
       .sorted {
@@ -18,7 +18,8 @@ extension AttackSentences {
       }
   }
 
-  /// Returns a clause such as `R1 and R2 time out and ask for view 1` for each requested view.
+  /// Describes the view-change timeouts, grouped by the requested view, as in `R1 and R2 time out
+  /// and ask for view 1`.
   func timeouts(in events: [TraceEvent]) -> [Outcome] {
     var expiredTimers: [(replica: ReplicaID, view: View?, step: Int)] = []
     for event in events {
@@ -76,7 +77,7 @@ extension AttackSentences {
   }
 
   /// Returns a clause such as `in view 0, R1, R2 and R3 prepare A at seq 1, and R3 executes it` for
-  /// each request.
+  /// each request at the sequence number under attack.
   ///
   /// Only correct replicas are listed.
   private func progress(in events: [TraceEvent]) -> [Outcome] {
@@ -117,7 +118,8 @@ extension AttackSentences {
     }
   }
 
-  /// Names a request with the attacked sequence number, as in `A at seq 1`.
+  /// Returns a phrase such as `A at seq 1`: the request's name, followed by the sequence number
+  /// under attack, if any.
   private func requestPhrase(_ digest: Digest) -> String {
     (digest == Batch.null.digest ? "the null request" : formatter.name(of: digest))
       + (attackedSequence.map { " at \($0.label)" } ?? "")

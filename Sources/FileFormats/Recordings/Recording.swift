@@ -24,7 +24,7 @@ package struct Recording: Sendable {
 
   /// Appends a frame that shows `screen`, which must have the recording's size, for the given time.
   ///
-  /// `marker` labels the frame as a point that a player can jump to.
+  /// A frame with a `chapterTitle` is a point that a player can jump to.
   package mutating func append(_ screen: CellBuffer, milliseconds: Int, marker: String? = nil) {
     let changedRowIndices: [Int] = (0..<size.rows).filter { lastScreen?.row($0) != screen.row($0) }
     frames.append(

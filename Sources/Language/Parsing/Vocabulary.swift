@@ -42,6 +42,8 @@ package struct Vocabulary: Hashable, Sendable {
   }
 
   /// Returns the replica that the word names if it is outside this cluster, such as R9 when n = 4.
+  ///
+  /// Returns nil if the ID is too high even for the largest supported cluster.
   package func outsideReplica(named word: String) -> ReplicaID? {
     Self.number(in: word, after: "r").flatMap {
       (replicaCount..<max(replicaCount, Forgery.claimableIDCount)).contains($0)

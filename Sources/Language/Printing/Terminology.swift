@@ -13,16 +13,17 @@ package struct Terminology: Sendable {
   package let primary: String
   /// The term for a replica that does not propose: `backup` or `follower`.
   package let backup: String
-  /// The term for the replica that leads a given view, such as "owner" in `the owner of ballot
-  /// 1.1`.
+  /// The term for the replica to which a view number is assigned: `primary`, or in Multi-Paxos
+  /// `owner`, as in `the owner of ballot 1.1`.
   package let viewOwner: String
-  /// The verb for becoming active in a view.
+  /// The verb in `R1 enters view 1` or `R1 adopts ballot 1.1`.
   package let enterViewVerb: String
-  /// The verb that describes a replica asking to move to a new view: `requests` or `starts`.
+  /// The verb for starting a view change in short texts: `requests` (a view) or `starts` (a
+  /// ballot).
   package let requestViewVerb: String
-  /// The longer phrase for asking for a view, such as `starts a view change to`.
+  /// The verb phrase in `R1 starts a view change to view 1` or `R1 starts ballot 1.1`.
   package let startViewChangePhrase: String
-  /// A phrase for the messages that a waiting replica resends.
+  /// A phrase for what a replica retransmits, such as `its unanswered messages`.
   package let resentMessagesPhrase: String
   /// A short description of the protocol's PREPARE message.
   package let prepareSummary: String

@@ -43,24 +43,26 @@ package struct Session: Hashable, Sendable {
   package enum Entry: Hashable, Sendable {
     case command(Command)
     case time(TimeCommand)
-    /// An empty step that stands in for a command that could not be replayed, written as in
-    /// `skipped drop #12`.
-    case skipped(Command)
-    /// A record that the lesson reached one of its pauses; `reached 3` means the third pause.
+    /// `skipped drop #12`: a command that could not be replayed.
     ///
-    /// `reached 0` clears the pauses recorded so far.
+    /// It still takes one step in the history, but has no effect.
+    case skipped(Command)
+    /// `reached 3`: the user reached the lesson's third pause here.
+    ///
+    /// `reached 0` cancels all earlier `reached` lines.
     case reachedLessonStop(Int)
     /// `state 57 ~a41f09c21b7733d0`: the hash of the simulation's internal state at step 57, used
     /// by version 1 of the session format.
     case state(step: Int, StateHash)
+    /// `check 5 ~a41f09c21b7733d0 k3Jd9`: the hash of the events up to step 5, with which a replay
+    /// is verified.
     case check(EventCheck)
     /// `checksum ~a41f09c21b7733d0`: the hash of the text that precedes this line.
     case checksum(StateHash)
-    /// An additional `session` line, written when a different version of the program appended to
-    /// the file.
+    /// An additional `session` line, which marks a change of format version or engine revision
+    /// within the file.
     ///
-    /// That version has another format version or engine revision. It verified the lines above this
-    /// one and wrote the lines below it.
+    /// The program that added this line verified the lines above it and wrote the lines below it.
     case heading(Heading)
   }
 
@@ -77,11 +79,12 @@ package struct Session: Hashable, Sendable {
   }
 
   package let heading: Heading
-  /// The line number of the heading, counted from one.
+  /// The line number of the header, counted from one.
   package let headingLineNumber: Int
   package var lines: [Line] = []
   /// The running checksum after the whole file has been read.
   package internal(set) var checksum: TextChecksum = TextChecksum()
+  /// The file's last line, if it is not replayed because it may be truncated.
   package internal(set) var ignoredLine: IgnoredLine?
 
   package init(heading: Heading, headingLineNumber: Int) {
@@ -89,8 +92,8 @@ package struct Session: Hashable, Sendable {
     self.headingLineNumber = headingLineNumber
   }
 
-  /// The last `session` line in the file, which identifies the program that wrote to it most
-  /// recently.
+  /// The last `session` line in the file, which gives the format version and engine revision of the
+  /// newest entries.
   package var lastHeading: Heading {
     for line in lines.reversed() {
       if case .heading(let laterHeading) = line.entry { return laterHeading }

@@ -1,7 +1,7 @@
 /// A message of Viewstamped Replication (VR) or Multi-Paxos, whose replicas trust one another.
 ///
-/// Neither protocol signs messages, so `signature` only records the true sender. Only the rule
-/// `authentic` checks that field, and the rule is off by default under these protocols.
+/// Neither protocol signs messages, so `signature` is a placeholder that identifies the real
+/// sender. Replicas ignore it unless the user enables the rule `authentic`.
 public struct CrashTolerantMessage: Hashable, Sendable {
   /// *i*, the claimed sender.
   public let replica: ReplicaID
@@ -109,7 +109,8 @@ public struct AcceptedEntry: Hashable, Sendable {
 }
 
 extension CrashTolerantMessage {
-  /// The sequence number that the message refers to, if any.
+  /// The sequence number that the message refers to, or the first one that it requests; nil if it
+  /// has neither.
   public var sequence: SequenceNumber? {
     switch content {
     case .prepare(_, let n, _), .prepareOk(let n), .accept(_, let n, _), .accepted(let n),
@@ -123,7 +124,8 @@ extension CrashTolerantMessage {
     }
   }
 
-  /// The digest of the batch that a PREPARE or ACCEPT proposes, or nil for other messages.
+  /// The digest of the batch that a VR PREPARE or a Multi-Paxos ACCEPT proposes, or nil for other
+  /// messages.
   public var digest: Digest? {
     switch content {
     case .prepare(let batch, _, _), .accept(let batch, _, _): batch.digest

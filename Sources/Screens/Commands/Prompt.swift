@@ -4,7 +4,7 @@ package import Language
 internal import PBFT
 internal import Simulation
 
-/// The state of the `:` prompt: the typed text, the selected completion and the last error.
+/// The state of the `:` prompt: the typed text, the selected suggestion and the last error.
 package struct Prompt: Hashable, Sendable {
   package internal(set) var text = ""
   /// The index of the suggestion that is selected with the arrow keys; nil while the user is
@@ -134,8 +134,8 @@ extension Model {
   /// Replaces the unfinished last word with a completion.
   private mutating func complete(with completion: Completion) {
     let precedingText = prompt.text.lastIndex(of: " ").map { prompt.text[...$0] } ?? ""
-    // Add no space after a completion that a value must follow directly, such as `seed=` (a number)
-    // or `alice/1>` (replica names).
+    // Add no space after a completion such as `seed=` or `alice/1>`, because the user types its
+    // value directly after it.
     let expectsValue = completion.text.hasSuffix(">") || completion.text.hasSuffix("=")
     prompt.replace(with: precedingText + completion.text + (expectsValue ? "" : " "))
   }
@@ -163,7 +163,9 @@ extension Model {
     return .none
   }
 
-  /// Completes the line with the selected item or, if none is selected, with the first completion.
+  /// Completes the line with the selected palette item.
+  ///
+  /// If none is selected, uses the first completion or, failing that, the first key binding.
   private mutating func complete() {
     let choices = paletteItems
     let defaultItem =
@@ -201,7 +203,7 @@ extension Model {
     return isQuotationOpen(line) && !endsWithCurlyQuote ? line + "\"" : line
   }
 
-  /// Whether the line ends inside a quoted string.
+  /// Whether the line ends inside a quoted string, other than in the middle of a backslash escape.
   static func isQuotationOpen(_ line: String) -> Bool {
     var isOpen = false
     var isEscaped = false
@@ -231,8 +233,8 @@ extension Model {
     return execute(line: typedText)
   }
 
-  /// Returns a key binding that has the typed text as its on-screen hint and has no equivalent
-  /// prompt command.
+  /// Returns the key binding whose label is `typedText`, provided that no prompt command does the
+  /// same thing.
   func bindingWithoutCommand(_ typedText: String) -> KeyBinding? {
     let word = typedText.trimmed.lowercased()
     return matchingKeyBindings.first { $0.hint.lowercased() == word && command(of: $0) == nil }

@@ -4,7 +4,7 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// The state of a long-running `search`, `needed` or `retract` command.
+/// Runs a `search`, `needed` or `retract` command in small increments.
 ///
 /// `search` looks for an attack, `needed` finds which faults were necessary, and `retract` removes
 /// an earlier command. The work is done on a copy of the history, so interrupting it changes
@@ -40,10 +40,10 @@ struct SearchWork: Sendable {
   private var lastClockReading: Duration?
   private var elapsed: Duration = .seconds(0)
 
-  /// The work limits for one call of `proceed`: the steps to replay, and the steps to record on a
-  /// new history branch.
+  /// How many steps one call of `runNextChunk` may replay, and how many it may record on a new
+  /// history branch.
   ///
-  /// Either amount takes a few milliseconds.
+  /// These limits keep a call to a few milliseconds.
   private static let (replayStepsPerCall, recordedStepsPerCall): (Int, Int) = (1_000, 16)
 
   init(_ command: SearchCommand, in history: History) throws(CommandError) {
@@ -58,10 +58,10 @@ struct SearchWork: Sendable {
     }
   }
 
-  /// Does a small part of the work.
+  /// Does a small part of the work, and returns nil if more remains.
   ///
-  /// Returns nil until the work is finished, and then the report, with the new history if a branch
-  /// was added.
+  /// The last call returns the report. If the command added a branch, that call also returns the
+  /// updated history.
   mutating func proceed(in history: History, at time: Duration) throws(CommandError)
     -> (report: Report, history: History?)?
   {

@@ -13,9 +13,8 @@ struct OfferedAction: Hashable, Sendable {
   var hint: String?
   /// The simulation commands that the action performs; empty if it only changes the display.
   var commands: [Command] = []
-  /// The explanation of the action's effect.
-  ///
-  /// The notice that confirms the action shows this text after `commands`.
+  /// A description of the action's effect, for the confirmation message that the user sees
+  /// afterwards.
   var explanation: String?
 
   static let inspectMessageAction: OfferedAction = OfferedAction(

@@ -111,12 +111,13 @@ extension World {
     }
   }
 
-  /// Returns the sequence number at which a forged reply claims to have answered a read-only
-  /// request.
+  /// Returns the sequence number of the last write, as a forged reply to a read-only request
+  /// reports it.
   ///
-  /// The number is copied from another reply with the same result, so that the client counts the
-  /// two as matching; it is zero if no such reply exists. Returns nil unless the client is waiting
-  /// for the result of this read-only request.
+  /// The client counts two replies as matching only if this number agrees. The number is therefore
+  /// copied from another reply with the same result, or is zero if there is none.
+  ///
+  /// Returns nil if the client is not waiting for this read-only request.
   private func forgedReadSequence(of name: RequestName, for result: String) -> SequenceNumber? {
     guard name.client.index < clients.count, clients[name.client.index].isReading,
       clients[name.client.index].outstandingRequest?.timestamp == name.timestamp
@@ -167,15 +168,17 @@ extension World {
     return claims.with(prepared: entries, prePrepared: entries)
   }
 
-  /// Returns the state digest for a forged checkpoint.
+  /// Returns the state digest for the checkpoint in a forged VIEW-CHANGE.
   ///
-  /// The name `bogus` means the fabricated state that the `bogus-state` fault sends.
+  /// If the user wrote `bogus`, this is the digest of the made-up state that the `bogus-state`
+  /// fault sends.
   private func stateDigest(_ name: DigestName) throws(CommandError) -> Digest {
     name == .bogus ? BogusState.digest : try resolve(name).digest
   }
 
-  /// Forges a proof that the cluster was reconfigured to the given members at the forger's last
-  /// stable checkpoint.
+  /// Forges a proof that a reconfiguration made `members` the cluster's replicas.
+  ///
+  /// The proof places that reconfiguration at the forger's last stable checkpoint.
   private func forgedEpochProof(
     of epoch: Int, _ members: [ReplicaID], _ signers: [ReplicaID], by forger: Replica
   ) throws(CommandError) -> EpochProof {
@@ -209,8 +212,10 @@ extension World {
     return .invented(claim.sequence, digest, from: signers, by: forger.signer)
   }
 
-  /// Forges a VIEW-CHANGE with the given checkpoint proof and one prepared certificate per claim,
-  /// all signed with the forger's key.
+  /// Forges a VIEW-CHANGE with the checkpoint proof `stable` and a made-up prepared certificate for
+  /// each entry of `claims`.
+  ///
+  /// The forger signs the message and those certificates with its own key.
   private func viewChange(
     _ view: View, _ stable: StableProof, _ claims: [Forgery.ClaimedProof], of forger: Replica,
     in claimedSender: ReplicaID
@@ -250,8 +255,8 @@ extension World {
   ) throws(CommandError) -> NewView {
     var viewChanges: [ViewChange] = []
     for sender in senders {
-      // A forger that has already built a NEW-VIEW keeps the VIEW-CHANGEs that it received inside
-      // that NEW-VIEW.
+      // Also search the forger's last NEW-VIEW, because entering a view removes that view's
+      // messages from `forger.viewChanges`.
       let receivedViewChanges = forger.viewChanges + (forger.newView?.viewChanges ?? [])
       if let viewChange = receivedViewChanges.first(where: {
         $0.replica == sender && $0.view == view

@@ -7,8 +7,9 @@ package struct QuizItem: Hashable, Sendable {
   package let kind: QuizKind
   package let question: Question
   package let solution: Solution
-  /// The replicas, messages and numbers that the question refers to, so that its answer can be
-  /// checked independently.
+  /// The replicas, messages and numbers that the question refers to.
+  ///
+  /// Tests use them to check the answer against the cluster's state.
   package let subject: QuizSubject
 
   /// The index of the correct choice.

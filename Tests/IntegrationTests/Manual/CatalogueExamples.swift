@@ -11,12 +11,13 @@ struct CatalogueExamples: Hashable, Sendable {
   private var sentencesByResult: [RuleResult: String] = [:]
   private var sentencesByTopic: [Reason.Topic: String] = [:]
 
-  /// The first recorded sentence in which the rule gave this verdict, or `nil` if there is none.
+  /// The example sentence for this rule and verdict, or nil if none was recorded.
   subscript(rule: Rule, verdict: Verdict) -> String? {
     sentencesByResult[RuleResult(rule, verdict)]
   }
 
-  /// The first recorded sentence that explains a wait of the given kind, or nil if there is none.
+  /// The example sentence for this kind of reason why a node is waiting, or nil if none was
+  /// recorded.
   subscript(topic: Reason.Topic) -> String? { sentencesByTopic[topic] }
 
   /// Records example sentences for the rule check that a trace event reports, if any.
@@ -25,8 +26,9 @@ struct CatalogueExamples: Hashable, Sendable {
     record(result, of: kind, formatter)
   }
 
-  /// Records an example sentence for the result of a rule check, and for each other result that it
-  /// implies.
+  /// Records example sentences for the rule that was checked and for related rules.
+  ///
+  /// For example, counting a COMMIT also gives a verdict for the rules `committed` and `quorum`.
   mutating func record(
     _ result: RuleResult, of kind: Message.Kind? = nil, _ formatter: EventFormatter
   ) {

@@ -48,7 +48,7 @@ import Testing
     }
   }
 
-  @Test func `the settings for primary order, idle time and disabled rules survive reparsing`()
+  @Test func `the "primaries", "idle" and "without" settings are unchanged by printing and reparsing`()
     throws
   {
     let text = "primaries=random idle=3s seed=9 without=join,back-off"

@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `Watched values, invariants and jumping through the history` {
-  @Test func `each tab shows a watched value and the time of its last change`() throws {
+  @Test func `a watched value and the time of its last change stay visible after switching tabs`() throws {
     var driver = try GoldenState.changed.driver()
     driver.command("watch R1 view")
     let time = try #require(
@@ -53,7 +53,7 @@ import Testing
     #expect(driver.model.history.watchExpressions == [WatchExpression(ReplicaID(2), .status)])
   }
 
-  @Test func `the variable list preselects the phase that the Why window was explaining`() throws {
+  @Test func `the list of values to watch preselects the phase that the user just asked about`() throws {
     var driver = try ScreenDriver()
     driver.command("run until alice/1 accepted")
     driver.command("request alice append x b")
@@ -93,7 +93,7 @@ import Testing
   }
 
   @Test
-  func `pressing Home returns to the session's opening step, and pressing it again to step 0`()
+  func `the Home key rewinds to where the session began, and a second press rewinds to step 0`()
     throws
   {
     var driver = try ScreenDriver()

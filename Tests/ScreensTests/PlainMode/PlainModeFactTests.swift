@@ -13,7 +13,7 @@ import Testing
     return session
   }
 
-  @Test func `the quorums command lists each replica's counted and uncounted votes`()
+  @Test func `the "quorums" query shows each replica's vote counts and any mismatched votes`()
     throws
   {
     var session = try makeSession("4-equivocation.pbft", stops: 3)
@@ -45,7 +45,7 @@ import Testing
       ])
   }
 
-  @Test func `the quorums command reports lost messages`() throws {
+  @Test func `the "quorums" query reports lost messages`() throws {
     var session = try makeSession("2-primary-crash.pbft", stops: 5)
     let output = session.enter("quorums 3").output
     #expect(output.contains { $0.hasPrefix("R3's PREPARE v0 seq 3 C to R0 was lost") })
@@ -87,7 +87,7 @@ import Testing
     #expect(session.enter("view-change 1").output == output)
   }
 
-  @Test func `before any view change, the view-change command explains the procedure`() throws {
+  @Test func `before any view change, the "view-change" query explains how one works`() throws {
     var session = try makeSession("2-primary-crash.pbft", stops: 4)
     let output = session.enter("view-change").output
     #expect(output[1].hasPrefix("No view change yet."))
@@ -108,7 +108,7 @@ import Testing
       ])
   }
 
-  @Test func `the printed View change tab shows the latest view after many view changes`() throws {
+  @Test func `after many view changes, the output describes the latest one`() throws {
     var session = try makeSession("rules/back-off.pbft", stops: 2)
     let view = try #require(session.driver.model.world.replicas.map(\.view.number).max())
     #expect(view >= 20)
@@ -119,7 +119,7 @@ import Testing
     #expect(tabRows.contains { $0.contains("NEW-VIEW (O)") })
   }
 
-  @Test func `the state command reports how many messages each recent request needed`() throws {
+  @Test func `the "state" query reports how many messages a request needed`() throws {
     var session = try makeSession("1-normal-case.pbft", stops: 20)
     let output = session.enter("state R1").output
     #expect(

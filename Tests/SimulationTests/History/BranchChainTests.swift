@@ -21,7 +21,7 @@ import Testing
   }
 
   @Test(arguments: [(1, 600), (2, 1_023), (30, 300), (20, 700)])
-  func `every step of deeply nested history branches has a state snapshot nearby`(
+  func `the distance from a step back to the previous state snapshot stays bounded`(
     branchCount: Int, stepsPerBranch: Int
   ) throws {
     let history = try branchChain(branchCount, every: stepsPerBranch)

@@ -88,7 +88,7 @@ import Testing
       "failed before the task started"
     ),
   ])
-  func `a scenario with no task or a failing setup is rejected as an exercise`(
+  func `loading an exercise fails if it states no task or a setup command fails`(
     text: String, problem: String
   ) throws {
     #expect { try Exercise(Scenario(parsing: text)) } throws: {

@@ -10,6 +10,8 @@ extension Replica {
 
   /// Sends the new primary's NEW-VIEW, if the acknowledged VIEW-CHANGEs suffice to choose a batch
   /// or null request for every sequence number.
+  ///
+  /// If the primary lacks a chosen batch, it fetches that batch first.
   mutating func sendNewViewFromClaims(_ effects: inout [Effect]) {
     let usableViewChanges: [ViewChange] = acknowledgedViewChanges
     guard usableViewChanges.count >= voteThresholds.newView else {
@@ -25,9 +27,9 @@ extension Replica {
       }
       return
     }
-    // The primary re-proposes only batches that it holds (not in the paper). It must fetch a
-    // missing batch rather than choose another, because the backups recompute the choice without
-    // knowing which batches the primary holds.
+    // The primary fetches any missing batch before re-proposing it (not in the paper). It cannot
+    // choose another batch instead: the backups verify its choice, and they do not know which
+    // batches it lacks.
     let rowsToFetch: [Selection.Row] = missingBatches(of: selection)
     for row in rowsToFetch {
       reportDetail(.notYet(.bodyHeld, Values(.n, row.sequence.number)), &effects)
@@ -41,9 +43,10 @@ extension Replica {
     multicastNewView(usableViewChanges, selection, &effects)
   }
 
-  /// Checks the sets V and O of a NEW-VIEW when MACs are in use.
+  /// Checks the sets V and O of a NEW-VIEW when MACs are in use, and accepts or rejects the
+  /// message.
   ///
-  /// The message is buffered until each VIEW-CHANGE in V is authenticated.
+  /// A valid NEW-VIEW is buffered until each VIEW-CHANGE in V is authenticated.
   mutating func receiveWithClaims(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult {
     if let result = checkViewChanges(in: newView) { return reject(newView, with: result, &effects) }
     switch Selection.choose(
@@ -74,9 +77,9 @@ extension Replica {
 
   /// Rejects an invalid NEW-VIEW when MACs are in use (TOCS 2002, §4.5).
   ///
-  /// If the NEW-VIEW is for the view that the replica is waiting for, the next view change starts
-  /// at once. Other NEW-VIEWs must not start one, or the primary of a later view could make the
-  /// replica skip views.
+  /// If the replica was waiting for this NEW-VIEW from this primary, it requests the next view at
+  /// once, unless the legacy behaviour `waitingAfterWrongNewView` is on. Any other NEW-VIEW is only
+  /// rejected, so that the primary of a later view cannot make the replica skip views.
   private mutating func reject(
     _ invalidNewView: NewView, with result: RuleResult, _ effects: inout [Effect]
   )
@@ -106,7 +109,8 @@ extension Replica {
     }
   }
 
-  /// Returns whether this replica is the new primary and must re-propose `request` in its NEW-VIEW.
+  /// Returns whether this replica is the new primary and holds `request` in a batch that its
+  /// NEW-VIEW must re-propose.
   func isAwaitedForNewView(_ request: Request) -> Bool {
     guard isPrimary,
       case .decided(let selection) = newViewDecision(on: acknowledgedViewChanges).choice
@@ -123,8 +127,9 @@ extension Replica {
     isOn(.bodyHeld) && row.digest != Batch.null.digest && isWithinWatermarks(row.sequence)
   }
 
-  /// Stores a fetched batch that the new primary needs for its NEW-VIEW; returns false if the batch
-  /// is not needed.
+  /// Stores a fetched batch that the new primary needs, and tries again to send the NEW-VIEW.
+  ///
+  /// Returns false if the batch is not needed or a request in it has an invalid signature.
   mutating func storeAwaitedBatch(
     _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> Bool {
@@ -144,9 +149,8 @@ extension Replica {
 
   /// Records the checkpoint that a new view starts from, without making it stable.
   ///
-  /// The checkpoint is listed in f + 1 VIEW-CHANGEs, which proves only that one correct replica
-  /// holds it. If that replica made the checkpoint stable and discarded its log, the other replicas
-  /// might never be able to catch up.
+  /// Only f + 1 VIEW-CHANGEs need to list the checkpoint, so perhaps just one correct replica holds
+  /// it. Making it stable would discard log entries that the other replicas may need to catch up.
   private mutating func recordStartingCheckpoint(of selection: Selection) {
     macState.startingCheckpoint = selection.stableProof.digest.map {
       Claims.Entry(selection.minS, $0)
@@ -164,9 +168,10 @@ extension Replica {
     repairState(at: startCheckpoint.sequence, startCheckpoint.digest, from: holders, &effects)
   }
 
-  /// Rejects a proposal whose sequence number is at or below the view's starting checkpoint.
+  /// Returns a rejection if `n` is at or below the checkpoint that the NEW-VIEW chose (min-s), and
+  /// otherwise nil.
   ///
-  /// That checkpoint may be above the low watermark h.
+  /// The watermark check is not enough, because that checkpoint may be above the low watermark h.
   func rejectionBelowStartingCheckpoint(_ n: SequenceNumber) -> RuleResult? {
     guard let startSequence = macState.startingCheckpoint?.sequence, n <= startSequence else {
       return nil

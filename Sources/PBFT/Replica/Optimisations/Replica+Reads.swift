@@ -86,8 +86,8 @@ extension Replica {
       version: lastWriteSequence(of: request.operation.key, after: lastApplied), &effects)
   }
 
-  /// Returns the sequence number of the last possible write to `key`, or the last checkpoint's
-  /// sequence number if that is higher.
+  /// Returns the sequence number of the last executed batch that has a write operation on `key`, or
+  /// that of the last checkpoint if it is higher.
   ///
   /// Every replica that has executed up to `n` holds the batches since that checkpoint, so all such
   /// replicas compute the same value.

@@ -20,19 +20,19 @@ extension Replica {
     }
     // O has only digests. A replica that lacks a batch gets it from another replica.
     fetchMissingBatches(&effects)
-    // Redoing the phases executes no request twice, because of `lastExecuted` and the last-reply
-    // table.
+    // Requests that were already executed go through the phases again, but `lastExecuted` and the
+    // table of last replies prevent a second execution.
     advanceAllPhases(&effects)
     resumeRequests(&effects)
     receiveBufferedMessages(&effects)
     propose(&effects)
   }
 
-  /// Enters the view, and resets everything that belonged to the previous one.
+  /// Enters the view, and discards the old votes and VIEW-CHANGEs.
   private mutating func reset(entering newView: NewView, _ effects: inout [Effect]) {
     let v: View = newView.view
     assert(v.epoch == view.epoch && satisfies(.newViewCurrent, canEnter(v)))
-    // If the replica was not itself changing to this view, its timeout returns to the base value T.
+    // Keep the timeout's exponential back-off only if the replica was waiting for this view.
     if isActive || view != v { consecutiveTimeouts = 0 } else { keepBackOff() }
     leaveView(for: v, &effects)
     // Discard the old view's votes, because later VIEW-CHANGEs need only the prepared certificates.
@@ -64,8 +64,10 @@ extension Replica {
     if lastExecuted < n { startStateTransfer(n, digest, from: sources, &effects) }
   }
 
-  /// Logs one PRE-PREPARE from the NEW-VIEW's set O and, at a backup, multicasts a PREPARE for it
-  /// (§4.4).
+  /// Logs one PRE-PREPARE from the NEW-VIEW's set O (§4.4).
+  ///
+  /// A backup also multicasts a PREPARE for it, unless the backup rejects the clock reading in the
+  /// batch.
   mutating func acceptReproposal(_ prePrepare: PrePrepare, _ effects: inout [Effect]) {
     let (n, d) = (prePrepare.sequence, prePrepare.digest)
     log.addSlotIfMissing(n)
@@ -73,16 +75,16 @@ extension Replica {
     if d == Batch.null.digest { log[at: n].add(.null) }
     if !log[at: n].hasBatch, let batch = localBatch(with: d) { log[at: n].add(batch) }
     guard acceptsClockOfReproposal(at: n, &effects) else { return }
-    // The batch was already prepared in an earlier view, so a backup sends its PREPARE even if it
-    // has yet to fetch the batch.
+    // A non-null batch was already prepared in an earlier view, so a backup sends its PREPARE even
+    // if it has yet to fetch the batch.
     if !isPrimary { sendPrepare(for: n, &effects) }
     if isPrimary, settings.usesMACs { recordPrePrepared(prePrepare) }
   }
 
-  /// Resumes the waiting requests in a new view (not in the paper).
+  /// Carries the requests that are not yet executed over to the new view (not in the paper).
   ///
-  /// At the primary, a request needs a new sequence number unless the NEW-VIEW re-proposed it. A
-  /// backup relays its requests to the primary and starts its timer.
+  /// The primary marks a request as needing a sequence number, unless the NEW-VIEW re-proposed it.
+  /// A backup relays the requests to the primary and starts its timer if needed.
   mutating func resumeRequests(_ effects: inout [Effect]) {
     for request in log.slots.flatMap({ $0.batch?.requests ?? [] }) { enqueue(request) }
     let orderedRequests: [Request] = log.slots.filter { !isSequenceConsumed($0.sequence) }.flatMap {

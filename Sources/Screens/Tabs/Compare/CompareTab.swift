@@ -8,8 +8,8 @@ internal import Simulation
 struct CompareTab: TabDefinition {
   /// One simulation per other protocol; each replays the commands of the main simulation.
   var mirroredSimulations: [MirroredSimulation] = []
-  /// The message log of each entry in `mirroredSimulations`, from which its sequence diagram is
-  /// drawn.
+  /// The message log of each entry in `otherProtocolSimulations`, from which its sequence diagram
+  /// is drawn.
   var logs: [MessageLog] = []
   /// The index of the selected column; 0 is the main simulation, which the other tabs show.
   var selectedIndex = 0

@@ -25,8 +25,7 @@ struct DiagramLayout {
     nodes = visibleNodes
     extraClientRows = max(
       visibleNodes.count { if case .client = $0 { true } else { false } } - 1, 0)
-    // A wide name column also shows each replica's phase below its name, so reserve one more row
-    // for the last replica.
+    // Reserve a row below the last replica's name for its phase, unless the name column is narrow.
     rowSpacing = min(
       max(
         (body.rows - extraClientRows - (nameWidth > 6 ? 2 : 1))
@@ -45,10 +44,12 @@ struct DiagramLayout {
   }
 }
 
-/// Draws the messages of one request or view change, with time running to the right.
+/// Draws a message sequence diagram, such as that of a request or a view change, with time running
+/// to the right.
 struct DiagramDrawing: Drawing {
   let scene: Scene
-  /// The request or view change that the user selected; nil shows the current one.
+  /// The part of the run that the user selected, such as a request or a view change; nil shows the
+  /// current one.
   var selectedSubject: MessageDiagram.Subject?
 
   func part(_ name: String, _ region: Region) -> ScreenPart {
@@ -142,9 +143,10 @@ struct DiagramDrawing: Drawing {
     drawArrows(&buffer, diagram, layout)
   }
 
-  /// Returns the label beside a replica's timeline: its name and, if there is space, its phase.
+  /// Returns the label beside a replica's timeline.
   ///
-  /// A diagram without a sequence number shows the replica's view in place of the phase.
+  /// The label is the replica's name. If there is space and the replica has not crashed, its phase
+  /// and any vote count follow. If `n` is nil, its view and phase follow instead.
   private func lineLabel(_ id: ReplicaID, _ n: SequenceNumber?, _ size: Size) -> [[Span]] {
     guard size.columns >= 14, !world.isCrashed(id) else {
       return [
@@ -214,7 +216,7 @@ struct DiagramDrawing: Drawing {
     }
   }
 
-  /// Returns the diagram's title, followed by a legend for any special marks that it contains.
+  /// Returns the diagram's title, followed by as much of its legend as fits in `width`.
   private func diagramCaption(_ diagram: MessageDiagram, _ layout: DiagramLayout, width: Int)
     -> [Span]
   {
@@ -265,7 +267,8 @@ struct DiagramDrawing: Drawing {
     )
   }
 
-  /// Describes the diagram as text, with one line per phase and sender.
+  /// Describes the diagram as text: a title, then one line per message type and sender in each
+  /// phase.
   func lines(of diagram: MessageDiagram) -> [String] {
     var lines: [String] = [formatter.title(of: diagram)]
     for (index, kind) in diagram.columns.enumerated() {
@@ -282,7 +285,10 @@ struct DiagramDrawing: Drawing {
     return lines
   }
 
-  /// Describes arrows that share a message type and a sender in one line; nil if there are none.
+  /// Returns a line such as `PREPARE from R1: to R0 arrived, to R2 lost`, or nil if `arrows` is
+  /// empty.
+  ///
+  /// The arrows must have the same message type and sender.
   private func line(of arrows: [MessageDiagram.Arrow], in diagram: MessageDiagram) -> String? {
     guard let first = arrows.first else { return nil }
     let recipientTexts: [String] = arrows.map { arrow in
@@ -305,7 +311,7 @@ extension DiagramDrawing {
     (.lost, "lost"), (.rejected, "rejected"), (.held, "held"),
   ]
 
-  /// Whether only the selected replica's votes are drawn.
+  /// Whether votes are drawn only if the selected replica sends or receives them.
   ///
   /// In a large cluster, the arrows between all pairs of replicas would fill a phase's column.
   var showsOnlySelectedReplicaVotes: Bool {
@@ -347,9 +353,9 @@ extension DiagramDrawing {
     // Symbols such as arrowheads are drawn after all lines; where two overlap, the higher rank
     // wins.
     var marks: [(rank: Int, cell: Position, span: Span)] = []
-    // Where arrows cross, the last one drawn determines the colour. Arrows for a conflicting
-    // request and tentative replies are therefore drawn last. Tentative replies share a column with
-    // the COMMITs.
+    // Where arrows cross, the last one drawn determines the colour. Draw two kinds last to keep
+    // them visible: messages for a conflicting request, and tentative replies, which cross the
+    // COMMITs.
     func isOnTop(_ arrow: MessageDiagram.Arrow) -> Bool {
       diagram.isConflicting(arrow) || arrow.message.replyKind == .tentative
     }

@@ -19,8 +19,7 @@ enum QuorumsAction: TabAction {
   case selectNextVote
   /// Selects the vote in this row and this replica's column.
   case selectVote(VoteRow, at: ReplicaID)
-  /// Opens the Why window, which explains the selected replica's progress on the displayed sequence
-  /// number.
+  /// Opens a window that explains the selected replica's progress on the displayed sequence number.
   case openWhyWindow
 
   func perform(on tab: inout QuorumsTab, _ context: inout ActionContext) {

@@ -9,7 +9,8 @@ package struct DemoFile: Hashable, Sendable {
   package let path: String
   /// The scenario's title.
   package let title: String
-  /// The number of points at which the lesson pauses; nil for a saved session.
+  /// The number of points at which the lesson pauses; nil for a saved session or a file that was
+  /// not read or is invalid.
   package let stopCount: Int?
   package let kind: Kind
   /// The course topics that the scenario covers.
@@ -21,6 +22,8 @@ package struct DemoFile: Hashable, Sendable {
   let exercise: ExerciseIdentity?
 
   /// The purpose of a scenario.
+  ///
+  /// The Start tab's search matches the names of these cases.
   package enum Kind: Hashable, Sendable, CaseIterable {
     case lesson
     /// A scenario with a task for the user to solve.

@@ -105,8 +105,8 @@ struct TimelineDrawing: ClickableDrawing {
 
   /// Draws the visible parts of the vertical lines that connect branches to their parents.
   ///
-  /// Returns the visible rows whose bar starts on one of these lines; such a bar must start with a
-  /// T-junction.
+  /// Returns the visible rows that need a T-junction (├), because a vertical line passes through
+  /// the start of the row's branch.
   private func drawConnectingLines(
     _ buffer: inout CellBuffer, _ layout: TimelineLayout, _ tree: BranchTree
   ) -> Set<Int> {

@@ -1,10 +1,12 @@
 internal import PBFT
 
-/// A primary that starts its view with two different valid NEW-VIEWs.
+/// A Byzantine primary that sends different valid NEW-VIEWs to different backups.
 ///
-/// In the second NEW-VIEW, the primary's own VIEW-CHANGE reports no prepared requests. The
-/// recipients listed in the fault command get the second NEW-VIEW. If none are listed, the replicas
-/// whose ID is above n / 2 get it.
+/// It builds an altered NEW-VIEW by removing the prepared requests from its own VIEW-CHANGE. If no
+/// NEW-VIEW can be built that way, it sends the original.
+///
+/// The altered message goes to the recipients that the user listed, or by default to the replicas
+/// with an ID above n / 2.
 struct TwoNewViews: Adversary {
   /// Whether the fault command lists recipients.
   ///

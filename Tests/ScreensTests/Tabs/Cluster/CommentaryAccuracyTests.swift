@@ -41,7 +41,7 @@ import Testing
         "at R1; PREPARE from R2 reaches R1"))
   }
 
-  @Test func `after a partition heals, the "Waiting for" line names a VIEW-CHANGE`()
+  @Test func `after a partition heals, the status says that the cluster awaits a VIEW-CHANGE`()
     throws
   {
     var driver = try ScreenDriver()
@@ -60,7 +60,7 @@ import Testing
     driver.expect("Waiting for R3 to fetch the state at seq 10; DATA")
   }
 
-  @Test func `stepping forward pauses when a lost NEW-VIEW is resent, and describes the resend`()
+  @Test func `the event description reports that a lost NEW-VIEW is resent`()
     throws
   {
     var driver = try ScreenDriver()
@@ -75,7 +75,7 @@ import Testing
   }
 
   @Test(arguments: ["protocol=pbft", "auth=macs", "protocol=vr"])
-  func `stepping skips repeated view-change messages`(settings: String) throws {
+  func `stepping through a view change shows no events about ignored messages`(settings: String) throws {
     var driver = try ScreenDriver(settings, "request alice append x a", "crash R0")
     let sentences = stepAndCollectCommentary(&driver, 22)
     #expect(sentences.contains { $0.contains("enters view 1") })
