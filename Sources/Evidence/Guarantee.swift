@@ -4,10 +4,10 @@ public import Simulation
 /// The current faults and their effect on PBFT's safety and liveness guarantees, which hold with up
 /// to f faults (§3).
 public struct Guarantee: Hashable, Sendable {
-  /// The number of faulty replicas that the cluster tolerates; nil for a custom protocol.
+  /// The number of faulty replicas that the cluster tolerates; nil for a user-defined protocol.
   ///
-  /// This is normally *f*. It can be higher if n > 3f + 1 and at most f of the faults are
-  /// Byzantine.
+  /// This is normally *f*. A cluster with more replicas than it needs may tolerate extra crashes,
+  /// unless too many replicas are Byzantine.
   public let faultsTolerated: Int?
   /// The number of members that are Byzantine or have lost their state irrecoverably.
   package let byzantineCount: Int
@@ -20,7 +20,8 @@ public struct Guarantee: Hashable, Sendable {
 
   /// The guarantees that remain under the current faults.
   package enum Status: Hashable, Sendable {
-    /// Both safety and liveness are guaranteed.
+    /// The faults are within the number that the cluster tolerates, so they endanger neither safety
+    /// nor liveness.
     case holds
     /// Only safety is guaranteed: enough replicas are running, but every quorum would have to
     /// include a Byzantine replica.
@@ -49,26 +50,28 @@ public struct Guarantee: Hashable, Sendable {
     public let isPermanent: Bool
   }
 
+  /// The number of faulty members.
   public var count: Int { faults.count }
   /// Whether more replicas are faulty than the cluster tolerates, so that liveness is not
   /// guaranteed.
   ///
-  /// Safety is lost as well only if too many of them are Byzantine.
+  /// Safety may still hold if few enough of them are Byzantine.
   public var exceedsTolerance: Bool {
     faultsTolerated.map { count > $0 || byzantineCount > byzantineFaultsTolerated } ?? false
   }
   /// The guarantees that still hold.
   ///
-  /// Crashes alone never endanger safety, because any two quorums still share a non-Byzantine
-  /// replica.
+  /// If `meetsSafetyAssumptions` is true, crashes alone do not endanger safety, because any two
+  /// quorums still share a non-Byzantine replica.
   package var status: Status {
     guard exceedsTolerance, let faultsTolerated else { return .holds }
     guard byzantineCount <= byzantineFaultsTolerated, isProtocolIntact else { return .noGuarantee }
     return faults.count { $0.isCrashed || $0.isRecovering } > faultsTolerated
       ? .noProgress : .mayStall
   }
-  /// Whether crashes and Byzantine faults are counted separately, which is the case if the cluster
-  /// tolerates no Byzantine fault.
+  /// Whether Byzantine faults are reported separately from crashes.
+  ///
+  /// This is true for a cluster that tolerates no Byzantine faults, as in VR and Multi-Paxos.
   package var countsByzantineSeparately: Bool {
     faultsTolerated != nil && byzantineFaultsTolerated == 0
   }
@@ -79,8 +82,8 @@ public struct Guarantee: Hashable, Sendable {
 extension World {
   /// The faults among the current members, and the guarantees that remain.
   ///
-  /// If a correct replica is still in an earlier epoch that has too many Byzantine members, the
-  /// result describes that epoch instead.
+  /// After a reconfiguration, a correct replica may still be using an old membership. If more than
+  /// f of those old members are Byzantine, the result describes the old membership instead.
   public var guarantee: Guarantee {
     let compromisedEpoch = unfinishedEpochs.first {
       $0.replicas.count(where: isFaulty) > $0.cluster.faultsTolerated

@@ -3,17 +3,18 @@ internal import Simulation
 
 /// The liveness checks that run after the faults have stopped.
 extension Trial {
-  /// A failure to make progress in time, with the condition that should hold and a message for the
-  /// user.
+  /// A failure to make progress before the deadline.
   struct LivenessFailure: Hashable, Sendable {
+    /// The condition that was not met in time.
     let condition: Condition
+    /// A description of the failure for the user.
     let message: String
   }
 
   /// Stops the faults, and checks that lagging replicas catch up and pending requests complete.
   ///
   /// For PBFT, the method then isolates one replica for a while and checks that this replica
-  /// catches up. The `soak --mixed` command skips the isolation.
+  /// catches up. Runs that combine optional protocol features skip the isolation.
   mutating func recover(until isOver: () -> Bool = { false }) {
     stopFaults()
     if !world.supports(.certificates) { return checkCrashTolerantLiveness(until: isOver) }
@@ -24,7 +25,8 @@ extension Trial {
     checkConvergence(until: isOver)
   }
 
-  /// Heals all links, restarts all crashed replicas and silences the faulty ones.
+  /// Heals all links, releases held messages, restarts crashed replicas and silences Byzantine
+  /// ones.
   package mutating func stopFaults() {
     commandCountWhenFaultsStopped = commands.count
     for replica in world.machines where world.isCrashed(replica) {
@@ -37,25 +39,24 @@ extension Trial {
     for message in world.inFlight where message.isHeld { attempt(.release(.number(message.id))) }
   }
 
-  /// The number of simulation steps after which a run is abandoned.
+  /// The default number of simulation steps after which a run is abandoned.
   ///
-  /// A limit is needed because a client that was forced to retry twenty times backs off for twelve
-  /// days, while the other nodes keep running.
+  /// Exponential back-off can make a run very long. After twenty forced retries, a client waits
+  /// twelve days of virtual time, and the other nodes must be simulated throughout.
   package static let maxSteps = 100_000
 
-  /// The step limit for the random runs of `soak --mixed`.
+  /// The step limit for runs that combine optional protocol features.
   ///
   /// These runs use larger clusters, so detecting a stall takes more steps.
   package static let maxMixedSteps: Int = 3_000_000
 
   var stepLimit: Int { combinesOptionalFeatures ? Self.maxMixedSteps : Self.maxSteps }
 
-  /// Checks that every correct replica executes the requests submitted so far, and that all correct
-  /// clients get their replies.
+  /// Checks that each correct client's latest request is answered, and is executed by every correct
+  /// replica.
   ///
-  /// New requests keep the cluster busy until the replicas have caught up. The check is abandoned
-  /// at the step limit, or when `isOver` returns true; both are tested every half second of virtual
-  /// time.
+  /// New requests keep the cluster busy until the replicas have caught up. Before each half second
+  /// of virtual time, the method gives up if the step limit is reached or `isOver` returns true.
   package mutating func checkLiveness(until isOver: () -> Bool = { false }) {
     guard livenessFailure == nil, world.violations.isEmpty else { return }
     if !world.supports(.certificates) { return checkCrashTolerantLiveness(until: isOver) }
@@ -94,9 +95,10 @@ extension Trial {
 
   /// The virtual time that the cluster may take to recover after the faults have stopped.
   ///
-  /// Repeated view changes and retries lengthen the timers, and each consecutive view change
-  /// doubles the timeout (§4.5.2). The limit allows f + 3 doublings: one for the running timer, f
-  /// for silent primaries, one for a view that no quorum enters, and one for the successful view.
+  /// The limit is 400 seconds plus 2^(f + 3) times the longest current timeout. Each consecutive
+  /// view change doubles the timeout (§4.5.2), and recovery may need f + 3 timeouts: the one
+  /// already running, f for views with silent primaries, one for a view that no quorum enters, and
+  /// one for the view that succeeds.
   var recoveryTimeLimit: Duration {
     let cluster = world.cluster
     var longestTimeout = correctReplicas.map(\.timeout.microseconds).max() ?? 0

@@ -13,7 +13,7 @@ package struct SequenceProgress: Hashable, Sendable {
     case preparedIn(View)
     /// The replica knows the digest and is fetching the request.
     case fetching
-    /// The request is committed, but this lower sequence number must execute first.
+    /// The request is committed, but cannot execute until the given sequence number has executed.
     case waitsFor(SequenceNumber)
     /// After executing a request, the replica accepted a different one for the same sequence
     /// number; the value is the new digest.
@@ -26,8 +26,9 @@ package struct SequenceProgress: Hashable, Sendable {
     case tentative
     /// The replica has rolled back a tentative execution from the given view (§5.1).
     case rolledBack(View)
-    /// The replica holds a PRE-PREPARE with a request whose MAC it cannot verify; `votes` counts
-    /// the PREPAREs that vouch for the request.
+    /// The replica cannot verify the client's MAC on a request in the PRE-PREPARE.
+    ///
+    /// In this state, `votes` counts the other backups' PREPAREs for that request.
     case unverified
     /// The replica executed the request because f + 1 replicas reported it as committed, in DECIDED
     /// messages.
@@ -143,8 +144,11 @@ extension World {
     return progress
   }
 
-  /// Returns the VR view or Multi-Paxos ballot of the log entry for `n`, if the replica has since
-  /// moved to a later one; otherwise nil.
+  /// Returns the view in which a VR or Multi-Paxos replica held log entry `n`, if the replica has
+  /// left that view.
+  ///
+  /// In VR, this is the last normal view, and is returned only during a view change. In
+  /// Multi-Paxos, it is the entry's ballot, if the replica has promised a higher one.
   private func earlierView(of n: SequenceNumber, at id: ReplicaID) -> View? {
     if let replica = viewstamped(id), replica.status == .viewChange,
       replica.lastNormalView < replica.view
@@ -159,8 +163,8 @@ extension World {
 
   /// Whether a faulty primary has logged a batch without ever sending it in a PRE-PREPARE.
   ///
-  /// A batch gets its display letter (A, B, …) when it is first sent, so an unsent batch has no
-  /// letter.
+  /// A batch's digest enters `requestLabels` when the batch is first sent, so a missing digest
+  /// means an unsent batch.
   private func hasUnsentProposal(at n: SequenceNumber, _ id: ReplicaID) -> Bool {
     guard isFaulty(id), let prePrepare = pbft(id)?.log[n]?.prePrepare, prePrepare.replica == id
     else {
@@ -173,8 +177,8 @@ extension World {
   private func isProposalWithheld(at n: SequenceNumber, by id: ReplicaID) -> Bool {
     guard isFaulty(id), isLeading(id), let view = viewStatus(of: id)?.view,
       machines.allSatisfy({ $0 == id || digest(at: n, of: $0) == nil }),
-      // Check NEW-VIEW and START-VIEW separately: they carry proposals, but the filter by sequence
-      // number below would miss them.
+      // A NEW-VIEW or VR's START-VIEW may also carry the proposal. `proposalFilter` below does not
+      // match those messages.
       !inFlight.contains(where: { $0.message.kind == .newView || $0.message.kind == .startView })
     else { return false }
     let proposalFilter: MessageFilter = MessageFilter(views: view...view, numbers: n...n)

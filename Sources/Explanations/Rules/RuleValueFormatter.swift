@@ -17,7 +17,7 @@ struct RuleValueFormatter {
   var highWatermarkText: String {
     "the high watermark" + (values[.high].map { " (H = \($0))" } ?? "")
   }
-  /// The view of the message: `view 1`, or `that view`.
+  /// The message's view, as in `view 1`, or a generic phrase if the view was not recorded.
   var viewText: String { viewLabel(.view) ?? "that \(formatter.terms.view)" }
   var ownViewText: String { viewLabel(.ownView) ?? "the current \(formatter.terms.view)" }
   var replicaText: String { Self.replicaName(values[.replica]) ?? "the sender" }
@@ -34,7 +34,8 @@ struct RuleValueFormatter {
     values[quantity].map { formatter.label(View($0)) }
   }
 
-  /// The primary's flow-control window, as in `the window (W = 5 past seq 4)`.
+  /// A phrase for the primary's flow-control window: the W sequence numbers after the last executed
+  /// one.
   var flowControlWindowText: String {
     guard let lastExecutedSequence = values[.executed], let windowSize = values[.window] else {
       return "the window (W)"
@@ -69,8 +70,10 @@ struct RuleValueFormatter {
     values[quantity].map { formatter.name(ofDigestWithPrefix: $0) } ?? "another digest"
   }
 
-  /// Formats a vote count, as in `2 of 2 PREPAREs (2f needed)`, or `3 of 4 required COMMITs` if the
-  /// paper's formula does not apply.
+  /// Formats the numbers of received and required votes, as in `2 of 2 PREPAREs (2f needed)`.
+  ///
+  /// The formula, here `2f`, is omitted if the required number does not come from the PBFT paper's
+  /// formula.
   func voteCountText(_ step: VoteRequirement.Step, _ votes: String) -> String {
     let requirement = voteRequirement(step)
     let formula: String? =
@@ -111,9 +114,10 @@ struct RuleValueFormatter {
       ? "and at most f = \(f) of them can be faulty" : "but all of them could be faulty"
   }
 
-  /// Returns a clause that states `conclusion` as the consequence of a vote count.
+  /// Returns the end of a sentence about a vote count, normally "so" followed by `conclusion`.
   ///
-  /// If there are too few votes, the clause attributes the conclusion to `rule` being disabled.
+  /// If there were too few votes, the text says instead that the conclusion was reached because
+  /// `rule` is disabled.
   func conclusionClause(_ conclusion: String, of rule: Rule) -> String {
     guard let actualCount = values[.have], let requiredCount = values[.need],
       actualCount < requiredCount

@@ -2,10 +2,10 @@ package import PBFT
 internal import Simulation
 
 extension ReplicationProtocol {
-  /// Returns whether the `forge` command reads this message kind in the generic syntax, `v1 n1 of
-  /// v9 alice/1`.
+  /// Returns whether the `forge` command parses this message kind with the syntax for
+  /// crash-tolerant protocols.
   ///
-  /// VR and Multi-Paxos use that one syntax for every message except REQUEST and REPLY.
+  /// VR and Multi-Paxos share one syntax for every message except REQUEST and REPLY.
   package func usesGenericForgery(for kind: Message.Kind) -> Bool {
     toleratesOnlyCrashes && kind != .request && kind != .reply
   }
@@ -61,10 +61,11 @@ extension Parser {
     }
   }
 
-  /// Parses the fields of a forged VR or Multi-Paxos message, as in `v1 n1 of v9 alice/1 bob/1`.
+  /// Parses the fields of a forged VR or Multi-Paxos message.
   ///
-  /// `v1` is the message's view. The rest is optional: `n1` is a sequence number, `of v9` is the
-  /// view of the message's log entries, and the last words name request digests.
+  /// For example, `v1 n2 of v9 alice/1` is a message for view 1 and sequence number 2. It carries
+  /// alice's first request as a log entry from view 9. Several requests may be listed. Only the
+  /// first field is required.
   private mutating func genericContent(_ kind: Message.Kind) throws(LanguageError)
     -> Forgery.Content
   {

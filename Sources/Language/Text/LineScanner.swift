@@ -52,8 +52,8 @@ struct LineScanner: Sendable {
 
   /// Updates `context` for the last scanned byte.
   ///
-  /// A `"` starts a quoted string, and a `#` starts a comment unless it begins a message number
-  /// such as `#31`.
+  /// A `"` outside a comment starts a quoted string. A `#` at the start of the line starts a
+  /// comment. So does a `#` after white space, unless it begins a message number such as `#31`.
   private mutating func updateContext(_ line: UnsafePointer<UInt8>) {
     let byte: UInt8 = line[scannedByteCount - 1]
     switch context {

@@ -3,9 +3,8 @@
 extension Replica {
   /// A 64-bit hash of all state that determines how the replica handles future events.
   ///
-  /// A state-space search uses the hash to detect repeated states. For a timer, it records only
-  /// whether the timer is running. It ignores the order in which messages arrived, and which votes
-  /// make up a proof.
+  /// A state-space search uses the hash to detect repeated states. It ignores when timers expire,
+  /// the order in which votes arrived, and which votes make up a proof.
   ///
   /// The hash is computed after every step, so independent parts are summed, which lets the
   /// processor hash them in parallel.
@@ -15,8 +14,8 @@ extension Replica {
     fingerprint.combine(lastExecuted, lastAssigned, log.lowWatermark, log.windowSize)
     fingerprint.combine(state, waitingRequests, Int(epochState.sendersAboveWindow))
     fingerprint.combine(isActive, isBehind, !resendToken.isNil, !idleToken.isNil)
-    // Any progress since the resend timer was set will reset `periodsWithoutProgress`, so hash 0 in
-    // that case.
+    // If the replica has made progress, this counter is about to be reset, so its value is
+    // irrelevant.
     fingerprint.combine(hasProgressed ? 0 : periodsWithoutProgress)
     switch viewChangeTimer?.purpose {
     case nil: fingerprint.combine(0)
@@ -46,8 +45,8 @@ extension Replica {
       sum &+= Slot.searchStateHash(at: index, in: log.slots)
     }
     for checkpoint in ownCheckpoints {
-      // The digest normally identifies the state. If fetched state is not checked against its
-      // digest, hash the state too.
+      // Hashing the checkpoint's digest is normally enough. If the digest check on state transfers
+      // is disabled, the snapshot may not match the digest, so hash both.
       sum &+= Fingerprint.bits {
         $0.combine(
           checkpoint.sequence, checkpoint.digest, isOff(.dataDigest) ? checkpoint.snapshot : nil)
@@ -95,7 +94,7 @@ extension VoteSet {
 }
 
 extension PreparedProof {
-  /// A hash of the PRE-PREPARE and of the numbers of valid and total PREPAREs.
+  /// A hash of the PRE-PREPARE, the number of PREPAREs, and how many of them are valid.
   fileprivate var searchStateHash: UInt64 {
     let validPrepareCount = prepares.count {
       $0.isFromClaimedSender && $0.view == view && $0.sequence == sequence && $0.digest == digest
@@ -105,8 +104,7 @@ extension PreparedProof {
 }
 
 extension ViewChange {
-  /// A hash of the requested view, the sender, and the checkpoint and certificates that the message
-  /// proves.
+  /// A hash of the VIEW-CHANGE's view, sender, stable checkpoint and prepared certificates.
   fileprivate var searchStateHash: UInt64 {
     let validCheckpointCount = stable.checkpoints.count {
       $0.isFromClaimedSender && $0.sequence == stable.sequence && $0.digest == stable.digest
@@ -130,7 +128,9 @@ extension NewView {
 }
 
 extension Message {
-  /// A hash of the message that ignores the order in which its sender received the embedded votes.
+  /// A hash of the message, which a state-space search uses to detect repeated states.
+  ///
+  /// For a VIEW-CHANGE or NEW-VIEW, the hash ignores the order of the embedded votes.
   public var searchKey: UInt64 {
     switch self {
     case .viewChange(let message): message.searchStateHash

@@ -20,10 +20,10 @@ extension DiagramPanel {
     lanes.flatMap { node in markupVersions(of: node) { lane(of: node, at: $0).marks } }
   }
 
-  /// Returns the SVG that `draw` produces for the diagram's last step.
+  /// Returns the SVG for a node, calling `draw` with each step that must be drawn.
   ///
-  /// When exporting a web page, returns one version of the SVG for each step at which the drawing
-  /// changes.
+  /// A static figure needs only the last step. A web page needs every step at which the node's
+  /// appearance changes, and shows each drawing until the next one.
   private func markupVersions(of node: Principal, draw: (Int) -> String) -> [String] {
     let changeSteps: [Int] =
       cluster.source.health(of: node).map(\.step) + [0, recordedDiagram.proposalStep]

@@ -2,8 +2,8 @@ package import Cells
 
 /// The built-in themes, which the `t` key cycles through.
 ///
-/// The phase colours were measured to be distinguishable with every kind of colour blindness and to
-/// contrast well with the background. No information is conveyed by colour alone.
+/// The phase colours were measured to be distinguishable with red, green or blue colour blindness
+/// and to contrast well with the background. No information is conveyed by colour alone.
 package enum Themes {
   package static let all = [dark, light, highContrast, mono]
 
@@ -128,8 +128,10 @@ package enum Themes {
     return (0...Role.digestD.rawValue).map { attributesByRole[Role($0)] ?? .standard }
   }()
 
-  /// The emphasis of each `Role` on a screen without colour, where letters and shapes distinguish
-  /// the protocol phases.
+  /// The text emphasis, such as bold or underline, for a screen without colour, indexed by
+  /// `Role.rawValue`.
+  ///
+  /// The protocol phases have no emphasis, because letters and shapes distinguish them.
   private static let monochrome: [Emphasis] = [
     [], [], [.reverse, .bold], [.reverse, .bold, .underline], [], .bold,
     [], [], [], [], .bold, [], [], [], .bold, .underline, .bold, .bold, .bold,

@@ -4,11 +4,11 @@ internal import Language
 /// Lines pasted at the `:` prompt; each runs as if it had been typed.
 struct PastedLines: Hashable, Sendable {
   let count: Int
-  /// The number of lines that have been entered so far.
+  /// The number of lines that have been submitted to the prompt so far.
   fileprivate(set) var enteredCount = 0
   fileprivate var remainingLines: ArraySlice<String>
 
-  /// Splits a text into its non-blank lines.
+  /// Splits a text into lines, and drops the blank lines and comment lines.
   init(_ text: String) {
     remainingLines =
       TextLines(text).filter { !TextLines.isBlankOrComment($0) }.map {
@@ -19,10 +19,9 @@ struct PastedLines: Hashable, Sendable {
 }
 
 extension Model {
-  /// Handles pasted text: a single line is inserted at the prompt, and several lines are run in
-  /// order.
+  /// Runs pasted text line by line, or inserts it at the prompt if it has no line break.
   ///
-  /// If the prompt has an unclosed quotation mark, the text is always inserted, never run.
+  /// If the prompt has an unclosed quotation mark, the text is inserted even if it has line breaks.
   mutating func paste(_ text: String) -> UpdateEffect {
     // A paste that reaches the size limit has been truncated, perhaps in the middle of a command.
     guard text.utf8.count < Input.maxPasteBytes else {
@@ -39,8 +38,10 @@ extension Model {
     return pending.runsWorkInSlices ? .none : runPastedLines()
   }
 
-  /// Runs pasted lines until one starts long-running work, fails, or returns an effect for the
-  /// event loop.
+  /// Runs the remaining pasted lines in order.
+  ///
+  /// Stops early if a line fails, starts a long operation, or returns an effect such as quitting.
+  /// If `pending.runsWorkInSlices` is set, each call runs at most one line.
   mutating func runPastedLines() -> UpdateEffect {
     while pending.work == nil, pending.search == nil, var lines = pending.pastedLines {
       if lines.enteredCount > 0, let problem = lastLineProblem {
@@ -70,7 +71,7 @@ extension Model {
     return .none
   }
 
-  /// The error message for the last entered line, or nil if the line succeeded.
+  /// The error message for the last submitted line, or nil if the line succeeded.
   ///
   /// For a parse error the message is empty, because `prompt.error` holds the details.
   private var lastLineProblem: String? {
@@ -81,8 +82,9 @@ extension Model {
     return notice.flatMap { $0.isError ? $0.text : nil }
   }
 
-  /// Stops running pasted lines, leaves the failed line in the prompt, and reports how many ran or
-  /// were skipped.
+  /// Stops running pasted lines, and shows the error at the prompt.
+  ///
+  /// If several lines were pasted, also reports how many ran and how many were skipped.
   private mutating func reportPasteFailure(_ message: String, at lines: PastedLines) {
     pending.pastedLines = nil
     overlay = .prompt

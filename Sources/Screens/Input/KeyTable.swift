@@ -39,10 +39,13 @@ package struct KeyBinding: Hashable, Sendable {
   package internal(set) var label: String
   /// A one- or two-word name for the action, shown beside the key in the footer.
   package let hint: String
-  /// A description of the action, valid for both the key and its equivalent command.
+  /// What the action does, such as "crash the replica".
+  ///
+  /// The text describes both the key and its equivalent typed command.
   package let actionDescription: String
-  /// An extra remark that applies only to the key, not to the command, such as "press again to
-  /// stop".
+  /// A tip on using the key, such as "press again to stop".
+  ///
+  /// Unlike `actionDescription`, it does not apply to the equivalent typed command.
   package let keyRemark: String?
   package let group: Group
   /// The equivalent command, in which `R0` and `#1` stand for the selected replica and message.
@@ -51,13 +54,13 @@ package struct KeyBinding: Hashable, Sendable {
   ///
   /// The value is nil if the footer does not normally show the binding.
   package let footerRank: Int?
-  /// Whether the user's settings may leave this action without a key, with no warning.
+  /// Whether the settings file may leave this action without a key.
   ///
-  /// This keeps an older settings file valid if it assigns this action's default key to another
-  /// action.
+  /// Normally that causes a warning. The exception is for newer actions, whose default key an older
+  /// settings file may already use for something else.
   private(set) var mayBeUnbound: Bool = false
 
-  /// The binding's name in the settings file, or nil to derive the name from `hint`.
+  /// The binding's name in the settings file, or nil to derive the name from `action` or `hint`.
   ///
   /// An explicit name keeps existing settings files working when the hint is reworded.
   private(set) var explicitSettingsName: String?
@@ -286,7 +289,7 @@ package enum KeyTable {
   ]
 }
 
-/// The bindings that move forwards and backwards in time.
+/// The bindings that run the simulation and move through its history.
 extension KeyTable {
   static let timeBindings = [
     KeyBinding(

@@ -1,15 +1,15 @@
 internal import Simulation
 
-/// A batch of consecutively numbered attack plans, tried in order.
+/// A group of attack plans (scripts of faults) that a search tries in order.
 ///
-/// Some plans are random variations of an earlier plan that nearly succeeded. That earlier plan is
-/// always in the same batch, so the plans depend only on the seed and the batch index, however the
-/// search is parallelised.
+/// The plans have consecutive numbers. Some are random variations of an earlier plan in the same
+/// batch that nearly succeeded. Batches are independent of each other, so running them in parallel
+/// does not change their plans.
 struct PlanBatch: Sendable {
   static let size: Int = 250
-  /// The number of successful attack plans after which a batch ends.
+  /// No more plans are tried once this many attacks have succeeded.
   ///
-  /// The shortest successful plan becomes the search's result.
+  /// The search reports the shortest successful attack.
   private static let maxSuccesses: Int = 8
 
   private(set) var planCount: Int = 0
@@ -62,9 +62,9 @@ struct PlanBatch: Sendable {
 }
 
 extension Invariant {
-  /// A score for how close an attack that violates this invariant has come to breaking agreement.
+  /// How close a violation of this invariant is to a violation of agreement.
   ///
-  /// It is 2 if agreement directly depends on the invariant, and otherwise 1.
+  /// The score is 2 if agreement directly depends on the invariant, and otherwise 1.
   fileprivate var nearMissScore: Int {
     switch self {
     case .preparedUnique, .committedSurvives, .heldOnce, .decidedSurvives: 2

@@ -15,6 +15,7 @@ struct EventQueueKey: Comparable, Sendable {
     ticketAndSlot = UInt64(truncatingIfNeeded: ticket) << 24 | UInt64(truncatingIfNeeded: slot)
   }
 
+  /// The serial number that the event was given when it was scheduled.
   var ticket: Int { Int(truncatingIfNeeded: ticketAndSlot >> 24) }
   var slot: Int { Int(truncatingIfNeeded: ticketAndSlot & 0xFF_FFFF) }
 
@@ -37,7 +38,7 @@ struct EventQueueKey: Comparable, Sendable {
 /// A four-ary min-heap of the keys of scheduled events.
 ///
 /// It is half as deep as a binary heap, and four keys fit in one cache line. The `Heap` of
-/// swift-collections is twice as slow, and its access to the maximum is not needed here.
+/// swift-collections, a min-max heap, is twice as slow, and only the minimum is needed here.
 ///
 /// Bounds checks are skipped, because they took a third of the running time. The conditions around
 /// each access keep the index in range.

@@ -42,6 +42,8 @@ struct LinearizabilityChecker: Equatable, Sendable {
   }
 
   /// Records a faulty client's request, which may take effect at any later time, or never.
+  ///
+  /// Reads are ignored.
   mutating func recordFaultyRequest(_ request: Request) {
     if case .get = request.operation { return }
     guard faultyRequestDigests.insert(request.digest),
@@ -67,7 +69,8 @@ struct LinearizabilityChecker: Equatable, Sendable {
 
   /// Returns the index of the history for the operation's key, creating the history if needed.
   ///
-  /// Returns nil for membership changes and for the clock key, which are not checked.
+  /// Returns nil if the operation is not checked: it changes the membership, or uses the key that
+  /// stores the replicas' agreed time.
   private mutating func indexOfHistory(of operation: Operation) -> Int? {
     if case .members = operation { return nil }
     let key: String = operation.key

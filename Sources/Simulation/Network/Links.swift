@@ -7,6 +7,7 @@ public struct LinkState: Hashable, Sendable {
   /// The upper bound of a random delay drawn for each message.
   public var jitter = Duration(microseconds: 0)
   public var isCut = false
+  /// Whether the link holds messages back instead of delivering them.
   public var isHeld = false
   /// The percentage of messages that are lost.
   public var lossPercent = 0
@@ -54,8 +55,10 @@ enum LinkEffect: Hashable, Sendable {
     }
   }
 
-  /// The size of the effect: microseconds for a delay, a percentage for loss or duplication, and
-  /// otherwise 1.
+  /// The size of the effect: microseconds for delay or jitter, and a percentage for loss or
+  /// duplication.
+  ///
+  /// Zero means no effect, so `hold` and `cut`, which have no size, return 1.
   var amount: Int {
     switch self {
     case .delay(let duration), .jitter(let duration): duration.microseconds
@@ -70,7 +73,7 @@ struct LinkFault: Hashable, Sendable {
   let command: Command
   let effect: LinkEffect
   let filter: MessageFilter
-  /// Whether the fault affects each link, by link index.
+  /// One flag per link, which is true if the fault affects that link.
   var affectedLinks: [Bool]
 }
 
@@ -106,6 +109,7 @@ package struct Links: Hashable, Sendable {
   /// Second copies of replicas (twins) are not counted, and their endpoint indices start at this
   /// value.
   var endpointCount: Int { replicaCount + clientCount }
+  /// The number of replicas, clients and twins (second copies of replicas).
   private var endpointCountWithTwins: Int { endpointCount + replicaCount }
 
   @inline(__always)
@@ -146,8 +150,9 @@ package struct Links: Hashable, Sendable {
     state(of: link) { $0.matches(message) }
   }
 
-  /// Returns the combined effect of the faults that apply to every message of a kind on a link,
-  /// whatever its view and sequence number.
+  /// Returns the combined effect of a link's faults on messages of the given kind.
+  ///
+  /// Faults that are limited to certain views or sequence numbers are ignored.
   package func faultEffects(for kind: Message.Kind, on link: Link) -> LinkState {
     state(of: link) { $0.covers(MessageFilter(kind)) }
   }
@@ -168,7 +173,9 @@ package struct Links: Hashable, Sendable {
     return state
   }
 
-  /// Whether a fault completely blocks the link, for all messages or for certain ones.
+  /// Whether the link is cut, holds messages back or has 100% loss.
+  ///
+  /// A fault counts even if it applies only to certain messages.
   func isDown(_ link: Link) -> Bool {
     let linkIndex = linkIndex(of: link)
     return faults.contains { $0.affectedLinks[linkIndex] && $0.effect.blocksAllMessages }
@@ -176,8 +183,8 @@ package struct Links: Hashable, Sendable {
 
   /// Adds a fault to the selected links.
   ///
-  /// On those links it replaces each fault of the same kind whose messages all match the filter
-  /// `only`.
+  /// On those links, the new fault replaces older faults of the same kind that it fully covers. For
+  /// example, a delay of all messages replaces a delay of COMMITs.
   mutating func add(
     _ effect: LinkEffect, only: MessageFilter = .everything, by command: Command,
     where isSelected: (Link) -> Bool
@@ -189,8 +196,8 @@ package struct Links: Hashable, Sendable {
         faults[index].affectedLinks[linkIndex] = false
       }
     }
-    // A fault with an amount of zero, such as 0% message loss, is stored only if it overrides
-    // another fault on the same messages.
+    // A fault such as 0% loss does nothing by itself. Store it only if it makes an exception to
+    // another fault.
     let overridesAnotherFault = faults.contains { fault in
       fault.effect.kindID == effect.kindID && fault.filter.overlaps(only)
         && affectedLinks.indices.contains { affectedLinks[$0] && fault.affectedLinks[$0] }
@@ -251,8 +258,8 @@ package struct Links: Hashable, Sendable {
     }
   }
 
-  /// The links of twins (second copies of replicas) whose state differs from that of the original
-  /// replica's link.
+  /// The links on which a twin (the second copy of a replica) has different faults from the
+  /// original replica.
   var differingTwinLinkStates: [(linkIndex: Int, state: LinkState)] {
     states.indices.compactMap { linkIndex in
       guard let link = link(at: linkIndex), link.fromTwin || link.toTwin else { return nil }

@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct `Names from earlier releases` {
   @Test(arguments: ["beside", "compare", "b", "co"])
-  func `the Compare tab is selected by its old name, its new name and their prefixes`(name: String)
+  func `the --tab option accepts "compare", its old name "beside", or an abbreviation of either`(name: String)
     throws
   {
     let screenshotResult = try Program.run("shot 30-leader-crash-compared --stop 1 --tab \(name)")
@@ -40,7 +40,7 @@ import Testing
     #expect(outputs[0] == outputs[1] && !outputs[0].contains("expected"), "\(outputs)")
   }
 
-  @Test func `scenarios accept the keyword "compare" but are saved with its old name, "beside"`()
+  @Test func `the scenario keyword "compare" is a synonym of the older keyword "beside"`()
     throws
   {
     let oldSyntaxScenario = try Scenario(parsing: "beside pbft vr paxos\nworld f=1\nshow beside\n")
@@ -49,6 +49,7 @@ import Testing
     #expect(
       newSyntaxScenario.otherProtocols.count == 2
         && newSyntaxScenario.text == oldSyntaxScenario.text)
+    // Either keyword is saved as "beside".
     #expect(
       newSyntaxScenario.text.contains("beside pbft vr paxos")
         && newSyntaxScenario.text.contains("show beside"))

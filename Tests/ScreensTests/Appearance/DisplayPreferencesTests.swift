@@ -88,7 +88,7 @@ import Testing
   }
 
   @Test
-  func `reassigning an action's only key is allowed if another line gives that action a new key`() {
+  func `an action's default key can be reused if the file gives the action a new key`() {
     #expect(DisplayPreferences(parsing: "key k up\nkey K state").parseErrors.isEmpty)
     #expect(DisplayPreferences(parsing: "key K state\nkey k up").parseErrors.isEmpty)
   }
@@ -142,7 +142,7 @@ import Testing
     #expect(driver.model.prompt.text == "se")
   }
 
-  @Test func `a binding for one tab does not affect that key on other tabs`() throws {
+  @Test func `a key that is rebound on one tab keeps its default action on other tabs`() throws {
     var driver = try driver("key c ladder-filter")
     driver.press(.character("L"), .character("c"))
     #expect(driver.model.shownWindow(LadderFilterWindow.self)?.choice == 0)

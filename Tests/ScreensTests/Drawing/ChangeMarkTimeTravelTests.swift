@@ -7,8 +7,10 @@ import Testing
 
 @Suite
 struct `The highlighting of changes does not depend on how a step was reached` {
-  /// Draws the current step; to keep the test fast, extra sizes and windows are drawn only at every
-  /// 11th step.
+  /// Returns renderings of the current step.
+  ///
+  /// To keep the test fast, most steps are rendered only at 80x24. Every 11th step is also rendered
+  /// at other sizes, with windows open, and on the Rules tab.
   private static func screens(_ driver: ScreenDriver) -> [CellBuffer] {
     var screens = [driver.render(80, 24)]
     guard driver.model.history.step % 11 == 0 else { return screens }
@@ -48,8 +50,8 @@ struct `The highlighting of changes does not depend on how a step was reached` {
       for key in keys + keys + keys + keys {
         driver.press(key)
         let step = driver.model.history.step
-        // Stop if a notice would cover part of the screen, or if the jump went past the recorded
-        // steps.
+        // The screens cannot be compared if a status message is showing, or if the jump simulated
+        // new steps.
         guard driver.model.notice == nil, driver.model.history.end == end else { break }
         #expect(Self.screens(driver) == forwardScreens[step], "step \(step) by \(key)")
       }
@@ -57,9 +59,10 @@ struct `The highlighting of changes does not depend on how a step was reached` {
   }
 
   @Test
-  func `a lesson step highlights the same changes on the first visit and on later visits`() throws {
+  func `returning to a step in a lesson highlights the same log lines as the first visit`() throws {
     for demo in Demo.allCases {
-      // Use real signatures, which the first run computes and a replay does not.
+      // Do not use `ScreenDriver`, which turns off real signatures. They matter here, because the
+      // first visit computes them and later visits do not.
       let lesson = try demo.lesson
       var model = Model(history: History(lesson.scenario.configuration), lesson: lesson)
       var firstVisits: [(step: Int, marks: [String])] = []
@@ -76,7 +79,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
   }
 
   @Test(arguments: 1...8)
-  func `after random navigation, the highlighted log lines match those computed from scratch`(
+  func `after random key presses, the same log lines are highlighted as in a fresh display`(
     _ seed: UInt64
   )
     throws
@@ -91,7 +94,7 @@ struct `The highlighting of changes does not depend on how a step was reached` {
     for _ in 0..<60 {
       let key = keys[Int.random(in: keys.indices, using: &random)]
       driver.press(key)
-      // A model created at this step recomputes the previous state from scratch.
+      // A new model has nothing cached, so it computes the highlighting from the history alone.
       let expectedMarks = Self.highlightedLogLines(Model(history: driver.model.history))
       #expect(Self.highlightedLogLines(driver.model) == expectedMarks, "seed \(seed), \(key)")
       maxBranchCount = max(maxBranchCount, driver.model.history.branches.count)
@@ -140,8 +143,8 @@ struct `The highlighting of changes does not depend on how a step was reached` {
 }
 
 extension TraceEvent {
-  /// Returns whether the event can appear in a replica's log: it happened at that replica or is a
-  /// user command.
+  /// Returns whether the event can appear in a replica's log: it happened at that replica, or is a
+  /// user command or a fault.
   fileprivate func involves(_ id: ReplicaID) -> Bool {
     switch kind.unwrappingTwin {
     case .command, .fault: true

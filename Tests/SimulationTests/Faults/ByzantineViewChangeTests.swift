@@ -19,7 +19,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `a prepared request survives when one VIEW-CHANGE hides its certificate`() throws {
+  @Test func `a prepared request survives a view change even if one replica omits the certificate`() throws {
     var testCluster = try clusterExecutedOnlyAtR3()
     #expect(testCluster.executedBatches(at: r3) == ["1:alice/1"])
     #expect([r0, r1, r2].allSatisfy { testCluster.executedBatches(at: $0).isEmpty })
@@ -112,12 +112,13 @@ import Testing
     }
   }
 
-  @Test func `when a replica sends two different VIEW-CHANGEs, the one in the NEW-VIEW counts`()
+  @Test func `given two conflicting VIEW-CHANGEs, backups use the one that the new primary received`()
     throws
   {
     for recipients in [[r1], [r0], [r0, r3]] {
       var testCluster = try clusterExecutedOnlyAtR3()
-      // R2 sends `recipients` a VIEW-CHANGE with no prepared requests. R1 is the primary of view 1.
+      // R2 omits its prepared certificates from the VIEW-CHANGE that it sends to `recipients`. The
+      // other replicas get the real VIEW-CHANGE. The new primary is R1.
       try testCluster.misbehave(r2, .twoFaced, to: recipients)
       try testCluster.isolate(r3)
       for replica in [r0, r1, r2] { try testCluster.forceTimeout(at: replica) }

@@ -34,7 +34,7 @@ import Testing
     #expect(world.violations.isEmpty && world.clients.allSatisfy { $0.outstandingRequest == nil })
   }
 
-  @Test func `collusion that starts after the conflicting proposals still breaks agreement`() throws
+  @Test func `a backup that starts colluding after the primary equivocates still breaks agreement`() throws
   {
     var cluster = TestCluster()
     try cluster.perform(.equivocate(r0, Equivocation()))
@@ -68,7 +68,7 @@ import Testing
     #expect(!primarySentCommit)
   }
 
-  @Test func `a replica can collude only with an equivocator that is not itself an accomplice`()
+  @Test func `a command to collude is rejected unless it names the replica leading the equivocation`()
     throws
   {
     var cluster = TestCluster()

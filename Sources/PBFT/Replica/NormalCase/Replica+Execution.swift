@@ -3,7 +3,8 @@ extension Replica {
   /// The result of a request, and whether it was skipped because it had been executed before.
   typealias Outcome = (result: String, isSkipped: Bool)
 
-  /// Executes the committed batches that are next in sequence order.
+  /// Executes the committed batches that are next in sequence order, unless a state transfer is in
+  /// progress.
   mutating func execute(_ effects: inout [Effect]) {
     guard transfer.isNil else { return }
     var executedAny: Bool = false
@@ -36,6 +37,8 @@ extension Replica {
   }
 
   /// The batch at n, if it is committed-local and still to be executed.
+  ///
+  /// Returns nil if a pending reconfiguration takes effect before n.
   @inline(__always)
   func committedBatch(at n: SequenceNumber) -> Batch? {
     guard n > lastExecuted, n <= epochEnd, log.hasSlot(n) else { return nil }
@@ -52,7 +55,8 @@ extension Replica {
 
   /// Executes each request of a batch and replies to its client (§4.2).
   ///
-  /// The null request is an empty batch.
+  /// A request that must wait for an earlier one from the same client is postponed. The null
+  /// request is an empty batch.
   mutating func execute(_ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) {
     if settings.clockBound != nil { advanceTime(by: batch) }
     for (index, request) in batch.requests.enumerated() {
@@ -66,7 +70,9 @@ extension Replica {
     report(.phases, .executedBatch(n, batch.digest), &effects)
   }
 
-  /// Applies a request to the state; nil if an earlier request of its client must come first.
+  /// Applies a request to the service state, unless it is a duplicate, and returns the outcome.
+  ///
+  /// Returns nil if the request must wait for an earlier one from the same client.
   mutating func applyRequest(_ request: Request, at n: SequenceNumber, _ effects: inout [Effect])
     -> Outcome?
   {
@@ -128,8 +134,7 @@ extension Replica {
     effects.append(.send(.reply(reply), to: .client(client)))
   }
 
-  /// Drops a client's waiting requests that the last-reply table shows to be executed or
-  /// superseded.
+  /// Removes a client's executed and outdated requests from the waiting queue.
   @inline(__always)
   mutating func dropAnsweredRequests(_ client: ClientID) {
     guard let lastTimestamp = state.replies.lastTimestamp(of: client) else { return }

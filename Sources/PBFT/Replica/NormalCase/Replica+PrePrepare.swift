@@ -20,7 +20,7 @@ extension Replica {
     guard satisfies(.fromPrimary, i == primaryOfEnteredView && i != id) else {
       return .notFromPrimary(i, primary: primaryOfEnteredView, in: view)
     }
-    // Check that d is the digest of the batch, and that the clients have signed its requests.
+    // If the batch is available, check that d is its digest and that its requests are authentic.
     let batch: Batch? = attachedBatch ?? localBatch(with: d)
     if let batch, let result = checkRequests(batch, of: prePrepare, &effects) { return result }
     // Check that the replica has not accepted a PRE-PREPARE for v and n with another digest.
@@ -65,9 +65,9 @@ extension Replica {
       log[at: n].add(batch, ignoringDigest: isOff(.digestMatches))
       for request in batch.requests { enqueue(request) }
     }
-    // If the batch was not attached, the backup fetches it before voting (not in the paper). Voting
-    // without it could produce a certificate that forces later views to re-propose a batch that no
-    // replica has.
+    // If the backup does not have the batch, it fetches the batch before voting (not in the paper).
+    // Voting without it could produce a certificate that forces later views to re-propose a batch
+    // that no replica has.
     if log[at: n].hasBatch {
       sendPrepare(for: n, &effects)
     } else {

@@ -22,7 +22,7 @@ struct LadderLayout {
   }
 }
 
-/// A sequence diagram of all messages, with time running down.
+/// Draws the Ladder tab: a message sequence diagram, with time running down.
 struct LadderDrawing: ClickableDrawing {
   let scene: Scene
   let tab: LadderTab
@@ -54,8 +54,9 @@ struct LadderDrawing: ClickableDrawing {
     }
   }
 
-  /// The part of the diagram that fits in `rows` rows, with the selected row in the middle or the
-  /// newest at the bottom.
+  /// Returns the part of the diagram that fits in `rows` screen rows.
+  ///
+  /// The selected row is centred, as far as the ends of the diagram allow.
   func visibleSequenceDiagram(_ rows: Int) -> SequenceDiagram {
     let ladderRows = tab.rows
     let diagramRows = ladderRows.loadedRows
@@ -115,6 +116,8 @@ struct LadderDrawing: ClickableDrawing {
   }
 
   /// Draws the scroll bar, which shows the visible steps as a share of all steps so far.
+  ///
+  /// Draws nothing if every row is visible.
   private func drawScrollBar(
     _ buffer: inout CellBuffer, _ region: Region, _ diagram: SequenceDiagram
   ) {

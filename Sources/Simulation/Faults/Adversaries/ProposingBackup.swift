@@ -1,12 +1,16 @@
 internal import PBFT
 
-/// The fault `usurp`: a backup proposes every request that it receives, once in each view, as if it
-/// were the primary.
+/// The fault `usurp`: a backup sends PRE-PREPAREs for its waiting requests, as if it were the
+/// primary.
 struct ProposingBackup: Adversary {
-  /// The latest request of each client that the backup has proposed in `view`.
+  /// The requests that the backup has already proposed in `view`.
+  ///
+  /// Only the latest one is kept for each client.
   private var proposedRequests: [Request] = []
   private var view = View(0)
 
+  /// Returns the extra messages that the fault sends: PRE-PREPAREs for the waiting requests that
+  /// are not in `proposedRequests`.
   mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
     guard replica.isActive, !replica.isPrimary else { return [] }
     if view != replica.view {

@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct `Clicks on replica panes, the Why window and the Quorums tab` {
   @Test(arguments: [(80, 24), (100, 28), (160, 45)])
-  func `a click on the Quorums tab acts on the replica, vote or vote count under it`(
+  func `on the Quorums tab, a click selects a replica or a vote, or explains a vote count`(
     _ columns: Int, _ rows: Int
   ) throws {
     var driver = try QuorumsTabTests.Fixture.equivocation.driver()
@@ -17,7 +17,7 @@ import Testing
       driver.click(try #require(driver.firstPosition(of: " R\(index)", below: "▲▼")))
       #expect(driver.model.replica == ReplicaID(index))
     }
-    // Selecting R3 expands the PREPARE section, because R3 still needs PREPAREs.
+    // Select R3. It is still waiting for PREPAREs, so the tab lists the individual PREPARE votes.
     driver.press(.character("3"))
     let x = try #require(driver.firstPosition(of: " R1", below: "▲▼")).x
     let y = try #require(driver.firstPosition(of: "  R3", below: "PREPARE 2f")).y
@@ -112,8 +112,10 @@ extension ScreenDriver {
     _ = model.update(.mouse(MouseEvent(.left, at: position)))
   }
 
-  /// Returns the first position of `text` on the screen, searching from the first row that contains
-  /// `below`.
+  /// Returns the first position of `text` on the screen.
+  ///
+  /// If the `below` argument is given, the search starts at the first row that contains that
+  /// string.
   fileprivate func firstPosition(of text: String, below: String = "") -> Position? {
     let buffer = draw(model, model.display.size)
     let rows = buffer.lines(of: buffer.region)

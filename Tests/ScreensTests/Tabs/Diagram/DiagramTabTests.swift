@@ -27,7 +27,7 @@ import Testing
     ("", "view-change new-view"), ("protocol=vr", "start-view-change do-view-change start-view"),
     ("protocol=paxos", "prepare promise"),
   ])
-  func `a view change has its own diagram, which the Up key shows again later`(
+  func `after a view change ends, the Up key returns to the diagram of that view change`(
     _ cluster: String, _ headings: String
   ) throws {
     var driver = try ScreenDriver(cluster, "crash R0", "run 3200ms")
@@ -48,7 +48,7 @@ import Testing
       driver.words(of: "page").hasPrefix("request pre-prepare prepare commit reply checkpoint"))
   }
 
-  @Test func `when the diagram is scaled by time, a delayed message has a wider arrow`() throws {
+  @Test func `when the horizontal axis shows time, a delayed message has a longer arrow`() throws {
     var driver = try ScreenDriver("", "delay R0>R3 500ms", "run 1s")
     driver.type("D/")
     let diagram = driver.model.shownDiagram

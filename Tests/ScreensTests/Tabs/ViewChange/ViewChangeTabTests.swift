@@ -9,7 +9,8 @@ import Testing
 
 /// Tests of the View change tab as a user sees and operates it.
 @Suite struct ViewChangeTabTests {
-  /// Returns a driver on the View change tab after advancing the primary-crash lesson `stop` times.
+  /// Opens the lesson about a primary crash, advances it to pause number `stop`, and shows the View
+  /// change tab.
   static func crashDemo(stop: Int) throws -> ScreenDriver {
     var driver = try ScreenDriver(lesson: Demo.crash.lesson)
     driver.press(.character(" "), times: stop)
@@ -39,7 +40,7 @@ import Testing
   // MARK: Golden files
 
   @Test(arguments: [3, 5, 6, 8])
-  func `each stage of a primary crash matches its golden file`(_ stop: Int) throws {
+  func `the View change tab matches its golden files as the cluster replaces a crashed primary`(_ stop: Int) throws {
     let driver = try Self.crashDemo(stop: stop)
     try expectGolden(driver.render(80, 24), "viewchange-crash-\(stop)-80x24")
   }
@@ -83,8 +84,8 @@ import Testing
     let driver = try Self.demo("rules/new-view-computed", stop: 4)
     let screen = driver.render(160, 45)
     #expect(screen.text.contains("accepted a wrong NEW-VIEW unchecked"))
-    // The faulty primary sent a wrong NEW-VIEW and withheld the correct one. The tab lists them in
-    // that order, and does not report them as conflicting.
+    // The tab lists two NEW-VIEWs from the faulty primary: the invalid one that it sent, then the
+    // valid one that it withheld. The tab must not report the pair as conflicting.
     for text in [screen.text, driver.render(80, 24).text] {
       #expect(text.contains(#/NEW-VIEW 1 .*✗.*\n NEW-VIEW 2 .*withheld/#), "\(text)")
       #expect(!text.contains("different NEW-VIEWs"), "\(text)")
@@ -94,7 +95,7 @@ import Testing
 
   @Test
   func
-    `a table too large for the screen still shows the selection and the new primary`()
+    `the selected cell and the new primary stay visible when the table exceeds the screen`()
     throws
   {
     var driver = try ScreenDriver(
@@ -113,7 +114,7 @@ import Testing
     }
   }
 
-  @Test func `the tab neither shows a timer nor offers to force a timeout for a crashed replica`()
+  @Test func `the View change tab hides a crashed replica's timer and its "time out now" hint`()
     throws
   {
     var driver = try Self.demo("2-primary-crash", stop: 4)
@@ -138,7 +139,7 @@ import Testing
     try expectGolden(driver.render(columns, rows), "viewchange-big-\(columns)x\(rows)")
   }
 
-  @Test func `big mode (for projectors) shows the old view while a quorum is still active in it`()
+  @Test func `big mode (for projectors) keeps showing view 0 until too few replicas remain in it`()
     throws
   {
     var driver = try ScreenDriver("")
@@ -209,7 +210,7 @@ import Testing
   }
 
   @Test
-  func `a VIEW-CHANGE forged before any timeout is labelled as forged, with its send time`()
+  func `the View change tab labels a forged VIEW-CHANGE as "forged" instead of "timed out"`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver(
@@ -227,7 +228,7 @@ import Testing
     #expect(output.contains("(2): sent at 0.75 s, after its timer expired\n"), "\(output)")
   }
 
-  @Test func `a VIEW-CHANGE from the second copy of a cloned replica is not labelled as forged`()
+  @Test func `when a replica runs as two copies, the second copy's VIEW-CHANGE is not called forged`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver("", "twin R3 R0 alice | R1 R2 bob", "crash R0")
@@ -259,7 +260,7 @@ import Testing
   // MARK: Explanations
 
   @Test
-  func `before any view change, the tab shows the timers that would start one`() throws {
+  func `before the first view change, the View change tab shows the running view-change timers`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 8)
     driver.press(.character("V"))
@@ -268,7 +269,7 @@ import Testing
       #expect(
         text.contains("Next change to view 1") && text.contains(#/R1 ★ not yet .*■/#), "\(text)")
     }
-    // Every running timer is shown with its expiry time.
+    // Every running view-change timer is shown with its expiry time.
     let text = driver.render(160, 45).text
     let timers = driver.model.world.pendingTimers.filter { $0.name == .viewChange }
     #expect(!timers.isEmpty)
@@ -288,7 +289,7 @@ import Testing
   }
 
   @Test
-  func `each replica's column has the right number of arrived and in-flight VIEW-CHANGEs`() throws {
+  func `the View change tab shows each VIEW-CHANGE as arrived or in flight for each recipient`() throws {
     var driver = try Self.crashDemo(stop: 5)
     var totals = (received: 0, inFlight: 0)
     for _ in 0..<12 {
@@ -317,12 +318,13 @@ import Testing
   }
 
   @Test(arguments: ["", "auth=macs", "protocol=vr"])
-  func `a view is shown as abandoned only when it can no longer start`(_ settings: String) throws {
+  func `a view change is shown as failed only when it can no longer complete`(_ settings: String) throws {
     var driver = try ScreenDriver(settings)
     driver.keys("V 2 f 2 f 3 f 1 f /")
     #expect(driver.shows("Change to view 1") && driver.shows("│ not sent yet"), "\(driver.text)")
     #expect(!driver.words(of: "page").contains("✗"), "\(driver.text)")
-    // Without the new primary, or with only two replicas left, view 1 cannot start.
+    // Make one more replica time out and give up on view 1. If it is R1, view 1 loses its primary.
+    // If it is R3, too few replicas remain for a PBFT quorum.
     for keys in ["1 f"] + (settings == "protocol=vr" ? [] : ["3 f"]) {
       var abandonedViewDriver = driver
       abandonedViewDriver.keys(keys)
@@ -333,7 +335,7 @@ import Testing
     }
   }
 
-  @Test func `a replica that is still in an earlier view change is shown with its target view`()
+  @Test func `during a change to view 2, a lagging replica is shown as still changing to view 1`()
     throws
   {
     var driver = try ScreenDriver("")
@@ -341,7 +343,7 @@ import Testing
     driver.expect("Change to view 2", "R3 not yet changing to view 1")
   }
 
-  @Test func `with MACs, a received VIEW-CHANGE is shown as still needing its acknowledgement`()
+  @Test func `with MACs, a VIEW-CHANGE without enough acknowledgements is labelled "needs ACK"`()
     throws
   {
     var driver = try ScreenDriver("auth=macs")
