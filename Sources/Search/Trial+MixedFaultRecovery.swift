@@ -7,9 +7,10 @@ extension Trial {
   /// Checks that the cluster recovers from the faults of the randomised stress test (`soak
   /// --mixed`).
   ///
-  /// Requests must complete even under attack, and replicas must catch up even after missing a
-  /// reconfiguration. Forged replies for a past membership epoch must also fail, because replicas
-  /// erase their keys when an epoch ends.
+  /// - Requests must complete while Byzantine replicas attack.
+  /// - A replica that missed a reconfiguration must catch up.
+  /// - Clients must reject replies forged in the name of an earlier membership, whose keys the
+  ///   replicas have erased.
   mutating func recoverFromMixedFaults(until isOver: () -> Bool) {
     var attackedTrial: Trial = self
     attackedTrial.checkProgressUnderAttack(until: isOver)
@@ -17,8 +18,8 @@ extension Trial {
       return self = attackedTrial
     }
     checkConvergence(until: isOver)
-    // Try the forged replies before submitting more requests, because a client learns the current
-    // epoch from its first reply.
+    // The next check needs a client that still believes in the initial membership. Run it before
+    // submitting more requests, because a reply tells a client the current membership.
     var forgedReplyTrial: Trial = self
     forgedReplyTrial.replyWithErasedKeys()
     guard forgedReplyTrial.world.violations.isEmpty else { return self = forgedReplyTrial }
@@ -28,8 +29,10 @@ extension Trial {
     }
   }
 
-  /// Makes reconfigured replicas forge replies to a client that knows only the initial membership
-  /// (epoch 0).
+  /// Sends forged replies to an idle client that knows only the initial membership, if there is
+  /// such a client.
+  ///
+  /// The senders are the initial members that have since gone through a reconfiguration.
   private mutating func replyWithErasedKeys() {
     guard
       let client = world.clients.first(where: {
@@ -48,8 +51,10 @@ extension Trial {
     }
   }
 
-  /// Keeps one replica crashed during a reconfiguration and a request, then restarts it and checks
-  /// that it catches up.
+  /// Crashes a replica, requests a reconfiguration and a write, then restarts the replica and
+  /// checks that it catches up.
+  ///
+  /// Does nothing if the membership is fixed.
   private mutating func checkCatchUpAfterMissedReconfiguration(until isOver: () -> Bool) {
     var randomSource: RandomSource = RandomSource(world.configuration.seed)
     let crashedReplica: ReplicaID = randomSource.element(
@@ -68,8 +73,8 @@ extension Trial {
       attempt(.restart(crashedReplica))
       checkConvergence(until: isOver)
     } else {
-      // Every member that the restarted replica knows may have left the cluster. The replica can
-      // then learn of the new membership only from the messages of later requests.
+      // Shut down the removed replicas, which may be the only peers known to the restarted replica.
+      // It can then learn of the new membership only from the messages of later requests.
       for machine in removedReplicas { attempt(.crash(machine)) }
       attempt(.restart(crashedReplica))
     }

@@ -4,8 +4,8 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `Presenting a lesson in a terminal` {
-    /// Returns each lesson's name and number of pauses (`stop` lines), as reported by the `demos`
-    /// and `check` commands.
+    /// Returns each lesson's name and number of pauses, as reported by the `demos` and `check`
+    /// commands.
     private static func lessons() throws -> [(name: String, stops: Int)] {
       let program = "'\(builtProgram("pbftscope"))'"
       let names = try runShell("\(program) demos").output.split(separator: "\n")
@@ -34,7 +34,7 @@ extension RealProgram {
       }
     }
 
-    @Test func `a lesson accepts an answer, lets the user solve a task, and then continues`()
+    @Test func `a lesson continues after the user answers a question and crashes a replica as asked`()
       async throws
     {
       let tmux = try Tmux()

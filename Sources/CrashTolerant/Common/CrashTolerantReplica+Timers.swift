@@ -21,7 +21,10 @@ extension CrashTolerantReplica {
     replicaTimers = timers
   }
 
-  /// The delay before the replica resends messages, or nil if there is nothing to resend.
+  /// The delay before the replica resends messages.
+  ///
+  /// The value is nil if there is nothing to resend, resending is disabled, or the leader has
+  /// reached `maxCommitResendCount`.
   private var resendPeriod: Duration? {
     if isOff(.resend) { return nil }
     if awaitsAnswer { return settings.resendPeriod }

@@ -8,7 +8,8 @@ public struct Reason: Hashable, Sendable {
   ///
   /// If the user only has to wait, this is the `run` command.
   public let remedy: Command?
-  /// The underlying reasons, or the pending events that would end the wait; empty for a root cause.
+  /// The reasons that explain `fact` in turn, such as a cut link or a timer that has yet to fire;
+  /// empty for a root cause.
   public let causes: [Reason]
 
   public init(_ fact: Fact, remedy: Command? = nil, _ causes: [Reason] = []) {
@@ -18,7 +19,7 @@ public struct Reason: Hashable, Sendable {
     self.causes = causes.filter(\.hasLinkFault) + causes.filter { !$0.hasLinkFault }
   }
 
-  /// The commands that would remove this reason and its causes, without duplicates.
+  /// The commands suggested by this reason and all its causes, without duplicates.
   ///
   /// Commands that heal links come first; if there are several, a command that heals all links
   /// precedes them. The other commands follow in the order of the causes.
@@ -64,7 +65,8 @@ public struct Reason: Hashable, Sendable {
     case nobodySuspects([ReplicaID])
 
     // Sequence numbers
-    /// A replica has `have` of the `need` matching votes of this kind for a sequence number.
+    /// The replica has too few matching votes, such as PREPAREs or COMMITs, for the sequence
+    /// number.
     case votes(Message.Kind, SequenceNumber, at: ReplicaID, have: Int, need: Int)
     /// The sequence number has not reached this phase at the replica.
     case notYet(ReplicaID, Milestone, SequenceNumber)
@@ -76,10 +78,10 @@ public struct Reason: Hashable, Sendable {
     case requestsUnknown(ReplicaID, SequenceNumber)
     /// A sequence number cannot execute until a lower one has.
     case waitsForLower(ReplicaID, SequenceNumber, lower: SequenceNumber)
-    /// The replica does not vote on this sequence number, because a reconfiguration has assigned it
-    /// to the listed replicas.
+    /// After a reconfiguration, the listed replicas decide this sequence number, and this replica
+    /// does not vote on it.
     case decidedByOthers(ReplicaID, SequenceNumber, epoch: Int, [ReplicaID])
-    /// The next sequence number is above the high watermark H.
+    /// The sequence number is above the replica's high watermark H.
     case windowFull(ReplicaID, SequenceNumber, high: SequenceNumber)
     /// The primary cannot assign the next sequence number, because that number is more than
     /// `assignAhead` above the last executed one.
@@ -87,8 +89,10 @@ public struct Reason: Hashable, Sendable {
     /// A state transfer is under way.
     case transfer(ReplicaID, SequenceNumber, source: ReplicaID, attempt: Int)
 
-    /// Other replicas have discarded the sequence number at a stable checkpoint, so the replica
-    /// needs that checkpoint's state.
+    /// The replica has fallen behind and needs a state transfer.
+    ///
+    /// Other replicas have a stable checkpoint that covers the sequence number, and have discarded
+    /// its messages.
     case outdated(
       ReplicaID, SequenceNumber, checkpoint: SequenceNumber, at: ReplicaID, isKnown: Bool)
 
@@ -115,9 +119,10 @@ public struct Reason: Hashable, Sendable {
     case hasLeft(ReplicaID, epoch: Int)
 
     // Replies and reads (section 5.1)
-    /// The client needs 2f + 1 replies rather than f + 1.
+    /// The client needs 2f + 1 replies rather than f + 1, for example because some replies are
+    /// tentative.
     case replyQuorum(ReplyQuorumCause)
-    /// The client's tentative replies come from different views, which are listed.
+    /// The client's tentative replies do not match, because they were sent in different views.
     case mixedViews(ClientID, [View])
     /// A replica's reply differs from those that the client is counting.
     case otherResult(ReplicaID, isOtherVersion: Bool)
@@ -174,9 +179,10 @@ public struct Reason: Hashable, Sendable {
     case split
     /// No request is waiting to be proposed.
     case nothingRequested
-    /// The time of the simulation's next event.
+    /// The simulation's next event is due at this time.
     ///
-    /// This is a fallback, reported only if no other cause comes with a suggested command.
+    /// If the analysis finds no other command to suggest, it adds this fact and suggests running
+    /// until then.
     case next(Instant)
   }
 
@@ -184,10 +190,14 @@ public struct Reason: Hashable, Sendable {
   public enum PrimaryProblem: Hashable, Sendable {
     case crashed
     case misbehaves(ActiveFault.Behaviour)
-    /// The primary is in, or is changing to, the given view.
+    /// The primary is not active in the view that it should lead.
+    ///
+    /// The associated view is the one that it is in or changing to.
     case elsewhere(View, isActive: Bool)
-    /// The primary has lost its disk, and cannot recover because recovery needs the primary's log
-    /// (VR Revisited §4.3).
+    /// The primary has lost its disk.
+    ///
+    /// A recovering replica needs the primary's log, so the primary itself cannot recover in this
+    /// view (VR Revisited §4.3).
     case recovering
     /// The leader has stepped down, after a restart or on learning of a higher ballot (Paxos Made
     /// Simple, §2.5).
@@ -197,18 +207,22 @@ public struct Reason: Hashable, Sendable {
   /// The reason why an expected message has not arrived: its delivery status, or a fault on its
   /// link.
   public enum DeliveryProblem: Hashable, Sendable {
-    /// The delivery status of the message, with its ID if it is in flight or held.
+    /// What has happened to this recipient's copy of the message.
+    ///
+    /// `id` identifies the copy if it is still in the network.
     case copy(DeliveryStatus, id: Int?)
     case heldOnLink(id: Int)
-    /// The link is cut; `ofSome` is true if the cut affects only certain messages, including this
-    /// one.
+    /// The link is cut.
+    ///
+    /// If `ofSome` is true, the link drops only certain messages, and this message is one of them.
     case cut(ofSome: Bool)
     case lossy(percent: Int, ofSome: Bool)
   }
 
   /// Why a timer is not running.
   public enum TimerIdleReason: Hashable, Sendable {
-    /// The view-change timer is inactive, for the reason that the replica reports.
+    /// The replica is not running its view-change timer, for example because no request is waiting
+    /// to execute.
     case rests(TimerState.InactiveReason)
     /// The node has not set the timer, because it does not know that it has missed a message.
     case unaware
@@ -222,7 +236,7 @@ public struct WaitingRequest: Hashable, Sendable {
 }
 
 extension World {
-  /// Returns every request that a client is waiting for, with the reason for the wait.
+  /// Returns each client's outstanding request, with the reason why it has not completed.
   public func waitingRequests() -> [WaitingRequest] {
     clients.compactMap { client in
       guard let request = client.outstandingRequest else { return nil }

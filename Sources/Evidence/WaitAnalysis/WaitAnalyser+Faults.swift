@@ -3,7 +3,7 @@ internal import Simulation
 
 /// Finds the fault of a Byzantine replica that can explain a missing or wrong message.
 extension WaitAnalyser {
-  /// The first fault of a replica that can affect its messages of these kinds; nil if it has none.
+  /// Returns the first of the replica's faults that can affect a message of one of `kinds`, if any.
   func behaviour(of id: ReplicaID, affecting kinds: Message.Kind..., to receiver: Principal? = nil)
     -> ActiveFault.Behaviour?
   {
@@ -12,10 +12,9 @@ extension WaitAnalyser {
     }
   }
 
-  /// Returns the replica's first fault that can affect messages of `kind`, as an explanation for a
-  /// stall.
+  /// Blames a missing or wrong message of `kind` on one of the replica's Byzantine faults.
   ///
-  /// The array is empty if there is no such fault.
+  /// The array holds one reason, or none if no fault of the replica can affect such a message.
   func byzantineCauses(_ id: ReplicaID, in kind: Message.Kind, to receiver: Principal? = nil)
     -> [Reason]
   {
@@ -28,7 +27,8 @@ extension WaitAnalyser {
 extension ActiveFault.Behaviour {
   /// Whether this fault may alter or withhold a message of `kind` to `receiver`.
   ///
-  /// The check is conservative: it returns true for every fault that is not specific to MACs.
+  /// Only the faults that require MACs are examined. Every other fault is assumed to affect all
+  /// messages.
   fileprivate func canAffect(_ kind: Message.Kind, to receiver: Principal?) -> Bool {
     guard case .misconduct(let fault) = self else { return true }
     switch fault.kind {

@@ -34,8 +34,10 @@ extension EventFormatter {
     }
   }
 
-  /// Summarises the sets of a MAC-authenticated VIEW-CHANGE, as in `C {seq 0} P {seq 1 v0 A} Q {seq
-  /// 1 v0 A}`.
+  /// Summarises a MAC-authenticated VIEW-CHANGE: the sender's checkpoints (C), prepared requests
+  /// (P) and pre-prepared requests (Q).
+  ///
+  /// For example, `P {seq 1 v0 A}` says that request A prepared at sequence number 1 in view 0.
   func shortLabel(_ claims: Claims) -> String {
     func list(_ entries: [Claims.Entry]) -> String {
       entries.map { "\(label($0.sequence)) \($0.view) \(name(of: $0.digest))" }
@@ -63,8 +65,10 @@ extension EventFormatter {
     ]
   }
 
-  /// Justifies a proposal in a MAC-authenticated NEW-VIEW by listing the replicas that claim to
-  /// have prepared or pre-prepared it.
+  /// Explains why a MAC-authenticated NEW-VIEW contains `proposal`.
+  ///
+  /// The text lists the replicas that claim to have prepared or pre-prepared the request. If none
+  /// claims to have prepared it, the text says so or names it as the null request.
   func justificationFromClaims(of proposal: PrePrepare, in message: NewView) -> String {
     func claimants(_ set: KeyPath<Claims, [Claims.Entry]>) -> [ReplicaID] {
       message.viewChanges.filter { viewChange in
@@ -87,8 +91,8 @@ extension EventFormatter {
       "claimed as prepared by \(Self.list(preparedClaimants)), and as pre-prepared by \(prePreparedBy)"
   }
 
-  /// Returns a field that says which node computed a message's MACs, and for which replicas they
-  /// are invalid.
+  /// Returns a field that says which node computed a message's MACs, and points out a false sender
+  /// or invalid MACs.
   func authenticationField(of message: Message) -> MessageField {
     let macAuthorName: String = message.signedBy.map(\.description) ?? "nobody"
     let receiversWithInvalidMAC: [ReplicaID] = message.authenticator.receivers.filter {
@@ -102,7 +106,8 @@ extension EventFormatter {
     return MessageField(.authenticator, macAuthorName + note)
   }
 
-  /// Explains a field that MACs or an optimisation add or redefine; nil for any other field.
+  /// Returns the help text for a message field that is specific to MACs or another optimisation;
+  /// nil if there is no such text.
   func meaningUnderOptimisations(of field: MessageField, in message: Message) -> String? {
     switch (message, field.kind) {
     case (.viewChange(let viewChange), _) where viewChange.claims != nil:

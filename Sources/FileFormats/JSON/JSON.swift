@@ -13,10 +13,11 @@ package enum JSON: Sendable, Equatable {
 
   package static func number(_ value: Int) -> JSON { .decimal(JSONNumber(value)) }
 
-  /// The maximum nesting depth of arrays and objects.
+  /// The maximum nesting depth of arrays and objects that the parser accepts.
   package static let depthLimit: Int = 64
 
-  /// The maximum total number of values in a document, which bounds the memory needed to parse it.
+  /// The default limit on the number of values in a document, which bounds the memory needed to
+  /// parse it.
   package static let valueLimit: Int = 5_000_000
 
   /// Parses one JSON value from UTF-8 bytes.
@@ -43,7 +44,9 @@ package enum JSON: Sendable, Equatable {
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// The value on one line with sorted keys, which is the same for all equal values.
+  /// The JSON text on one line, with sorted keys.
+  ///
+  /// Equal values have the same canonical text.
   package var canonicalText: String { text(sortingKeys: true) }
 
   private func text(sortingKeys: Bool) -> String {

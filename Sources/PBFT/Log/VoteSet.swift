@@ -1,4 +1,4 @@
-/// The votes of one phase for one sequence number, one per sender, in order of arrival.
+/// The votes of one phase for one sequence number, in order of arrival.
 ///
 /// While all votes agree, which is nearly always, the set stores only the first vote and the
 /// senders' IDs packed into integers. Copying the set then copies no array. Votes that differ are
@@ -6,9 +6,10 @@
 struct VoteSet: Hashable, Sendable {
   private enum Content: Hashable, Sendable {
     case none
-    /// Every vote equals this first vote except for its sender.
+    /// Every vote equals this first vote except for its sender and signature.
     case unanimous(Vote)
-    /// The votes are stored individually, because they differ or a replica has voted twice.
+    /// The votes are stored individually, because they differ, a replica has voted twice, or a
+    /// signature is not valid for every receiver.
     case mixed([Vote])
   }
 
@@ -40,8 +41,9 @@ struct VoteSet: Hashable, Sendable {
     packedArrivalOrder = 0
   }
 
-  /// Returns whether a vote is validly signed, matches all earlier votes and comes from a new
-  /// sender.
+  /// Returns whether the set can be stored as `.unanimous` after adding `vote`.
+  ///
+  /// All votes must match, be validly signed and come from different senders.
   @inline(__always)
   private func keepsUnanimity(_ vote: Vote) -> Bool {
     switch content {
@@ -59,7 +61,8 @@ struct VoteSet: Hashable, Sendable {
     senderMask & (1 &<< UInt16(replica.number)) != 0
   }
 
-  /// The first vote if all votes agree, or nil if they differ or there are none.
+  /// The first vote, if all votes match, are validly signed and come from different senders;
+  /// otherwise nil.
   var unanimousVote: Vote? { if case .unanimous(let first) = content { first } else { nil } }
 
   /// Removes all votes of a replica.
@@ -100,8 +103,9 @@ struct Vote: Hashable, Sendable {
   /// The sender's number, stored in 32 bits so that it shares a machine word with `signatureBits`
   /// without padding.
   private let senderNumber: Int32
-  /// The signature's packed bits without the authenticator, which keeps a vote at seven machine
-  /// words.
+  /// The signature, encoded in 32 bits.
+  ///
+  /// Its MAC vector (authenticator) is not stored, so that a vote fits in seven machine words.
   private let signatureBits: Int32
 
   @inline(__always)

@@ -9,11 +9,11 @@ extension Replica {
   @inline(__always)
   func isOff(_ rule: Rule) -> Bool { settings.rulesOff.contains(rule) }
 
-  /// Whether a rule's condition holds, or the rule is off.
+  /// Returns `condition` if `rule` is enabled, and true if it is disabled.
   @inline(__always)
   func satisfies(_ rule: Rule, _ condition: Bool) -> Bool { condition || isOff(rule) }
 
-  /// Adds an observation to the effects, if the reporting options ask for its kind.
+  /// Reports a protocol event to the simulator, if reporting is enabled for events of this kind.
   @inline(__always)
   func report(
     _ kind: ReportingOptions, _ observation: @autoclosure () -> Observation,
@@ -28,7 +28,9 @@ extension Replica {
     if reporting.contains(.details) { effects.report(result()) }
   }
 
-  /// Reports that a sequence number has reached a phase, and includes the vote count.
+  /// Reports that a sequence number has reached a phase, if phase reporting is enabled.
+  ///
+  /// For prepared and committed, the report includes the vote count.
   @inline(__always)
   func reportPhase(_ phase: Phase, of n: SequenceNumber, _ effects: inout [Effect]) {
     guard reporting.contains(.phases), let prePrepare = log[at: n].prePrepare else { return }
@@ -44,8 +46,10 @@ extension Replica {
     effects.observe(.phase(phase, prePrepare.view, n, prePrepare.digest, result))
   }
 
-  /// Reports that the replica has entered a view, along with the rules used to compute the
-  /// NEW-VIEW's set O from its set V.
+  /// Reports that the replica has entered a view.
+  ///
+  /// If detailed reporting is enabled, it also reports how the NEW-VIEW's PRE-PREPAREs (O) follow
+  /// from its VIEW-CHANGEs (V).
   func reportViewEntered(_ newView: NewView, _ selection: Selection, _ effects: inout [Effect]) {
     if reporting.contains(.details) {
       let results: [RuleResult] =
@@ -58,8 +62,8 @@ extension Replica {
       .view(view, active: true, Observation.ViewEntry(newView: newView, selection: selection)))
   }
 
-  /// Returns a result that states whether the primary has proposed a newly received request and, if
-  /// not, why.
+  /// Describes what the primary did with a newly received request: it proposed the request, or left
+  /// it waiting.
   @inline(__always)
   func resultOfProposing(_ request: Request) -> RuleResult {
     guard isOn(.requestAtPrimary) else { return .notProposed(lastAssigned: lastAssigned) }

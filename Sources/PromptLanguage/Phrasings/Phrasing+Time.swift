@@ -1,10 +1,11 @@
 internal import Language
 
-/// Informal wordings of the commands that step, run and rewind the simulation, including
+/// Informal wordings of the commands that run, rewind and debug the simulation, including
 /// abbreviations from gdb and vim.
 extension Phrasing {
   static let timelinePhrasings: [Phrasing] = rewindPhrasings + advancePhrasings + debuggingPhrasings
 
+  /// Other ways to type commands such as `back` and `goto`, for example "undo" or "jump to start".
   private static let rewindPhrasings: [Phrasing] = [
     Phrasing("back", verbs: "undo u", ignoring: "last command that it", ["": "back $undo"]),
     Phrasing("step", verbs: "redo", ["": "step $redo"]),
@@ -49,6 +50,7 @@ extension Phrasing {
       ["": .unclear("say how far to go back", "back 1s;back view;goto 0")]),
   ]
 
+  /// Other ways to type commands such as `step` and `run`, for example "tick" or "wait 1s".
   private static let advancePhrasings: [Phrasing] = [
     Phrasing(
       "step",

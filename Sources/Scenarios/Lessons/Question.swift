@@ -17,7 +17,8 @@ package struct Question: Hashable, Sendable {
 package struct Solution: Hashable, Sendable {
   /// The zero-based indices of the correct choices.
   package let correctChoices: [Int]
-  /// The answer as computed from the question's `answer` line; nil if it has no such line.
+  /// The correct value, computed by the `answer` statement in the lesson file; nil if the question
+  /// has no such statement.
   package let value: AnswerValue?
   /// The feedback for each choice, if any.
   package let choiceFeedback: [String?]

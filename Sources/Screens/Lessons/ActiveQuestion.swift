@@ -21,15 +21,14 @@ package struct ActiveQuestion: Hashable, Sendable {
 }
 
 extension Lesson {
-  /// Returns the index of the scenario line for one of the lesson's pauses (stops).
+  /// Returns the index of the scenario line at which the lesson makes pause number `stopIndex`.
   ///
-  /// The result is nil for the implicit pause at the end of the scenario.
+  /// The result is nil for the implicit pause at the end of the scenario, which has no line.
   func lineIndex(ofStop stopIndex: Int) -> Int? {
     stopLineIndices.indices.contains(stopIndex) ? stopLineIndices[stopIndex] : nil
   }
 
-  /// Returns the question that is asked, or whose answer is revealed, at one of the lesson's pauses
-  /// (stops).
+  /// Returns the question that the lesson asks or answers at pause number `stopIndex`, if any.
   func questionBlock(at stopIndex: Int) -> Scenario.QuestionBlock? {
     lineIndex(ofStop: stopIndex).flatMap {
       scenario.question(askedAt: $0) ?? scenario.question(revealedAt: $0)
@@ -39,15 +38,16 @@ extension Lesson {
   func activeQuestion(at stopIndex: Int) -> ActiveQuestion? {
     guard let block = questionBlock(at: stopIndex) else { return nil }
     var response = answers[block.askIndex] ?? QuestionResponse()
-    // Hide the solution again if the user has gone back to the point in the lesson that asks the
-    // question.
+    // Keep the solution hidden while the question is being asked, even if the user has seen it and
+    // then gone back.
     if lineIndex(ofStop: stopIndex) == block.askIndex { response.solution = nil }
     return ActiveQuestion(question: block.question, response: response)
   }
 }
 
 extension Model {
-  /// Records the user's answer and reveals the solution.
+  /// Records the user's answer and reveals the solution; shows an error if a lesson has no open
+  /// question.
   mutating func answer(_ guess: StudentAnswer) {
     if teachingAids.quizSession != nil {
       teachingAids.quizSession?.recordAnswer(guess)

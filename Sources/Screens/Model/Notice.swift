@@ -5,7 +5,8 @@ package struct Notice: Hashable, Sendable {
   package let isError: Bool
   /// Whether the text quotes the user's input.
   ///
-  /// If so, any key names in the text are shown unchanged, even if the user has rebound those keys.
+  /// Keyboard shortcuts named in a notice are normally rewritten to match the user's key bindings.
+  /// A notice that quotes input is left unchanged.
   let quotesUserInput: Bool
 
   init(_ text: String) {

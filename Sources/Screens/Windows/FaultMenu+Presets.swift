@@ -2,8 +2,9 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// The fault menu items that save the user from typing several commands, or from working out their
-/// arguments.
+/// Ready-made items of the fault menu, such as "delays messages beyond the timeout".
+///
+/// Each item works out the commands and arguments for the user.
 extension FaultMenu {
   private static let maxBurstSize: Int = 1_000
 
@@ -42,10 +43,10 @@ extension FaultMenu {
       }, appliesTo: { $0.hasCheckpoints }),
   ]
 
-  /// Returns one fault menu item for each normal-case, view-change or checkpoint message type that
-  /// replicas receive.
+  /// Returns the menu items that let one message type, such as COMMIT, reach only the replicas that
+  /// the user chooses.
   ///
-  /// Each item restricts delivery of that message type to the replicas that the user chooses.
+  /// There is an item for each normal-case, view-change and checkpoint message type, except REPLY.
   static func selectiveDeliveryTemplates(in world: World) -> [FaultMenuTemplate] {
     let replicationProtocol: ReplicationProtocol = world.settings.protocol
     let kinds: [Message.Kind] =

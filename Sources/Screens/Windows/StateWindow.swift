@@ -7,11 +7,15 @@ internal import Simulation
 
 /// The window that shows the selected replica's state.
 struct StateWindow: ScrollingWindow {
+  /// The number of lines by which the window is scrolled.
   var scroll: Int = 0
+  /// The keys that select a replica work while this window is open.
   let isAboutReplica: Bool = true
+  /// The keys that move through the history work while this window is open.
   let isAboutStep: Bool = true
 
   func title(in scene: Scene) -> String { "State of \(scene.replica)" }
+  /// Returns the data that the window needs from the history: the message count of each request.
   func lookups(in scene: Scene) -> [Lookup] { [.costs] }
 
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {
@@ -43,7 +47,9 @@ struct StateDrawing: Drawing {
     return lines
   }
 
-  /// A group of related lines; the last span of each line is its value.
+  /// A group of related lines in the window, such as "Disk".
+  ///
+  /// A line is usually a label followed by a value.
   private struct StateSection {
     let title: String?
     let lines: [[Span]]
@@ -128,8 +134,8 @@ struct StateDrawing: Drawing {
       ]
   }
 
-  /// Returns lines that compare the message count of each client's latest request with the
-  /// normal-case count.
+  /// Shows how many messages each client's latest request has caused and, for comparison, how many
+  /// a request needs in the normal case.
   private func messageCountLines(_ world: World) -> [[Span]] {
     world.latestRequests.flatMap { request -> [[Span]] in
       let cost: RequestCost = scene.lookups.messageCosts.fullCost(of: request, upTo: world.step)

@@ -27,8 +27,9 @@ extension FaultKind {
       help: "use `invent-prepared` for a false claim")
   }
 
-  /// Explains why the fault does not take effect at once, and when it will; returns nil if it can
-  /// start immediately.
+  /// Explains why the fault does not take effect at once, and when it will.
+  ///
+  /// Returns nil if the fault can start immediately, or if the replica does not run PBFT.
   public func deferralReason(for replica: ReplicaID, in world: World) -> String? {
     world.pbft(replica).flatMap(deferralReason(for:))
   }
@@ -84,15 +85,16 @@ extension Replica {
 }
 
 extension FaultSpecification {
-  /// Returns an error if the fault's kind, parameter or message filter (`target`) is impossible for
-  /// the replica.
+  /// Returns an error if the replica cannot be given this fault as specified.
   func validationError(for replica: ReplicaID, in world: World) -> CommandError? {
     kind.validationError(for: replica, in: world)
       ?? world.adversaryHost(replica).validationError(for: self)
   }
 
-  /// Returns an error if the fault's parameter or message filter (`target`) is impossible for a
-  /// PBFT replica.
+  /// Checks the fault's parameter, and the views, sequence numbers and recipients that the fault is
+  /// limited to.
+  ///
+  /// Returns an error if any of them is impossible for this PBFT replica.
   func validationError(for replica: Replica) -> CommandError? {
     let id: ReplicaID = replica.id
     if let error = parameterError(for: replica) { return error }
@@ -203,7 +205,7 @@ extension FaultSpecification {
 
 extension Replica {
   /// Returns whether this replica is the primary of any view in `views`, ignoring views before
-  /// `primaryView`.
+  /// `earliestView`.
   fileprivate func isPrimaryOfAnyView(in views: ClosedRange<View>, from primaryView: View) -> Bool {
     firstViewAsPrimary(from: max(primaryView, views.lowerBound)).map(views.contains) ?? false
   }

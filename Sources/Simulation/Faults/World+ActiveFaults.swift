@@ -12,8 +12,8 @@ extension World {
 
   /// Adds a Byzantine fault to a replica.
   ///
-  /// Silence excludes all other faults. A new equivocation replaces an earlier one, and most other
-  /// faults also replace an earlier fault of the same kind.
+  /// A replica cannot be silent and have another fault, so adding either one removes the other.
+  /// Most faults, including equivocation, also replace an earlier fault of the same kind.
   mutating func addFault(_ replica: ReplicaID, _ behaviour: ActiveFault.Behaviour) {
     let replicaIndex = replica.index
     byzantineMask |= 1 << UInt16(replicaIndex)
@@ -36,10 +36,11 @@ extension World {
     activeFaults[replica.index] = []
   }
 
-  /// Sends a faulty replica's message after letting each of the replica's active faults alter it in
-  /// turn.
+  /// Applies each of a Byzantine replica's faults to an outgoing message, and sends the messages
+  /// that result, if any.
   ///
-  /// `author` is the index of the fault that created the message, if any; that fault is skipped.
+  /// If the message was injected by one of those faults, `author` is that fault's index, and that
+  /// fault is not applied.
   mutating func sendThroughAdversaries(
     _ message: Message, of replica: ReplicaID, to: Principal, author: Int?,
     _ traceEvents: inout [TraceEvent]
@@ -71,8 +72,8 @@ extension World {
     }
   }
 
-  /// Sends the extra messages that a replica's Byzantine faults create after the replica has
-  /// handled an event.
+  /// Sends the extra messages that a Byzantine replica makes up on its own initiative, such as
+  /// conflicting proposals.
   mutating func sendUnpromptedMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let replicaIndex = replica.index
     let host: any AdversaryHost = adversaryHost(replica)
@@ -106,8 +107,8 @@ package struct ConflictingProposals: Hashable, Sendable {
 }
 
 extension World {
-  /// Returns the conflicting proposals that a replica sent in its current view; nil if it has not
-  /// equivocated in that view.
+  /// Returns the conflicting proposals that a replica sent in its current view; nil if it sent none
+  /// or no longer has the equivocation fault.
   package func conflictingProposals(of replica: ReplicaID) -> ConflictingProposals? {
     for fault in activeFaults(of: replica) {
       guard let proposals = (fault.adversary as? Equivocator)?.sentProposals,

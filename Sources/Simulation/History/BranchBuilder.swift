@@ -17,11 +17,14 @@ package struct BranchBuilder: Sendable {
   private var commandIndex: Int = 0
   private var operation: ResumableOperation?
 
-  /// The duration of the wait that is recorded to extend a branch by one step when no event is
-  /// pending.
+  /// How much simulated time passes in a filler step.
+  ///
+  /// A filler step lengthens a branch when the simulation has no event to run.
   package static let idleWaitDuration: Duration = .milliseconds(1)
 
-  /// A note to attach to the step that is `offset` steps after the start of one of the commands.
+  /// A note to attach to a step of the new branch.
+  ///
+  /// The step comes `offset` steps after the start of the command at `commandIndex`.
   package struct StepNote: Hashable, Sendable {
     package let text: String
     package let commandIndex: Int
@@ -89,7 +92,8 @@ package struct BranchBuilder: Sendable {
     case .step, .run, .runUntil: return
     default: guard !hasBranched, history.step == history.end else { return }
     }
-    // A branch cannot fork from its parent's last step, so extend the parent by one step first.
+    // At the end of a branch, the command would extend that branch instead of starting a new one.
+    // Add a step and go back, so that the command forks.
     let (step, now): (Int, Instant) = (history.step, history.world.now)
     _ = try history.performAndRecord(
       history.world.nextDueTime == nil ? .wait(from: now, to: now + Self.idleWaitDuration) : .step)

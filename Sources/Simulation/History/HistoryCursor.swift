@@ -4,39 +4,43 @@ internal import PBFT
 ///
 /// After a switch of branch, the caller need not process again the steps that both branches share.
 public struct HistoryCursor: Sendable {
-  /// The visited step ranges, each with the stable ID of its branch.
+  /// The steps that the caller has already processed, as one range per branch.
+  ///
+  /// `id` is the branch's ID, not its index.
   private var visitedSegments: [(id: Int, first: Int, last: Int)] = []
 
   public init() {}
 
-  /// Marks the history's whole current path as visited, including the steps after the current step.
+  /// Marks every step from step 0 to the end of the current branch as processed.
   ///
-  /// Returns the last step that the new path shares with the previously visited path. No events are
-  /// read, which suits callers that fetch steps on demand.
+  /// Returns the last of those steps that had been processed before. No events are read, which
+  /// suits callers that fetch steps on demand.
   public mutating func adoptPath(of history: History) -> Int {
     let path = path(of: history)
     defer { visitedSegments = path }
     return lastCommonStep(with: path)
   }
 
-  /// Returns the last visited step that is still on the history's current path.
+  /// Returns the last processed step that is part of the current branch, or that the branch
+  /// inherits from an ancestor.
   package func lastCommonStep(with history: History) -> Int {
     lastCommonStep(with: path(of: history))
   }
 
-  /// Passes the trace events of each unvisited step, up to the current one, to `body`.
+  /// Passes the trace events of each unprocessed step, up to the current one, to `body`.
   ///
-  /// `intervals` limits the work of one call; an interval is the steps between two snapshots.
-  /// Callers must first discard their results for the steps after ``lastCommonStep(with:)``.
+  /// If `intervals` is given, one call covers at most `intervals` × `History.snapshotInterval`
+  /// steps. Callers must first discard their results for the steps after ``lastCommonStep(with:)``.
   package mutating func follow(
     _ history: History, atMost intervals: Int?, _ body: ([TraceEvent]) -> Void
   ) {
     advance(along: history, atMost: intervals) { history.visit($0, body) }
   }
 
-  /// Passes the range of unvisited steps, up to the current one, to `visit`.
+  /// Passes the range of unprocessed steps, up to the current one, to `visit`.
   ///
-  /// `intervals` limits the work of one call; an interval is the steps between two snapshots.
+  /// If `intervals` is given, one call covers at most `intervals` × `History.snapshotInterval`
+  /// steps.
   mutating func advance(
     along history: History, atMost intervals: Int?, _ visit: (ClosedRange<Int>) -> Void
   ) {

@@ -2,11 +2,13 @@ public import PBFT
 
 /// A kind of event that the `next` and `back` commands can jump to.
 public enum NavigationTarget: Hashable, Sendable {
-  /// A request makes progress: the first replica reaches a new phase or executes the request, or
-  /// the client accepts the result.
+  /// A request makes progress.
+  ///
+  /// Either a replica is the first to reach a phase or to execute the request, or the client
+  /// accepts the result.
   case phase
-  /// Any notable event: a view change, refused message, invariant violation, checkpoint, fault or
-  /// timeout.
+  /// Any notable event: a view change, refused message, invariant violation, stable checkpoint,
+  /// completed state transfer, fault or view-change timeout.
   case event
   /// A replica is the first to enter a view.
   case view
@@ -16,7 +18,7 @@ public enum NavigationTarget: Hashable, Sendable {
   case violation
   /// A checkpoint becomes stable, or a state transfer completes.
   case checkpoint
-  /// The user injects or repairs a fault in a replica, link or rule.
+  /// The user injects or repairs a fault, for example by crashing a replica or healing a link.
   case fault
   /// A view-change timer expires.
   case timeout
@@ -27,7 +29,7 @@ public enum NavigationTarget: Hashable, Sendable {
   /// The value of a watch expression changes.
   case change(WatchExpression)
 
-  /// The cases that have no associated value, in menu order.
+  /// The targets that a command names with a single keyword, in menu order.
   public static let withoutArguments: [NavigationTarget] = [
     .phase, .event, .view, .refusal, .violation, .checkpoint, .fault, .timeout, .note,
   ]
@@ -68,7 +70,7 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
   public static let checkpoint = StepMarks(rawValue: 32)
   public static let fault = StepMarks(rawValue: 64)
   public static let timeout = StepMarks(rawValue: 128)
-  /// A timer other than the view-change timer fires.
+  /// A timer other than the view-change timer fires, such as a client's retry timer.
   public static let otherTimer: StepMarks = StepMarks(rawValue: 256)
   /// A state transfer completes.
   public static let transfer = StepMarks(rawValue: 512)
@@ -138,7 +140,7 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
 }
 
 extension World {
-  /// The highest view in which any replica is active.
+  /// The highest view in which any replica is active; view 0 if no replica is active.
   var latestView: View {
     machines.compactMap(viewStatus).filter(\.isActive).map(\.view).max() ?? View(0)
   }
@@ -164,7 +166,7 @@ extension World {
     return !executions.contains { $0.digest == digest && $0.replicaMask & otherReplicasMask != 0 }
   }
 
-  /// Whether no other replica is in this view or a later one.
+  /// Whether no other PBFT replica is active in `view` or has moved beyond it.
   fileprivate func isFirst(_ replica: ReplicaID, in view: View) -> Bool {
     !replicas.contains {
       $0.id != replica && ($0.view > view || ($0.view == view && $0.isActive))

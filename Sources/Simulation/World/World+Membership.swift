@@ -15,13 +15,14 @@ extension World {
       .first { $0.epoch > epoch }
   }
 
-  /// Returns the settings with the membership of the epoch that contains `view`.
+  /// Returns a copy of the settings whose members are the replicas of `view`.
   public func settings(of view: View) -> Settings {
     view.epoch == members.epoch
       ? settings : settings(for: invariantChecker.memberHistory.members(of: view))
   }
 
-  /// Returns the settings with the membership that is in force at sequence number `n`.
+  /// Returns a copy of the settings whose members are the replicas responsible for sequence number
+  /// `n`.
   ///
   /// Only the membership changes executed so far are taken into account.
   public func settings(at n: SequenceNumber) -> Settings {
@@ -35,9 +36,10 @@ extension World {
     return settings
   }
 
-  /// The earlier memberships (epochs) that some correct replica still operates under.
+  /// The earlier memberships in which some correct, running member has not yet moved to a later
+  /// membership.
   ///
-  /// Byzantine members of such an epoch can still mislead that replica.
+  /// The Byzantine replicas of such a membership can still mislead that member.
   public var unfinishedEpochs: [Membership] {
     guard members.epoch > 0, !usesOtherProtocol else { return [] }
     return invariantChecker.memberHistory.epochs.prefix(members.epoch).filter { membership in
@@ -53,12 +55,15 @@ extension World {
       ? [] : invariantChecker.memberHistory.epochs.dropLast().map(\.cluster)
   }
 
-  /// Whether a replica is a member, or a former member that still serves the new members.
+  /// Whether a replica is a member, or a removed member that is still transferring its state to the
+  /// new members.
   public func takesPart(_ replica: ReplicaID) -> Bool {
     members.contains(replica) || allReplicas.servesSuccessors(replica)
   }
 
-  /// Whether a replica took part in the protocol at an earlier step; see ``takesPart(_:)``.
+  /// Whether a replica was a member at `step`.
+  ///
+  /// For a step in the current epoch, the result is that of ``takesPart(_:)``.
   public func tookPart(_ replica: ReplicaID, atStep step: Int) -> Bool {
     guard settings.isReconfigurable else { return true }
     let membersAtStep = invariantChecker.memberHistory.members(atStep: step)

@@ -2,27 +2,29 @@ internal import Platform
 
 /// A file that is written atomically.
 ///
-/// All output files except the autosave journal use this class. The data goes to a temporary file,
-/// which replaces the destination when complete, so the old file survives if the program ends
-/// early. Symbolic links are followed.
+/// The data goes to a temporary file, which replaces the destination when complete, so the old file
+/// survives if the program ends early. Symbolic links are followed. The autosave journal does not
+/// use this class.
 ///
 /// Pipes, devices and files that the shell has already opened for the program are written directly.
-/// An input file or the journal of a running process is never replaced.
+/// A file that the caller lists as an input, or the journal of a running process, is never
+/// replaced.
 final class OutputFile {
   let path: String
-  /// A short description of the file being overwritten, such as `a trace`; nil if nothing is
+  /// A short description of the file being overwritten, such as `a trace`; nil if no content is
   /// overwritten.
   let replacedFileDescription: String?
   private var writer: BufferedWriter
-  /// The temporary and final paths; nil if the destination is written directly.
+  /// The temporary and final paths; nil if the destination is written directly, and after the
+  /// rename.
   private var pendingRename: (from: String, to: String)?
   /// Whether the destination did not exist when this file was opened.
   private let isNew: Bool
 
-  /// Opens `path` for writing, replacing any existing file; throws if that file is one of the
-  /// `inputs`.
+  /// Opens `path` for writing; throws if it is one of the `inputs`.
   ///
-  /// A `.pbft` file can be created or replaced only if `isSession` is true.
+  /// Set `isSession` when saving a session. No other output may create a `.pbft` file or replace a
+  /// non-empty one.
   init(
     _ path: String, isSession: Bool = false, sparing inputs: [String] = []
   ) throws(FileError) {
@@ -83,7 +85,8 @@ final class OutputFile {
     if let pendingRename { PartialFileCleanup.remove(pendingRename.from) }
   }
 
-  /// Whether this file is the same file or pipe as stdout; false for a terminal.
+  /// Whether this file is the same file or pipe as stdout; false for a terminal or another
+  /// character device.
   var isStandardOutput: Bool {
     var (fileStatus, stdoutStatus) = (stat(), stat())
     return fstat(writer.descriptor, &fileStatus) == 0 && fstat(STDOUT_FILENO, &stdoutStatus) == 0
@@ -95,7 +98,7 @@ final class OutputFile {
 
   func write(bytes: [UInt8]) { writer.write(bytes: bytes) }
 
-  /// Flushes the buffer and renames the temporary file to its final path.
+  /// Flushes the buffer and renames the temporary file, if there is one, to its final path.
   func finish() throws(FileError) {
     writer.flush()
     if let problem = writer.writeError {
@@ -115,7 +118,7 @@ final class OutputFile {
     JournalFile.syncFolder(folder(of: pendingRename.to))
   }
 
-  /// Finishes the file, and reports on stderr if it replaced an existing file.
+  /// Finishes the file, and reports on stderr if it replaced a non-empty file.
   func finishAndReport() throws(FileError) {
     try finish()
     if let replacedFileDescription {
@@ -163,8 +166,9 @@ final class OutputFile {
     return path
   }
 
-  /// Returns a duplicate of a descriptor that already writes to the file, as stdout does after `>
-  /// FILE`.
+  /// If the process already has `file` open for writing, returns a duplicate of that descriptor.
+  ///
+  /// This happens when the shell redirects stdout to the file, for example.
   private static func existingDescriptor(for file: stat) -> Int32? {
     for descriptor in STDOUT_FILENO..<256 {
       var status = stat()
@@ -181,8 +185,7 @@ final class OutputFile {
 
 /// Creates new files without ever overwriting an existing one.
 extension OutputFile {
-  /// Writes each text to a new file named `name` plus the extension paired with that text, and
-  /// returns the file names.
+  /// Writes one new file per text, such as `name.svg` and `name.txt`, and returns the file names.
   ///
   /// If any of the names is taken, a number is added to all of them. Either all files are written
   /// or none. Signals are blocked during the call, so that no empty file is left behind.

@@ -5,7 +5,7 @@ import Scenarios
 import Simulation
 import Testing
 
-/// Each scenario in `demos/rules` disables one protocol rule to show why the rule is needed.
+/// The scenarios in `demos/rules` show why a protocol rule is needed by disabling it.
 ///
 /// For comparison, the tests also run each scenario with the rule enabled (the control run).
 @Suite struct `Demos that disable one rule` {
@@ -21,7 +21,7 @@ import Testing
     path.split(separator: "/").last?.split(separator: ".").first.flatMap { Rule(name: String($0)) }
   }
 
-  @Test func `every non-redundant rule that can be disabled has a demo of running without it`()
+  @Test func `every rule that the protocol needs and that the user can disable has a demo`()
     throws
   {
     let rulesWithDemo = try RepositoryFiles.ruleDemos().compactMap(Self.rule)
@@ -60,7 +60,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.ruleDemos())
-  func `a demo that disables a rule fails one of its checks if the rule stays enabled`(path: String)
+  func `the failure that a demo expects does not occur while all rules are enabled`(path: String)
     throws
   {
     guard path != Self.tooManyFaultsDemoPath else { return }
@@ -80,7 +80,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.ruleDemos())
-  func `each rule demo shows the expected failure while its rule is disabled`(path: String) throws {
+  func `each demo shows the failure that it expects`(path: String) throws {
     let scenario = try Self.scenario(path)
     var player = ScenarioPlayer(scenario)
     try player.play()
@@ -95,7 +95,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.ruleDemos())
-  func `each rule demo shows correct behaviour when its rule is enabled again`(path: String) throws
+  func `each demo passes its checks for correct behaviour when all rules are enabled`(path: String) throws
   {
     let scenario = try Self.scenario(path)
     var player = ScenarioPlayer(scenario, isControlRun: true)
@@ -106,15 +106,16 @@ import Testing
     }
     #expect(!player.outcomes.isEmpty)
     // Skip the demo with two faulty replicas out of four, which violates safety even with all rules
-    // enabled. That demo passes the checks above only because they apply before its second fault.
+    // enabled. Its own safety check passes because it runs while only one replica is faulty.
     if path != Self.tooManyFaultsDemoPath { #expect(player.history.world.violations.isEmpty) }
   }
 
   @Test(arguments: try RepositoryFiles.ruleDemos())
-  func `each demo of a disabled rule is narrated and survives being printed and reparsed`(
+  func `each demo is unchanged after being converted to text and parsed again`(
     path: String
   ) throws {
     let scenario = try Self.scenario(path)
+    // A demo must also explain itself, with at least two captions and two pauses.
     var narrationCount = 0
     var stopCount = 0
     for statement in scenario.statements {

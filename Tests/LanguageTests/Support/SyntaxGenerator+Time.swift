@@ -2,9 +2,11 @@ import PBFT
 import Simulation
 
 extension SyntaxGenerator {
-  /// The number of command variants that `timeCommand(form:)` can generate.
+  /// The number of command variants that `historyCommand(form:)` can generate.
   static let timeCommandFormCount = 16
 
+  /// Returns a command that navigates or annotates the history, with random arguments; `form`
+  /// selects the command.
   mutating func timeCommand(form: Int) -> TimeCommand {
     switch form {
     case 0: .forward(1 + integer(below: 2_000))

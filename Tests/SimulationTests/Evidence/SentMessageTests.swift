@@ -87,7 +87,7 @@ import Testing
   }
 
   @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
-  func `looking up a multicast finds every recipient's copy, even if the copies differ`(
+  func `looking up one recipient's copy of a multicast finds the other recipients' copies too`(
     _ seed: UInt64
   ) {
     let (history, allEvents) = randomHistory(seed, rounds: 50)

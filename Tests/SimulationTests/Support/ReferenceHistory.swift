@@ -2,8 +2,8 @@ import PBFT
 
 @testable import Simulation
 
-/// A naive implementation of `History`, which stores the state at every step and searches all steps
-/// for each command.
+/// A naive implementation of `History` that stores the full state at every step and finds events by
+/// linear search.
 ///
 /// The real `History` saves time and memory with snapshots, replays and per-step event flags, but
 /// must give the same answers.
@@ -92,7 +92,8 @@ struct ReferenceHistory {
     step += 1
   }
 
-  /// Returns whether `condition` changes from false to true at `step` of the current branch.
+  /// Returns whether `condition` holds at `step` of the current branch but not at the step before,
+  /// if there is one.
   func becomesTrue(_ condition: Condition, at step: Int) -> Bool {
     world(at: step).holds(condition) && (step == 0 || !world(at: step - 1).holds(condition))
   }
@@ -115,9 +116,9 @@ struct ReferenceHistory {
     isStoppedAtBreakpoint = hitsBreakpoint(at: step)
   }
 
-  /// Returns the action recorded for the next step, or `.step` if none is recorded.
+  /// Returns the next action that is due by the time `limit`, if any.
   ///
-  /// Returns nil if no action is due by the time `limit`.
+  /// A recorded action takes priority over running the simulation's next event.
   private func nextAction(until limit: Instant) -> StepAction? {
     if step < lastStep, let recordedAction = nodes[currentNodeIndices[step + 1]].action {
       switch recordedAction {
@@ -150,7 +151,8 @@ struct ReferenceHistory {
     self.step = step
   }
 
-  /// Deletes the branch `target` and all its descendants.
+  /// Deletes the branch `target` and all its descendants; throws if that would delete the root or
+  /// the current branch.
   mutating func deleteBranch(_ target: Int) throws(CommandError) {
     let keptBranches = nodeIndicesByBranch.indices.filter { index in
       !nodeIndicesByBranch[index].contains { nodes[$0].owningBranchIndex == target }
@@ -211,8 +213,8 @@ struct ReferenceHistory {
 
   /// Returns whether an event is of the kind that `target` describes.
   ///
-  /// An event that enters a view, or a phase for a given request, matches only at the first replica
-  /// that does so.
+  /// When several replicas enter the same view or reach the same phase, only the first replica's
+  /// event matches. The targets `.event`, `.at`, `.note` and `.change` never match.
   private func eventMatches(
     _ kind: TraceEvent.Kind, _ target: NavigationTarget, _ seenEventKeys: inout Set<[String]>
   ) -> Bool {

@@ -4,9 +4,9 @@
 /// A reference implementation for testing `SearchKey`, the hash that identifies equivalent
 /// simulation states.
 ///
-/// It lists, as text, everything that determines the simulation's future, sorted wherever order
-/// does not matter. It shares no code with `SearchKey` except the fingerprints of individual
-/// values.
+/// It lists the state of the replicas, the clients and the messages in flight as text, sorted
+/// wherever order does not matter. It shares no code with `SearchKey` except the fingerprints of
+/// individual values.
 struct ReferenceSearchKey: Hashable {
   private(set) var lines: [String] = []
 
@@ -53,7 +53,10 @@ struct ReferenceSearchKey: Hashable {
     return lines
   }
 
-  /// Describes a message, reducing each certificate to what it proves and its number of votes.
+  /// Returns a message as text for comparison.
+  ///
+  /// For the certificates in a VIEW-CHANGE or NEW-VIEW, the text gives the number of votes but not
+  /// the voters.
   private static func text(_ message: Message) -> String {
     switch message {
     case .viewChange(let message):
@@ -76,7 +79,7 @@ struct ReferenceSearchKey: Hashable {
 
   private static func text(_ part: some Fingerprintable) -> String { fingerprintText(part) }
 
-  /// Returns the fingerprint of a value that needs no sorting before comparison.
+  /// Returns the hash of a value as text.
   private static func fingerprintText(_ part: some Fingerprintable) -> String {
     StateHash(bits: Fingerprint.bits { $0.combine(part) }).description
   }

@@ -34,14 +34,17 @@ extension Replica {
       : history.indices.contains(view.epoch - 1) ? history[view.epoch - 1] : settings.members
   }
 
-  /// The membership after each reconfiguration that this replica has executed or holds a proof of,
-  /// oldest first.
+  /// The membership after each reconfiguration that this replica knows of, oldest first.
+  ///
+  /// The replica knows of a reconfiguration if it has executed the request or holds an `EpochProof`
+  /// for it.
   var membershipHistory: [Membership] {
     let longestHistory: [Membership] =
       state.memberships.count >= epochProofs.count ? state.memberships : epochProofs.map(\.members)
     guard longestHistory.count < view.epoch else { return longestHistory }
-    // If the user has disabled reconfiguration rules, an epoch can begin without its proof. Both
-    // `state.memberships` and `epochProofs` may then be incomplete, so merge them.
+    // Neither `state.memberships` nor `epochProofs` covers all epochs, so merge the two. This can
+    // happen if the user has disabled reconfiguration rules, which lets an epoch begin without an
+    // `EpochProof`.
     let candidates: [Membership] = epochProofs.map(\.members) + state.memberships
     return (1...view.epoch).map { epoch in
       candidates.first { $0.epoch == epoch } ?? settings.members
@@ -83,9 +86,9 @@ extension Replica {
       reportDetail(result, &effects)
       return "refused: \(reason)"
     }
-    // The change takes effect at the next checkpoint, which is the same at every replica. That
-    // checkpoint lies within the watermarks, because the log size is a multiple of the checkpoint
-    // interval.
+    // The change takes effect after the first checkpoint at or above n, which is the same at every
+    // replica. That checkpoint lies within the watermarks, because the log size is a multiple of
+    // the checkpoint interval.
     let interval = settings.checkpointInterval
     let nextCheckpoint = SequenceNumber((n.number + interval - 1) / interval * interval)
     let nextMembers = members.applying(
@@ -103,7 +106,8 @@ extension Replica {
     return "epoch \(nextMembers.epoch) after n = \(nextMembers.since.number)"
   }
 
-  /// Why a membership change is impossible, as a rule result and as text; nil if it is allowed.
+  /// Returns the rule that a membership change breaks and an error message for the client; nil if
+  /// the change is allowed.
   private func rejection(
     of change: MembershipChange, by client: ClientID, at n: SequenceNumber, _ members: Membership
   ) -> (RuleResult, String)? {

@@ -9,8 +9,9 @@ extension Replica {
     if settings.usesMACs {
       sendViewChangeWithClaims(after: previousView, &effects)
     } else {
-      // Save the prepared certificates again. A missing batch may have arrived since the replica
-      // left the view, and the VIEW-CHANGE must include that batch's certificate too.
+      // `leaveView` normally saves no certificates if a view change is already under way. A batch
+      // that was missing may have arrived during that view change and completed a certificate, so
+      // save them here too.
       log.keepCertificates(in: settings)
       // `stableProof` supplies the message's n (the last stable checkpoint) and C (its proof).
       let preparedProofs: [PreparedProof] = preparedCertificates(&effects)
@@ -23,7 +24,7 @@ extension Replica {
 
   /// Stops working in the current view and sets the view to v, without becoming active in v yet.
   ///
-  /// Every change of view, other than by reconfiguration, starts with this call.
+  /// Every change of view, other than by reconfiguration or restart, starts with this call.
   mutating func leaveView(for v: View, _ effects: inout [Effect]) {
     if settings.hasOptimisations { discardTentativeWork(&effects) }
     // Save the prepared certificates of the view that is ending.
@@ -33,8 +34,10 @@ extension Replica {
     stopTimer(&effects)
   }
 
-  /// Returns the VIEW-CHANGE's set P: a certificate for each batch that prepared at this replica
-  /// above the stable checkpoint (§4.4).
+  /// Returns the VIEW-CHANGE's set P: a certificate for each sequence number between the watermarks
+  /// that prepared at this replica (§4.4).
+  ///
+  /// The set is empty if the rule `proofsInViewChange` is disabled.
   func preparedCertificates(_ effects: inout [Effect]) -> [PreparedProof] {
     guard isOn(.proofsInViewChange) else { return [] }
     let certificates: [PreparedProof] = log.slots.compactMap(\.certificate).filter {
@@ -57,7 +60,7 @@ extension Replica {
     guard satisfies(.viewChangeCurrent, canEnter(v)) else {
       return .oldViewChange(v, ownView: view, isRedundant: v <= enteredView)
     }
-    // Each replica counts once, for the highest view that it has asked for.
+    // Keep only one VIEW-CHANGE per sender: the one for the highest view.
     if isOn(.viewChangeOnce), let earlierViewChange = viewChanges.first(where: { $0.replica == i }),
       earlierViewChange.view >= v
     {
@@ -76,7 +79,7 @@ extension Replica {
     return .viewChangeCounted(v, have: viewChangeCount, need: voteThresholds.quorum)
   }
 
-  /// Whether v is the view that the replica is changing to, or a later one.
+  /// Whether v is later than the replica's view, or is the view that the replica is changing to.
   @inline(__always)
   func canEnter(_ v: View) -> Bool { v > view || (v == view && !isActive) }
 

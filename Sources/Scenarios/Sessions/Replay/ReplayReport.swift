@@ -31,7 +31,8 @@ package struct ReplayReport: Sendable {
 
   package private(set) var differences: [Difference] = []
   package private(set) var skippedCommands: [SkippedCommand] = []
-  /// The report's lines of text; empty if the file is intact and the replay matches the saved run.
+  /// The report's lines of text; empty if there is no problem and the replay did not need the rules
+  /// of an earlier release.
   package internal(set) var lines: [String] = []
 
   /// Whether the replay matches the saved run.
@@ -53,7 +54,8 @@ package struct ReplayReport: Sendable {
       return updatedDifference
     }
     lines = differences.map(\.text)
-    // A truncated last line has its own warning, so do not also report the missing final checksum.
+    // If the file ends in the middle of a line, the user gets a separate warning. Do not report the
+    // missing final checksum as well.
     let isPartial: Bool = isPartial || session.ignoredLine != nil
     if !matchesSavedRun {
       lines.append(session.causeOfDifference(isPartial: isPartial))
@@ -77,7 +79,7 @@ extension Session {
   /// Describes the edit or truncation that the file's checksums reveal.
   ///
   /// Returns nil if the file is intact, or uses version 1 of the session format, which has no
-  /// checksums.
+  /// checksums. A missing final checksum is ignored if `isPartial` is true.
   func damageDescription(isPartial: Bool) -> String? {
     if let lines = checksum.mismatchedLines {
       return "the file was edited or damaged in lines \(lines.lowerBound) to \(lines.upperBound)"
@@ -89,8 +91,8 @@ extension Session {
       "the file was edited or truncated: no checksum follows line \(checksum.lastChecksumLine + 1)"
   }
 
-  /// Explains why a replay differs from the saved run, based on the file's checksums and engine
-  /// revision.
+  /// Says whether a damaged file or a different version of the simulator could explain why a replay
+  /// differs from the saved run.
   func causeOfDifference(isPartial: Bool) -> String {
     guard let savedRevision = lastHeading.recordedEngineRevision else {
       return

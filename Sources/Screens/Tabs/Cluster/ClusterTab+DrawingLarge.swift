@@ -27,8 +27,8 @@ extension ClusterDrawing {
         left: region.columns >= 80 ? scene.viewPanelWidths(view)[1] : 0)
       return [scene.viewPanel(view, panel)] + replicaRowParts(table, n)
     }
-    // Choose a width for the view-number panel that does not push the replica boxes onto an extra
-    // row.
+    // The view number is drawn to the left of the replica boxes. Keep it narrow enough that the
+    // boxes need no extra row.
     let (panel, cardArea): (Region, Region) = body.split(
       left: scene.viewPanelWidths(view).first { rowCount(body.columns - $0) == cardRowCount } ?? 0)
     let replicaBoxes: [Region] = cardArea.rows(cardRowCount).flatMap {

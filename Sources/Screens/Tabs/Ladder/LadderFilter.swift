@@ -73,7 +73,8 @@ extension SequenceDiagramRow {
     return message?.view
   }
 
-  /// Returns whether the row refers to sequence number `n` or carries a proof about it.
+  /// Returns whether the row is a rollback of sequence number `n`, or a message that refers to `n`
+  /// or carries a proof about it.
   func concerns(_ n: SequenceNumber) -> Bool {
     if case .event(.observed(_, .rolledBack(let undoneExecution))) = content {
       return undoneExecution.sequence == n

@@ -14,7 +14,7 @@ struct AlterationItem {
   let unavailableReason: CommandError?
 }
 
-/// The alterations that are offered for a message in flight.
+/// Builds the menu of ways in which the user can tamper with a message in flight.
 extension World {
   /// Returns the alterations offered for this type of message, in the order in which the scenario
   /// language lists them.
@@ -28,8 +28,8 @@ extension World {
     }
   }
 
-  /// Returns sample changes to each field of the message, followed by the alterations that apply to
-  /// any message.
+  /// Returns sample changes to each alterable field of the message, followed by the alterations
+  /// that are listed for every message.
   private func candidateAlterations(_ envelope: Envelope) -> [Alteration] {
     let message = envelope.message
     let fieldAlterations: [Alteration] = message.kind.alterableFields.flatMap {

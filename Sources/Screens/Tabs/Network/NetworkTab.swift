@@ -55,6 +55,7 @@ struct NetworkTab: TabDefinition {
     }?.region
   }
 
+  /// Deselects the link when the user leaves this tab or moves to the list of messages.
   mutating func refresh(_ context: inout ActionContext) {
     if context.cursor.tab != .network || context.cursor.focus == .messages { selectedLink = nil }
   }

@@ -27,8 +27,9 @@ struct ScenarioPlayback {
 
   private var replay: Replay
   private var labeller: DigestLabeller
-  /// The last step that each scenario line produced, in order; empty if the scenario goes back in
-  /// time.
+  /// The last step that each scenario line produced, in order.
+  ///
+  /// The array is empty if the run has several branches or its steps were not produced in order.
   private let lastStepByLine: [(last: Int, line: Int)]
 
   /// Plays a scenario; an error in it ends the program with exit code 2.
@@ -79,6 +80,6 @@ struct ScenarioPlayback {
   /// Formats an event as `run --plain` prints it.
   func plainText(_ traceEvent: TraceEvent) -> String { labeller.formatter.traceLine(traceEvent) }
 
-  /// Returns the number of the scenario line that produced a step.
+  /// Returns the number of the scenario line that produced a step, or nil if that is unknown.
   func line(of step: Int) -> Int? { lastStepByLine.first { step <= $0.last }?.line }
 }

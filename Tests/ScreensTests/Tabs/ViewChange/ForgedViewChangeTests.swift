@@ -22,7 +22,7 @@ import Testing
       "R0 ◆ (1) forged 0 made-up rejected rejected rejected", "R0 ◆ (2) not in V 0 A (0) own")
   }
 
-  @Test func `a VIEW-CHANGE that only omits a certificate is marked as altered`() throws {
+  @Test func `a VIEW-CHANGE with a certificate left out is labelled as altered, not as forged`() throws {
     try driver(atLessonStop: 9).expect(
       "R0 ◆ (1) forged 5", "R0 ◆ (2) altered 0", "R0 ◆ (3) not in V 0 A (1)")
   }
