@@ -6,7 +6,7 @@ struct Grapheme {
 
   var columns: Int { secondCell == nil ? 1 : 2 }
 
-  /// Creates a grapheme from a single scalar.
+  /// Creates a grapheme from a single scalar; a scalar that has no width is shown as `?`.
   init(_ scalar: Unicode.Scalar, _ style: Style) {
     switch scalar.width {
     case .one: self.init(whole: Cell(whole: scalar, style))

@@ -1,6 +1,6 @@
 internal import Cells
 
-/// Maps the bytes and escape sequences that a terminal sends to keys.
+/// Decodes keys from a terminal's input bytes and escape sequences.
 extension Key {
   /// Creates the key for a typed character; most control codes map to a Ctrl combination, such as
   /// code 1 to Ctrl-A.
@@ -41,8 +41,8 @@ extension Key {
     } else if finalByte == UInt8(ascii: "Z") {
       self = .backTab
     } else {
-      // If a key's escape sequence ends in a letter, its first parameter must be absent (-1 here)
-      // or 1.
+      // Accept `ESC [ A` (no key code, -1 here) and `ESC [ 1 A`, but no other number before the
+      // letter.
       guard keyCode == -1 || keyCode == 1 else { return nil }
       self.init(letter: finalByte)
     }

@@ -40,8 +40,8 @@ import Testing
   }
 
   @Test func `fingerprints distinguish values, their order and the boundaries between them`() {
-    // The inputs within each group have the same types, because they stand for different values of
-    // one field.
+    // Fingerprints need to differ only between inputs of the same types, so each inner array is
+    // checked separately.
     let groups = [
       [
         fingerprintBits(), fingerprintBits(0), fingerprintBits(0, 0), fingerprintBits(1),
@@ -112,7 +112,7 @@ import Testing
         && fingerprintBits(forgedBatch) != fingerprintBits(fixture.batchA))
   }
 
-  @Test func `equal replicas have equal fingerprints, which change with each message received`() {
+  @Test func `two copies of a replica have the same fingerprint only while their states are equal`() {
     let fixture = ReplicaFixture()
     var (first, second) = (fixture.replica(1), fixture.replica(1))
     var distinctFingerprints: Set<UInt64> = [fingerprintBits(first)]

@@ -112,7 +112,7 @@ extension RealTerminal {
       try await terminal.eventually("the shell has it", terminal.modes) { $0 == modes }
     }
 
-    /// The catchable signals that terminate a process by default, and two crash signals.
+    /// Signals that a process can catch and that terminate it by default.
     static let terminatingSignals = [
       "HUP", "INT", "QUIT", "USR1", "USR2", "PIPE", "ALRM", "TERM", "XCPU", "XFSZ", "VTALRM",
       "PROF", "SYS", "SEGV", "ABRT",
@@ -178,7 +178,7 @@ extension RealTerminal {
     }
 
     @Test(arguments: ["2>&-", "<&- 2>&-", "2>/dev/full"])
-    func `the program runs normally when standard error is closed or full`(redirections: String)
+    func `the program runs normally when it cannot write to standard error`(redirections: String)
       async throws
     {
       let terminal = try Tmux()
@@ -217,8 +217,8 @@ extension RealTerminal {
 
     @Test func `repeated Ctrl-C ends a hung program and restores the terminal`() async throws {
       let terminal = try Tmux()
-      // The shell's `trap` command lets the command line continue after Ctrl-C. Any extra Ctrl-C
-      // only prints another prompt.
+      // With `trap : INT`, the shell still runs the final `echo` after Ctrl-C. Pressing Ctrl-C too
+      // often only prints extra prompts.
       try terminal.run(#"trap : INT; clear; '\#(Probe.path)'; echo "left with $?""#)
       try await terminal.waitForText("probe 80x24")
       try terminal.press("H")

@@ -1,7 +1,8 @@
 internal import PBFT
 
-/// The interface through which VR and Multi-Paxos replicas share their handling of requests and
-/// timers.
+/// A Viewstamped Replication (VR) or Multi-Paxos replica.
+///
+/// Extensions of this protocol implement the request handling and timers that both have in common.
 protocol CrashTolerantReplica {
   /// The messages from the leader that count as a heartbeat.
   static var heartbeatKinds: [Message.Kind] { get }
@@ -10,8 +11,9 @@ protocol CrashTolerantReplica {
   var replicaTimers: ReplicaTimers { get set }
   /// The highest sequence number that this replica, as leader, has announced as committed.
   var lastAnnouncedCommit: SequenceNumber { get set }
-  /// The number of times that the leader has resent its COMMIT to lagging replicas since it last
-  /// executed a batch.
+  /// The number of times that the leader has resent its COMMIT to lagging replicas.
+  ///
+  /// It is reset when the replica executes a batch or reconnects.
   var commitResendCount: Int { get set }
 
   var id: ReplicaID { get }
@@ -74,7 +76,7 @@ extension CrashTolerantReplica {
     effects.append(.send(makeMessage(content), to: .replica(receiver)))
   }
 
-  /// Returns the message's view and this replica's view, as labelled numbers for a `RuleResult`.
+  /// Returns the view numbers of the message and of this replica, for inclusion in a `RuleResult`.
   func viewValues(_ message: CrashTolerantMessage) -> Values {
     Values(.view, message.view.number, .ownView, currentView.number)
   }

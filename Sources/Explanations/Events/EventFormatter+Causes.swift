@@ -4,7 +4,7 @@ package import Simulation
 /// Explains which protocol rule caused an event, citing the paper and listing the values that the
 /// rule checked.
 extension EventFormatter {
-  /// Returns lines that state which rule or invariant caused an event, and which values it checked.
+  /// Returns lines that state which rule or invariant caused an event; empty if none is known.
   package func ruleLines(
     behind traceEvent: TraceEvent, among stepEvents: [TraceEvent] = []
   ) -> [String] {
@@ -30,7 +30,7 @@ extension EventFormatter {
       lines.append(
         "rule \(rule.name) (\(section)): \(cluster.replacingFormulas(in: ruleStatement)) \(rule.protectedProperty.sentence)"
       )
-      // Add how the rule applied at this node, unless the event's description already says so.
+      // Add the reason for the rule's result, unless the event's description already contains it.
       if let reason = matchingResult.map(reason), !self.sentence(traceEvent).contains(reason) {
         lines.append("\(node.map { "at \($0)" } ?? "in this case"): \(reason)")
       }
@@ -127,9 +127,10 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the first of `rules` that was applied in this step.
+  /// Returns the first of `rules` that has a result in `stepEvents`.
   ///
-  /// The result is always nil if `timerName` is not the view-change timer.
+  /// For a timer event, `rules` concern only the view-change timer, so any other `timerName` gives
+  /// nil.
   private func firstAppliedRule(
     _ rules: [Rule], among stepEvents: [TraceEvent], for timerName: TimerName = .viewChange
   ) -> Rule? {

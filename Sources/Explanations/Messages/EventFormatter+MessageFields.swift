@@ -3,7 +3,8 @@ package import PBFT
 
 /// Explains the fields of messages in the terms of the protocol's paper.
 extension EventFormatter {
-  /// Describes the purpose of a kind of message, with a citation of the protocol's paper.
+  /// Describes the purpose of a kind of message, in most cases with a citation of the protocol's
+  /// paper.
   package func purpose(of kind: Message.Kind) -> String {
     func vrCitation(_ section: String) -> String { " (VR Revisited, section \(section))" }
     func paxosCitation(_ section: String) -> String { " (Paxos Made Simple, section \(section))" }
@@ -59,7 +60,9 @@ extension EventFormatter {
     }
   }
 
-  /// Explains what a field means; nil if its value needs no explanation.
+  /// Explains what a field means; nil if there is no explanation for it.
+  ///
+  /// Nested fields have none. In a VR or Multi-Paxos message, only the type field has one.
   package func meaning(
     of field: MessageField, in message: Message, under settings: Settings
   ) -> String? {

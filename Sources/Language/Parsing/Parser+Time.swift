@@ -4,7 +4,7 @@ package import Simulation
 /// The keywords of the commands that navigate or annotate the recorded timeline, in the order in
 /// which help shows them.
 ///
-/// `step` is not listed, because it is a timeline command only when a count follows it.
+/// The list omits `step`: `step 5` is a timeline command, but `step` alone is a simulation command.
 package let timelineKeywords = ["back", "next", "goto", "name", "note", "break", "watch", "forget"]
 
 extension TimeCommand {

@@ -8,10 +8,10 @@ public enum Observation: Hashable, Sendable {
   case judged(RuleResult)
   /// The result of handling a message that had been buffered, for example until its view started.
   case judgedLater(Message, RuleResult)
-  /// The result of an additional protocol check, such as whether a quorum is reached or a timer
-  /// must start.
+  /// The result of a protocol check, such as whether a quorum is reached or a timer must start.
   ///
-  /// The case `judged` carries the main result of handling a message.
+  /// The check need not have passed. Whether a received message was accepted is reported
+  /// separately, as `judged`.
   case held(RuleResult)
   /// A sequence number reached a phase, such as prepared.
   ///

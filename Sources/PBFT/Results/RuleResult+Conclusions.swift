@@ -1,22 +1,23 @@
 /// Derives the results of related protocol rules from the result of one rule.
 extension RuleResult {
-  /// Calls `report` for this result's rule, and then for each other rule whose result it implies.
+  /// Calls `report` with a result for this rule, and then with the results that follow from it for
+  /// related rules.
   ///
-  /// All reported results share this result's `values`. For example, counting the second of three
-  /// required COMMITs implies the verdict "not yet" for the rules `committed` and `quorum`.
+  /// For example, counting the second of three required COMMITs also means that the rules
+  /// `committed` and `quorum` are not yet satisfied. All reported results have the same `values`.
   public func forEachConclusion(of kind: Message.Kind? = nil, _ report: (RuleResult) -> Void) {
     let isAccepted = verdict == .accepted
     let actualCount = values[.have] ?? 0
     let hasRequiredCount = actualCount >= values[.need] ?? 0
-    // The verdict for an implied rule that is not satisfied. It equals this result's verdict if
-    // that is a rejection or `.nothingNew`, and is otherwise `.notYet`.
+    // An unsatisfied rule is reported as `.notYet`, unless this result is `.refused` or
+    // `.nothingNew`. Those two verdicts are passed on unchanged.
     let unsatisfiedVerdict = verdict == .refused || verdict == .nothingNew ? verdict : .notYet
     func reportImplied(_ rule: Rule, _ isSatisfied: Bool) {
       report(RuleResult(rule, isSatisfied ? .accepted : unsatisfiedVerdict, values))
     }
     switch rule {
-    // Report a reply or VIEW-CHANGE-ACK as "accepted" only once enough of them match. Report a
-    // STATUS as "accepted" only if it caused messages to be resent.
+    // The rules that count replies or VIEW-CHANGE-ACKs are satisfied only once enough messages
+    // match. The rule for STATUS messages is satisfied only if something was resent.
     case .replyQuorum, .tentativeQuorum, .readQuorum, .writeQuorum, .viewChangeAck:
       reportImplied(rule, isAccepted && hasRequiredCount)
     case .statusHelps: reportImplied(rule, isAccepted && actualCount > 0)
@@ -34,8 +35,8 @@ extension RuleResult {
       }
     case .flowControl where !isAccepted:
       reportImplied(.assignNumber, false)
-      // The request is blocked by the high watermark, not by the primary's limit W on unexecuted
-      // proposals.
+      // Report `logSlack` only if the primary cannot propose because n is above the high watermark,
+      // rather than because too many of its proposals are unexecuted.
       if let n = values[.n], let high = values[.high], n > high { reportImplied(.logSlack, false) }
     case .higherViewKept: reportImplied(.bufferBound, true)
     case .prepareCounts where !hasRequiredCount:
@@ -55,8 +56,8 @@ extension RuleResult {
       reportImplied(.garbageCollection, isAccepted)
       if isAccepted { reportImplied(.ownCheckpoint, true) }
     case .ownCheckpoint where !isAccepted:
-      // Within the watermarks the replica can still catch up from its log, without a state
-      // transfer.
+      // If the checkpoint is not above the high watermark, the replica can still reach it by
+      // executing requests, so no state transfer is needed yet.
       if let n = values[.n], let high = values[.high], n <= high {
         reportImplied(.stateTransfer, false)
       }
@@ -80,7 +81,8 @@ extension RuleResult {
     case .recoveryQuorum:
       reportImplied(.recoveryNonce, true)
       if isAccepted { reportImplied(.recoveringSilent, true) }
-    // A sequence number with a prepared certificate needs no null request.
+    // In a view change, a sequence number that has a prepared certificate is not filled with a null
+    // request.
     case .highestView where isAccepted: reportImplied(.nullRequest, false)
     case .changeAtCheckpoint where isAccepted:
       for rule in [Rule.administratorAsks, .changeForEpoch, .oneChange, .leastMembers] {

@@ -2,11 +2,14 @@
 public enum PrimaryRotation: Hashable, Sendable {
   /// Round robin: *p = v mod |R|* (§4).
   case inTurn
-  /// Round robin over a seeded permutation known to all replicas, so that no replica can arrange to
-  /// be the next primary.
+  /// Round robin in a shuffled order, so that no replica can choose its turn as primary.
+  ///
+  /// All replicas compute the same order from `seed`.
   case permuted(seed: UInt64)
 
-  /// Returns the replicas' IDs in the order in which they become primary, packed four bits each.
+  /// Returns the replicas' IDs in the order in which they become primary.
+  ///
+  /// Each ID takes four bits of the result, starting with the lowest bits.
   package func packedOrder(of replicaCount: Int) -> UInt64 {
     var order = Array(0..<replicaCount)
     if case .permuted(let seed) = self {

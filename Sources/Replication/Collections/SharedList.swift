@@ -1,12 +1,12 @@
 /// A list whose copies share most of their storage, optimised for changes near its end.
 ///
 /// The simulation's history keeps many copies of each log, and changing a shared array would
-/// duplicate all of it. This list stores its elements in chunks, and its chunks in groups. A change
-/// duplicates only one chunk, one group and the list of groups.
+/// duplicate all of it. This list stores its elements in chunks, and its chunks in groups.
+/// Appending or replacing an element duplicates only one chunk, one group and the list of groups.
 @usableFromInline package struct SharedList<Element: Sendable>: Sendable {
-  /// The elements, split into chunks that are collected in groups.
+  /// The elements, in nested arrays: a group holds up to 32 chunks, and a chunk up to 32 elements.
   ///
-  /// Only the last group and its last chunk can be partly filled, and none is empty.
+  /// Only the last group and its last chunk can be partly filled. No group or chunk is empty.
   @usableFromInline var groups: [[[Element]]] = []
   @usableFromInline var length: Int = 0
   @inlinable static var chunkSize: Int { 32 }
@@ -77,7 +77,8 @@ extension SharedList: Fingerprintable where Element: Fingerprintable {
 }
 
 extension SharedList<AcceptedEntry> {
-  /// Returns the index of the first entry whose sequence number is at least n.
+  /// Returns the index of the first entry whose sequence number is at least n, or `count` if there
+  /// is none.
   ///
   /// The log must be sorted, but may have gaps.
   package func firstIndex(from n: SequenceNumber) -> Int {

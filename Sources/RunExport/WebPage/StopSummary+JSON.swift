@@ -5,7 +5,8 @@ internal import Screens
 internal import Simulation
 
 extension StopSummary {
-  /// The text, question and task of this pause in the lesson, as JSON for the web page's script.
+  /// The text, question and task that the lesson shows when it stops here, as JSON for the exported
+  /// web page.
   var json: JSON {
     .object([
       ("text", .string(text)), ("revealsAnswer", .bool(revealsAnswer)),
@@ -32,8 +33,8 @@ extension StopSummary {
     .object([
       ("goals", jsonArray(assignment.goals.map { $0.text ?? $0.condition.text })),
       ("hints", jsonArray(assignment.hints)),
-      // Omit a task's solution, because the task may be graded. The app also hides the solution
-      // until the task is solved.
+      // Leave out the solution of a graded assignment, as the app does until the assignment is
+      // solved.
       ("solution", jsonArray(assignment.isTask ? [] : assignment.solution.map(\.text))),
     ])
   }

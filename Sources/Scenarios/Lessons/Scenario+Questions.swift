@@ -65,8 +65,8 @@ extension Scenario {
 extension Scenario.QuestionBlock {
   /// Computes the correct answer from the simulation's current state.
   ///
-  /// - Throws: `CommandError` if the computed answer contradicts the one that the scenario
-  ///   declares, or if the question has no answer.
+  /// - Throws: `CommandError` if the answer is missing, cannot be evaluated, matches no choice, or
+  ///   contradicts the choice that the scenario marks as correct.
   package func solution(in world: World) throws(CommandError) -> Solution {
     let value = try answer?.value(in: world)
     var correctChoices: [Int] = []

@@ -4,12 +4,13 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// Shows each request with the same letter (A, B, …) and colour on every tab.
+/// Gives each request a letter (A, B, …) and a colour, by which the user can recognise it on any
+/// tab.
 extension Scene {
-  /// Returns the colour role of the request with this digest.
+  /// Returns the `Role` that selects the colour of the request with this digest.
   ///
-  /// The request's letter (A, B, …) determines the colour. A digest without a letter is coloured by
-  /// its index in `unlabelledDigests`, and is uncoloured if it is not listed there.
+  /// The colour follows from the request's label (A, B, …), or else from the digest's index in
+  /// `unlabelledDigests`. Any other digest, and the null request, get `.plain`.
   func role(of digest: Digest?, among unlabelledDigests: [Digest] = []) -> Role {
     guard let digest, digest != Batch.null.digest,
       let index = formatter.labelledDigests.firstIndex(of: digest)
@@ -27,20 +28,20 @@ extension Scene {
       padded && name.utf8.count < 3 ? " \(name) " : name, Style(role(of: digest), .reverse))
   }
 
-  /// Colours the letters (A, B, …) that label the given requests in a text, and returns the
-  /// resulting spans.
+  /// Splits a span so that the labels (A, B, …) of the given requests appear in their colours.
   ///
-  /// The text must come from the program rather than from the user.
+  /// Do not pass text that the user wrote, because its capital letters could be mistaken for
+  /// labels.
   func colouring(_ digests: [Digest], in span: Span) -> [Span] {
     guard !digests.isEmpty else { return [span] }
     let names: [String] = digests.map(requestLabel)
     var spans: [Span] = []
     var rest: Substring = span.text[...]
     while let first = rest.first {
+      // Take the next run of capital letters, or the next run of other characters.
       let sameCaseRun: Substring = rest.prefix { $0.isUppercase == first.isUppercase }
       rest = rest[sameCaseRun.endIndex...]
-      // A letter followed by a digit, such as R1, names a replica even if a request has the label
-      // R.
+      // Do not mistake the R in a replica name such as R1 for a request's label.
       let index: Int? = rest.first?.isNumber == true ? nil : names.firstIndex { $0 == sameCaseRun }
       spans.append(
         Span(

@@ -7,7 +7,7 @@ package import Cells
 package struct ScreenPart {
   package let name: String
   package let region: Region
-  /// Whether the part covers parts drawn earlier, as a window does.
+  /// Whether this screen part is drawn on top of others, like a pop-up window.
   package let isOverlay: Bool
   private let hitTest: (Position) -> ClickTarget?
   private let paint: (inout CellBuffer) -> Void

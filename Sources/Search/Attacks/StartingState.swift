@@ -1,28 +1,29 @@
 internal import PBFT
 internal import Simulation
 
-/// A simulation state from which the search tries attacks, with the commands that lead to that
-/// state.
+/// A simulation state from which the search tries attacks.
 ///
-/// The current state is always a starting state. Other starting states are reached by finishing
-/// pending requests or executing new ones, because some attacks need an unused sequence number, an
-/// earlier reply or a checkpoint.
+/// The current state is one starting state. Some attacks need an unused sequence number, an earlier
+/// reply or a checkpoint. The search therefore prepares more starting states by repairing faults,
+/// finishing pending requests or executing new ones.
 struct StartingState: Sendable {
   let preparatoryPlan: Plan
   /// The simulation as it is after the preparatory commands; each attack plan runs in a copy of it.
   let run: PlanRun
-  /// The number of faults, repairs and view changes needed to reach this state.
-  ///
-  /// They count towards the limit on an attack's length.
+  /// The number of preparatory actions, such as restarting a replica, that count towards the limit
+  /// on an attack's length.
   let moveCount: Int
   let members: [ReplicaID]
-  /// The client requests that an attack can make compete for the same sequence number.
+  /// The client requests that an attack can use in conflicting proposals for one sequence number.
   let competingRequests: [CompetingRequest]
-  /// The lowest sequence number that some correct replica has not executed, and the lowest unused one.
+  /// The two sequence numbers that an attack can target.
+  ///
+  /// The first is the lowest that some correct replica has not executed. The second is the lowest
+  /// unused one.
   let openSequences: [SequenceNumber]
   private let view: View
 
-  /// A client's pending request, or the request that the client would send next.
+  /// A client's pending request, or a request that the client has yet to send.
   struct CompetingRequest: Sendable {
     let name: RequestName
     let isSent: Bool
@@ -43,14 +44,12 @@ struct StartingState: Sendable {
     ].map { ($0 ?? .zero).next }
   }
 
-  /// Returns the view in which a stage of an attack plan runs: the current view for stage 0, and
-  /// one view later for each further stage.
+  /// Returns the view that is `stage` view changes after this state's view.
   func view(at stage: Int) -> View {
     guard run.world.settings.protocol.hasBallots else {
       return View(view.numberInEpoch + stage, in: view.epoch)
     }
-    // In Multi-Paxos, each further stage uses a ballot of the next round, owned by the next
-    // replica.
+    // A Multi-Paxos ballot consists of a round number and a replica. Advance both by `stage`.
     return View((view.numberInEpoch + stage) % members.count, in: view.epoch + stage)
   }
 

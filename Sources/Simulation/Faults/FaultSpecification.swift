@@ -26,7 +26,7 @@ public struct FaultSpecification: Hashable, Sendable {
     case count(Int)
     case view(View)
     case replica(ReplicaID)
-    /// One of the keywords that the fault kind accepts.
+    /// A keyword that selects a variant of the fault, such as `twice`.
     case word(String)
   }
 }

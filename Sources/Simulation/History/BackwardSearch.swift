@@ -7,11 +7,12 @@
 struct BackwardSearch: Sendable {
   private let conditions: [Condition]
   private let earliestStep: Int
-  /// The last step of the snapshot interval that is being searched.
+  /// The last step of the range that is being searched; the range begins at a snapshot.
   private(set) var intervalEnd: Int
-  /// The simulation state and the condition monitor with which a paused search resumes.
+  /// The state saved when a call ran out of steps, from which the next call continues.
   private var resumePoint: (world: World, monitor: ConditionMonitor)?
-  /// The matching step and condition, valid once the search has finished.
+  /// The matching step and condition, or nil if there is no match; valid once the search has
+  /// finished.
   private(set) var match: (step: Int, condition: Condition)?
 
   init(_ conditions: [Condition], before endStep: Int, from earliestStep: Int = 0) {
@@ -20,13 +21,14 @@ struct BackwardSearch: Sendable {
     intervalEnd = endStep - 1
   }
 
-  /// The minimum number of steps that one call searches; replaying them takes half a millisecond.
+  /// The number of steps that a call may replay even if its budget is smaller; they take half a
+  /// millisecond.
   private static let minimumStepsPerCall = 256
 
-  /// Continues the search, and returns whether it has finished.
+  /// Continues the search for roughly `steps` steps, and returns whether it has finished.
   ///
-  /// `steps` is an approximate budget, which is reduced by the number of steps replayed. The
-  /// history must stay on the same branch between calls.
+  /// The number of steps replayed is subtracted from `steps`. The history must stay on the same
+  /// branch between calls.
   mutating func proceed(in history: History, for steps: inout Int) -> Bool {
     while !conditions.isEmpty {
       guard steps > 0 else { return false }

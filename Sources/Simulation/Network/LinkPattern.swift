@@ -22,9 +22,9 @@ public struct Link: Hashable, Sendable {
 /// A nil field matches any message.
 public struct MessageFilter: Hashable, Sendable {
   public let kind: Message.Kind?
-  /// The views to match; nil matches any message.
+  /// The views to match; nil if the view does not matter.
   public let views: ClosedRange<View>?
-  /// The sequence numbers to match; nil matches any message.
+  /// The sequence numbers to match; nil if the sequence number does not matter.
   public let sequences: ClosedRange<SequenceNumber>?
 
   public static let everything = MessageFilter()
@@ -84,12 +84,11 @@ public struct LinkPattern: Hashable, Sendable {
   public let bothWays: Bool
   /// The filter that selects among the messages on the matching links.
   public let filter: MessageFilter
-  /// Whether only the second copy (the twin) of a sender that runs twice matches, as in `R3'>R1`.
+  /// Whether the sender must be a twin (the second copy of a replica), as in `R3'>R1`.
   ///
-  /// If false, both copies match.
+  /// If false, both the replica and its twin match.
   public let fromTwin: Bool
-  /// Whether only the second copy (the twin) of a recipient that runs twice matches, as in
-  /// `R1>R3'`.
+  /// Whether the recipient must be a twin (the second copy of a replica), as in `R1>R3'`.
   public let toTwin: Bool
 
   public init(

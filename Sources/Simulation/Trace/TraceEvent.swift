@@ -36,7 +36,7 @@ public struct TraceEvent: Hashable, Sendable {
   public enum Kind: Hashable, Sendable {
     /// The user gave a command.
     ///
-    /// The events that it causes directly have the same step.
+    /// The command and its immediate effects are recorded with the same step number.
     case command(Command)
     /// A message is sent to one recipient; `arrives` is nil if the link holds or drops it.
     case send(id: Int, Message, from: Principal, to: Principal, arrives: Instant?)
@@ -55,7 +55,8 @@ public struct TraceEvent: Hashable, Sendable {
     case restart(ReplicaID)
     /// A replica writes a record to its disk before sending the messages that depend on it.
     case write(ReplicaID, StableRecord)
-    /// The command injects or removes a fault.
+    /// A command injected or removed a fault, changed a timeout, or switched a protocol rule on or
+    /// off.
     case fault(Command)
     /// A replica or client reports a change in its own state.
     ///
@@ -67,7 +68,7 @@ public struct TraceEvent: Hashable, Sendable {
     indirect case violation(Violation)
     /// An event at a twin (the second copy of a replica).
     ///
-    /// A twin's `send` events are not wrapped in `ofTwin`.
+    /// The `send`, `drop` and `hold` events of a twin are not wrapped in `ofTwin`.
     indirect case ofTwin(Kind)
 
     /// The event without its `ofTwin` wrapper, if it has one.
@@ -96,7 +97,6 @@ public struct TraceEvent: Hashable, Sendable {
       }
     }
 
-    /// Whether this event sends, drops or holds a message.
     var isTransmission: Bool {
       switch self {
       case .send, .drop, .hold: true
@@ -107,7 +107,8 @@ public struct TraceEvent: Hashable, Sendable {
 }
 
 extension TraceEvent.Kind {
-  /// The replica or client at which the event occurred; nil for network and cluster-wide events.
+  /// The replica or client at which the event occurred; nil for commands, client faults, and
+  /// network or cluster-wide events.
   ///
   /// For a `send` event, this is the sender.
   public var participant: Principal? {

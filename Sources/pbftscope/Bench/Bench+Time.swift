@@ -4,13 +4,14 @@ internal import Simulation
 
 /// Benchmarks for searching the history.
 extension Bench {
-  /// Measures the milliseconds that queries over a long history take.
+  /// Measures how many milliseconds each of several queries takes on a long history.
   ///
   /// The queries are:
-  /// - `back until`, once with no match and once with a match 1,000 steps ago;
-  /// - finding the previous invariant violation;
+  /// - searching backwards for a condition, once with no match and once with a match 1,000 steps
+  ///   ago;
+  /// - searching for the previous invariant violation;
   /// - looking up one message;
-  /// - reading the event flags that the timeline shows for each step.
+  /// - reading which kinds of event occurred at each step.
   func measureHistoryQueries(_ name: String) throws {
     guard isSelected(name) else { return }
     var history = try Self.makeHistoryUnderLoad(.ideal, steps).history

@@ -4,8 +4,9 @@ internal import Screens
 
 /// The file that holds the user's display preferences.
 struct SettingsFile {
-  /// The file's path for display, with `~` for the home folder; nil if the environment names no
-  /// folder for it.
+  /// The file's path for display, with `~` for the home folder.
+  ///
+  /// It is nil if neither `XDG_CONFIG_HOME` nor `HOME` is set to an absolute path.
   let displayPath: String?
   let exists: Bool
   let displayPreferences: DisplayPreferences

@@ -49,7 +49,7 @@ import Testing
   }
 
   @Test(arguments: ["2-primary-crash", "13-falling-behind", "26-adding-a-replica", "35-why-macs"])
-  func `every export format shows the same messages`(demo: String) throws {
+  func `the SVG, Mermaid, PlantUML and HTML exports show the same messages`(demo: String) throws {
     let run = try ExportedRun(demo: demo)
     for options in ["--to 150", "--to 150 --housekeeping", "--seq 2", "--view 0 --from 20 --to 90"]
     {
@@ -121,7 +121,7 @@ import Testing
     "5-what-if", "15-back-off", "27-removing-the-primary", "33-vr-and-paxos-diverge",
     "37-a-stale-read",
   ])
-  func `an exported lesson with several branches shows each pause at the right step`(
+  func `an exported lesson pauses at the same steps as the original, on every history branch`(
     demo: String
   ) throws {
     let run = try ExportedRun(demo: demo)
@@ -148,7 +148,7 @@ import Testing
   @Test(arguments: [
     "1-normal-case", "2-primary-crash", "3-delayed-link", "4-equivocation", "9-checkpoints",
   ])
-  func `at a lesson's pauses, the exported diagram has the same title as the Diagram tab`(
+  func `an exported lesson's diagrams have the same titles as those on screen`(
     demo: String
   )
     throws
@@ -165,8 +165,9 @@ import Testing
       model.show(.diagram, at: Size(columns: 100, rows: 36))
       let title = titles[try #require((frame[7] as? [[Any]])?[0][0] as? Int)]
       let screen = draw(model, Size(columns: 100, rows: 36)).text
-      // The tab has no diagram for a retransmission or a state transfer, and shows no sequence
-      // number until the request is proposed.
+      // Skip the cases in which the screen differs from the export: it has no diagram for a
+      // retransmission or a state transfer, and no sequence number for a request that is not yet
+      // proposed.
       guard title.hasPrefix("Seq") || title.hasPrefix("Change"), !screen.contains("\n Request ")
       else { continue }
       #expect(screen.contains("\n \(title)"), "step \(frame[1]): \(title)")
@@ -186,7 +187,7 @@ import Testing
     #expect(try run.webPageContent().frames.allSatisfy { ($0[7] as? [Any])?.count == 3 })
   }
 
-  @Test func `an exported web page shows the final outcome of a message buffered for a later view`()
+  @Test func `an export shows whether a buffered message was later accepted or rejected`()
     throws
   {
     let run = try ExportedRun(demo: "4-equivocation")
@@ -227,7 +228,7 @@ import Testing
     #expect(try run.titles("--seq 40").allSatisfy { $0.hasPrefix("Seq 40 in view") })
   }
 
-  @Test func `a lesson's remaining pauses and notes are exported after a branch is deleted`()
+  @Test func `an exported lesson omits the part that was on a deleted history branch`()
     throws
   {
     let run = try ExportedRun(
@@ -258,7 +259,7 @@ import Testing
     #expect(try run.text(.mermaid, "--to 9").contains("title run\n"))
   }
 
-  @Test func `the export of a range of steps includes messages held back before that range`() throws
+  @Test func `exporting a range of steps includes messages sent earlier but released within it`() throws
   {
     let run = try ExportedRun(
       scenario: """
@@ -305,7 +306,7 @@ import Testing
 
   @Test
   func
-    `an export draws a forged PRE-PREPARE dashed, but not the genuine one it conflicts with`()
+    `of two conflicting PRE-PREPAREs, only the forged one is drawn as a dashed arrow`()
     throws
   {
     let runWithForgery = try ExportedRun(

@@ -29,7 +29,7 @@ import Testing
     #expect(linkCount > 100)
   }
 
-  @Test func `the manual's links also resolve in the packaged manual`() throws {
+  @Test func `links still work after the manual is copied into a release package`() throws {
     let scratch = try ScratchDirectory()
     let result = try Program.shell(".packaging/manual '\(scratch.path)'")
     #expect(result.status == 0, "\(result.output)")
@@ -37,7 +37,8 @@ import Testing
     #expect(try scratch.text(of: "manual/Tutorial.md").contains("](../pictures/tutorial-step.svg)"))
   }
 
-  @Test func `every manual page is linked, and the README matches the table of contents`() throws {
+  @Test func `every manual page is the target of a link in the manual`() throws {
+    // Also check that each row of the README's table is in the manual's table of contents.
     let index = try ManualPage("Manual")
     let table = index.text.drop { $0 != "|" }.replacing("](", with: "](\(ManualPage.folder)/")
     let readme = try ManualPage(path: "README.md")

@@ -14,10 +14,10 @@ import Testing
     "", "K=2 L=4", "n=5", "n=7", "n=16", "spare=1 K=2 L=4", "protocol=vr", "protocol=paxos n=5",
   ]
 
-  /// Calls `check` at 80 points of a run with random faults.
+  /// Gives 80 random commands, and calls `check` after each.
   ///
-  /// The points include earlier steps and other history branches, and each call uses a random
-  /// screen size.
+  /// The commands inject faults, repair them, or move forwards or backwards in time. Before each
+  /// check, the simulation takes a random number of steps and the screen gets a random size.
   private func checkRandomRun(
     _ cluster: String, on tab: String, _ check: (ScreenDriver, String) throws -> Void
   )
@@ -89,7 +89,7 @@ import Testing
   }
 
   @Test(arguments: clusterSettings)
-  func `each in-flight message has a non-overlapping label or is counted as not shown`(
+  func `each in-flight message is either drawn or included in the "more in flight" count`(
     _ cluster: String
   ) throws {
     var (drawnCount, wellPositionedCount) = (0, 0)

@@ -5,8 +5,10 @@ import Testing
 
 @testable import Screens
 
-/// Checks that no two parts of the screen overlap, that none draws outside its region, and that the
-/// essential header, footer and replica information is visible.
+/// Checks that the parts of the screen stay in their regions, and that the essential header, footer
+/// and replica information is visible.
+///
+/// Only pop-up windows may overlap other parts. Nothing is checked below the minimum screen size.
 func expectValidLayout(
   _ model: Model, _ size: Size, _ context: String, sourceLocation: SourceLocation = #_sourceLocation
 ) {

@@ -7,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `Undoing a fault` {
-  @Test func `after a rewind, the Delete key continues the run without the next recorded command`()
+  @Test func `after rewinding to just before a crash, pressing Delete continues without the crash`()
     throws
   {
     var driver = try ScreenDriver(
@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: ["", "auth=macs", "protocol=vr", "protocol=paxos", "n=16", "spare=1"])
-  func `any fault can be undone, and the other commands are replayed`(_ settings: String) throws {
+  func `undoing an earlier fault keeps the later commands that still apply`(_ settings: String) throws {
     var driver = try ScreenDriver(
       settings, "crash R2", "run 300ms", "delay R1>* 20ms", "run 300ms", "restart R2", "run 300ms")
     driver.keys("U")
@@ -46,7 +46,7 @@ import Testing
   }
 
   @Test(arguments: ["l l down ^x", "l l l down ^x", "l l 1 b p r e enter enter"])
-  func `the commands that together block one message kind are undone as a single fault`(
+  func `a fault that consists of several commands is undone as a whole`(
     _ keys: String
   ) throws {
     var driver = try ScreenDriver("")
@@ -67,7 +67,7 @@ import Testing
     #expect(driver.commands == ["cut PREPARE R1>*", "crash R2", "crash R3"])
   }
 
-  @Test func `undoing a fault creates a history branch even at the last step`() throws {
+  @Test func `undoing a fault that was just injected creates a second history branch`() throws {
     for initialCommand in ["step 3", "run 10s"] {
       var driver = try ScreenDriver("", initialCommand, "crash R1")
       driver.keys("del enter")
@@ -77,7 +77,7 @@ import Testing
   }
 
   @Test
-  func `after an undo, a replayed "drop" command names its message by content instead of by ID`()
+  func `undoing a fault leaves no outdated message ID in a later "drop" command`()
     throws
   {
     var driver = try ScreenDriver("", "silence R3", "run until R1 prepared 1")
@@ -90,7 +90,7 @@ import Testing
     #expect(!driver.commands.contains { $0.contains("#") })
   }
 
-  @Test func `undoing a fault while rewound leaves the simulated time unchanged`() throws {
+  @Test func `undoing a fault from the middle of the history keeps the current simulated time`() throws {
     var driver = try ScreenDriver("", "crash R3", "run 250ms")
     let (step, now) = (driver.model.history.step, driver.model.world.now)
     driver.command("run 1s")
@@ -108,7 +108,7 @@ import Testing
     driver.expect("no command was given at step 3; steps with a fault: 5")
   }
 
-  @Test func `the line-based mode announces the next recorded command and lets the user undo it`()
+  @Test func `typing "retract" in the plain-text interface undoes a fault`()
     throws
   {
     var model = try ScreenDriver("").model
@@ -127,7 +127,7 @@ import Testing
       "\(output)")
   }
 
-  @Test func `the screen does not attribute a lesson's commands to the user`() throws {
+  @Test func `the hint "as you did before" is not shown for a fault that a lesson injected`() throws {
     var driver = try ScreenDriver(lesson: Demo.crash.lesson)
     driver.press(.character(" "), times: 4)
     driver.press(.stepBack)

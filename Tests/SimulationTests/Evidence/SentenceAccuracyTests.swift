@@ -10,6 +10,7 @@ import Testing
 /// Recomputes the numbers in explanatory sentences from the replicas' state, independently of the
 /// code that writes the sentences.
 @Suite struct `Numbers in explanatory sentences` {
+  /// The number of test cases among which the seeds are divided.
   static let partCount = 4
   static let seedCount = 64
 
@@ -29,10 +30,11 @@ import Testing
     #expect(checkedCount > 500 || Seeds.fromEnvironment != nil)
   }
 
-  /// Checks the sentence that describes each upcoming message arrival, using the state just before
-  /// that arrival.
+  /// Runs up to 80 steps, and checks the sentence that describes each message's arrival at a
+  /// replica.
   ///
-  /// Returns the number of phrases checked.
+  /// The expected numbers come from the state just before the arrival. Returns the number of
+  /// phrases checked.
   private func checkArrivalSentences(after start: World, _ seed: UInt64) -> Int {
     var (world, checkedCount) = (start, 0)
     for _ in 0..<80 {

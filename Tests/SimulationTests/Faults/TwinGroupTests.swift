@@ -6,7 +6,7 @@ import Testing
 @Suite struct `Network connections of a replica that runs as two copies` {
   private let settings = "latency=60ms scheme=ideal clients=2"
 
-  @Test func `the two copies of a duplicated replica keep their state when they swap peers`() throws
+  @Test func `both copies of a replica keep their state when their connections are swapped`() throws
   {
     var harness = try ScenarioHarness(
       settings,
@@ -24,7 +24,7 @@ import Testing
       harness.world.replicas[3] == firstCopy && harness.world.twin(of: ReplicaID(3)) == secondCopy)
     #expect(harness.world.pendingTimers == timers && harness.world.faultCount == 1)
 
-    // The two copies of R3 have swapped peers, so R0 and R2 reach the first copy.
+    // R0 and R2 are now connected to the first copy of R3 instead of the second.
     try harness.play("request bob append x b\nrun until bob/1 accepted within 60s\nrun 200ms")
     #expect(harness.world.replicas[3].log.slots.contains { !$0.commits.isEmpty })
     #expect(harness.world.violations.isEmpty)
@@ -32,7 +32,7 @@ import Testing
     #expect(harness.world.twin(of: ReplicaID(3)) != nil)
   }
 
-  @Test func `a link fault on one copy of a duplicated replica ends when that copy is removed`()
+  @Test func `removing a replica's second copy also removes the faults on that copy's links`()
     throws
   {
     #expect(throws: CommandError.self) { _ = try ScenarioHarness(settings, "cut R0>R3'") }

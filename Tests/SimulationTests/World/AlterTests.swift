@@ -59,7 +59,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `an altered vote is re-signed by its sender, but a corrupted vote is not`() throws {
+  @Test func `a COMMIT is re-signed after a field is changed, but not after it is corrupted`() throws {
     var testCluster = try clusterWithCommitsInFlight()
     try testCluster.perform(.alter(commitReference(r3, r1), .sequence(SequenceNumber(2))))
     let alteredEnvelope = try #require(
@@ -108,7 +108,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `altering a PRE-PREPARE to name another request also attaches that request`() throws {
+  @Test func `giving a PRE-PREPARE another request's digest also replaces the request it carries`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.silence(r0))
     try testCluster.perform(.honest(r0))
@@ -120,8 +120,8 @@ import Testing
     try testCluster.perform(.alter(prePrepareToR3, .digest(digestName(bob))))
     let prePrepareToR2 = MessageReference.described(
       .prePrepare, from: .replica(r0), to: .replica(r2), view: nil, sequence: n1)
-    // No batch has the bogus digest, so the original request stays attached and does not match the
-    // digest.
+    // This digest belongs to no request. The PRE-PREPARE therefore keeps its original request, and
+    // R2 detects the mismatch.
     try testCluster.perform(.alter(prePrepareToR2, .digest(.bogus)))
     try testCluster.run(70)
     #expect(testCluster.discardCount(.digestMatches, by: r2) == 1)
@@ -142,7 +142,7 @@ import Testing
     #expect(testCluster.acceptedResults(of: alice).first?.hasPrefix("a from") == true)
   }
 
-  @Test func `a correct sender's message can be corrupted but not otherwise altered`()
+  @Test func `a correct replica's message can be corrupted in transit, but not edited`()
     throws
   {
     var testCluster = try clusterWithCommitsInFlight()
@@ -188,7 +188,7 @@ import Testing
         == "there is no message #9999")
   }
 
-  @Test func `replaying delivered messages changes no replica's state`() throws {
+  @Test func `delivering messages a second time changes no replica's service state`() throws {
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))

@@ -8,10 +8,10 @@ import Testing
   import FoundationXML
 #endif
 
-/// Tests escaping with random strings.
+/// Tests escaping with fixed examples and random strings.
 ///
-/// Each string is escaped, unescaped by the rules of the output format, and compared with the
-/// original.
+/// Each random string is escaped, unescaped by the rules of the output format, and compared with
+/// the original. Most formats replace control characters with visible text.
 @Suite struct `Escaping for output formats` {
   /// Markup characters, ordinary text, and Unicode scalars that merge with a neighbour into one
   /// `Character`, such as joiners and combining marks.
@@ -126,7 +126,7 @@ import Testing
   @Test(arguments: [
     ("a/b.pbft", "a/b.pbft"), ("", "''"), ("a b", "'a b'"), ("a'\u{301};b", "'a'\\''\u{301};b'"),
   ])
-  func `a shell word is quoted if it needs to be`(text: String, word: String) {
+  func `a shell argument is quoted if it is empty or contains special characters`(text: String, word: String) {
     #expect(text.quotedForShell == word)
   }
 }

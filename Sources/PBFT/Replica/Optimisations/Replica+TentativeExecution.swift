@@ -3,6 +3,9 @@
 extension Replica {
   /// Executes the next batch on a copy of the state, if it has prepared and all earlier batches
   /// have committed (§5.1).
+  ///
+  /// Does nothing during a view change or a state transfer, or if the batch may not execute
+  /// tentatively.
   mutating func executeTentatively(_ effects: inout [Effect]) {
     let n: SequenceNumber = lastExecuted.next
     guard isActive, transfer.isNil, n <= epochEnd, isOn(.executeInOrder),
@@ -42,8 +45,8 @@ extension Replica {
       && !batch.requests.contains { if case .members = $0.operation { true } else { false } }
   }
 
-  /// Reports that the prepared batch at n cannot execute tentatively yet, because an earlier batch
-  /// has not committed (§5.1).
+  /// Reports that the prepared batch at n cannot execute tentatively yet, if an earlier batch is
+  /// still unexecuted (§5.1).
   func reportBlockedTentativeExecution(below n: SequenceNumber, _ effects: inout [Effect]) {
     guard n > lastExecuted.next else { return }
     let values: Values = Values(.n, n.number, .executed, lastExecuted.number)
@@ -52,7 +55,8 @@ extension Replica {
 
   /// Makes the tentative execution of a committed batch final, without running it again.
   ///
-  /// Returns false if that batch was not executed tentatively.
+  /// If that batch was not executed tentatively, rolls back any other tentative execution and
+  /// returns false.
   mutating func confirmTentative(
     _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> Bool {
@@ -73,18 +77,18 @@ extension Replica {
         continue
       }
       finishExecution(outcome.request, n, index: index, (result, outcome.isSkipped), &effects)
-      // Only requests skipped as duplicates need a reply here; the others already got a tentative
-      // reply.
+      // A request that was skipped as a duplicate got no tentative reply, so reply to it now.
       if outcome.isSkipped { reply(to: outcome.request, with: (result, true), &effects) }
     }
     report(.phases, .executedBatch(n, batch.digest), &effects)
     return true
   }
 
-  /// Undoes the tentative execution, because the next view may order another batch at its sequence
-  /// number.
+  /// Undoes the tentative execution, for example because a new view may order another batch at its
+  /// sequence number.
   ///
-  /// The replica discards its tentative copy of the state, whereas §5.1 reverts to a checkpoint.
+  /// The replica discards its tentative copy of the state, whereas §5.1 reverts to a checkpoint. If
+  /// the rule `rollBack` is disabled, it adopts that copy instead.
   mutating func rollBack(_ effects: inout [Effect]) {
     guard let tentativeExecution, let tentativeState = optimisations.tentativeState else { return }
     optimisations.tentativeExecution = nil

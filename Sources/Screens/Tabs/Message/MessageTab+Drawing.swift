@@ -93,7 +93,7 @@ struct MessageDrawing: ClickableDrawing {
     ]
   }
 
-  /// Returns the title row: the message, its sender and its send time.
+  /// Returns the title row: the message, its sender and, if there is room, its send time.
   ///
   /// If recipients were sent different contents, the row also gives the number of variants.
   private func messageTitle(_ sentMessage: SentMessage, _ copy: SentCopy, _ width: Int) -> [Span] {
@@ -122,7 +122,10 @@ struct MessageDrawing: ClickableDrawing {
       ])
   }
 
-  /// Returns a "relayed for" or "posing as" note if the message's stated author is not its sender.
+  /// Returns a note such as "relayed for R1" or "posing as R1" for a message sent in another node's
+  /// name.
+  ///
+  /// The span is empty for any other message.
   private func authorNote(_ message: Message, _ sentMessage: SentMessage) -> Span {
     guard message.author != sentMessage.from else { return Span("") }
     return message.isFromClaimedSender
@@ -236,7 +239,8 @@ extension MessageDrawing {
       statusWidth: statusWidth, macWidth: macWidth)
   }
 
-  /// Describes the MAC that the recipient of this message checks, such as `key 0 valid`.
+  /// Returns a label with the key number and the validity of the recipient's MAC, or "none" if
+  /// there is no such MAC.
   private func macLabel(_ copy: SentCopy, _ sentMessage: SentMessage) -> Span {
     let delivery: DeliveryFormatter = DeliveryFormatter(
       copy, of: sentMessage, to: recipient(copy), in: world, formatter)
@@ -268,8 +272,8 @@ extension MessageDrawing {
       ? orderedFields.filter { $0 != .requests } : orderedFields
   }
 
-  /// Describes the fields in which one recipient's copy of a message may differ from the other
-  /// copies, as in `digest B`.
+  /// Lists the first three of `fields` with their values in one recipient's copy of a message, as
+  /// in `digest B`.
   private func differingValuesText(_ copy: SentCopy, _ fields: [MessageField.Kind]) -> String {
     let copyFields = formatter.fields(copy.message)
     return fields.prefix(3).map { kind in
@@ -333,8 +337,7 @@ extension MessageDrawing {
     }
   }
 
-  /// Returns alternative texts that say what the recipient did with the message, from longest to
-  /// shortest.
+  /// Returns alternative texts for what happened to the message, the most detailed first.
   private func verdictSpans(_ copy: SentCopy, _ sentMessage: SentMessage) -> [[Span]] {
     var notesSuffix = ""
     if copy.alteration != nil { notesSuffix += ", altered" }
@@ -364,7 +367,7 @@ extension MessageDrawing {
   /// Returns alternative texts for the outcome of checking a message, such as `✗ rejected by rule
   /// within-watermarks`.
   ///
-  /// They are ordered from longest to shortest, so that the caller can pick one that fits.
+  /// The most detailed text comes first, so that the caller can pick the first one that fits.
   private func verdictWordings(_ result: RuleResult) -> [[Span]] {
     let verdictSymbol = scene.resultSymbol(result)
     let style = verdictSymbol.style

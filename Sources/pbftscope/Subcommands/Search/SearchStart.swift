@@ -49,8 +49,8 @@ struct SearchStart {
 
   /// Plays a scenario and returns its history.
   ///
-  /// A failed `expect` line causes only a warning, because the random tester (`pbftscope soak`)
-  /// saves each failure as a scenario that ends with a failing `expect`.
+  /// A failed `expect` line is only a warning. This lets a search start from a failure saved by
+  /// random testing (`pbftscope soak`), whose last `expect` line fails.
   private static func play(_ scenario: Scenario, of file: String) throws -> History {
     var player: ScenarioPlayer = ScenarioPlayer(scenario)
     do throws(LanguageError) { try player.play() } catch {
@@ -79,8 +79,8 @@ struct SearchStart {
 
   /// Returns scenario statements that reproduce `history`.
   ///
-  /// These are the scenario's own commands if replaying them reaches the same state, and otherwise
-  /// the actions that `history` recorded.
+  /// The scenario's own commands are used if they lead to the same state. If they do not, or the
+  /// run is a saved session or has several branches, the statements are built from `history`.
   private static func statements(leadingTo history: History, of scenario: Scenario)
     -> [Scenario.Statement]
   {
