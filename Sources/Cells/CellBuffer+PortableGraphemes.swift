@@ -28,12 +28,14 @@ extension Cell {
     }
   }
 
+  /// The cell that replaces a one-column character on whose width terminals disagree.
   fileprivate var cellWithPortableWidth: Cell {
     glyph.width == .one
       ? Cell([glyph] + combiningMarks, .whole, hasAmbiguousWidth: false, style)
       : Cell(whole: "?", style)
   }
 
+  /// The two cells that replace a two-column character on whose width terminals disagree.
   fileprivate var cellPairWithPortableWidth: (Cell, Cell) {
     if glyph.isRegionalIndicator {
       func letter(_ indicator: Unicode.Scalar?) -> Cell {

@@ -28,6 +28,8 @@ extension PaxosReplica {
       : .nothingNew(.promiseHigher, viewValues(message))
   }
 
+  /// Returns the values to report when a sender does not own its ballot: the sender, the real owner
+  /// and the ballot.
   func ballotOwnerValues(_ message: CrashTolerantMessage) -> Values {
     Values(
       .replica, message.replica.index, .need, settings.primary(of: message.view).index, .view,
@@ -47,6 +49,8 @@ extension PaxosReplica {
 
   /// Rejects a message and sends a NACK that names the higher promised ballot (Paxos Made Simple
   /// §2.2).
+  ///
+  /// No NACK is sent if the rule `nackTells` is disabled.
   private func reject(
     _ rule: Rule, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {

@@ -5,8 +5,8 @@ package import Simulation
 
 /// Formats the view changes of VR and the leader elections of Multi-Paxos.
 extension EventFormatter {
-  /// Returns tables that show a leader change in VR or Multi-Paxos, and the values that the new
-  /// leader re-proposes.
+  /// Returns tables that show a leader change in VR or Multi-Paxos, including the logs or promises
+  /// that the new leader has received.
   package func leaderChangeTables(in world: World) -> [TextTable] {
     let acceptors: [PaxosReplica] = world.machines.compactMap(world.paxos)
     guard acceptors.isEmpty else { return electionTables(among: acceptors, in: world) }

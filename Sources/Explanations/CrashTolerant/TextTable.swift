@@ -15,8 +15,10 @@ package struct TextTable: Hashable, Sendable {
     (self.title, self.headings, self.rows, self.remarks) = (title, headings, rows, remarks)
   }
 
-  /// The table as lines of text: the title, one line per row with each cell after its column
-  /// heading, and the remarks.
+  /// The table as lines of text: the title, one line per row, and the remarks.
+  ///
+  /// A row starts with its first cell. Each further non-empty cell is labelled with its column
+  /// heading.
   package var plainLines: [String] {
     [title]
       + rows.map { row in

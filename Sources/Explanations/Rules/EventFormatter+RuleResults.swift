@@ -4,16 +4,15 @@ package import PBFT
 extension EventFormatter {
   /// The sentence for each verdict that a protocol rule can give.
   ///
-  /// If a property is nil, a generic sentence is used for that verdict.
+  /// A missing sentence is replaced by a default.
   struct VerdictSentences {
     var accepted: String?
     var kept: String?
-    /// The reason why the rule rejects a message; also used if `notYet` is nil.
+    /// The reason why the rule rejects a message.
     var refused: String?
-    /// The reason why the rule is not satisfied yet, if that is worded differently from a
-    /// rejection.
+    /// The reason why the rule is not satisfied yet; if nil, the `refused` sentence is used.
     var notYet: String?
-    /// The reason why the rule ignores a message or a timeout.
+    /// The sentence that explains why the rule ignores a message or a timeout.
     var ignored: String = "the message contains nothing new"
     /// Alternative short rejection reasons for a table cell, from longest to shortest.
     var briefRejections: [String] = []
@@ -21,7 +20,7 @@ extension EventFormatter {
 
   /// Describes a protocol rule's verdict in one sentence.
   ///
-  /// The sentence cites the paper's section unless the message was accepted or ignored.
+  /// The sentence cites the rule's source unless the message was accepted or ignored.
   package func sentence(_ result: RuleResult) -> String {
     let reason: String = reason(result)
     guard result.verdict != .accepted, result.verdict != .nothingNew else { return reason }

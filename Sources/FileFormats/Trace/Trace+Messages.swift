@@ -213,8 +213,7 @@ extension RuleResult {
     let valueFields = values.namedNumbers.map { name, number -> (String, JSON) in
       switch name {
       case .held, .offered: (String(describing: name), .string(Self.hexadecimal(number)))
-      // In the trace, the key `held` names the value that the replica had stored before this check,
-      // whether a digest, a timestamp or a view.
+      // A stored timestamp or view is written under the same trace key as a stored digest: `held`.
       case .heldTimestamp, .heldView: ("held", .number(number))
       case .client: (String(describing: name), .number(ClientID(number).index))
       case .view, .ownView: (String(describing: name), .view(View(number)))

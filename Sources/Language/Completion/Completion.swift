@@ -32,7 +32,7 @@ package struct CompletionContext: Hashable, Sendable {
   package var vocabulary: Vocabulary
   package var messages: [InFlightMessage]
   package var requests: [RequestName]
-  /// The number of digests that have been given a short name (A, B and so on).
+  /// The number of letters (A, B and so on) that currently name requests.
   package var digestCount: Int
   /// The names of the timeline's branches.
   package var branchNames: [String]

@@ -1,11 +1,12 @@
 extension StableStorage: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(view, isActive, viewChange, newView)
-    // Release 0.2 hashed the constant `View(0)` at this position, and the fingerprints in its saved
-    // sessions must still match.
+    // Fingerprints in saved sessions must still match. Release 0.1 hashed `lastExecutionView` here,
+    // and later releases hash the constant `View(0)` in its place.
     fingerprint.combine(fingerprint.usesLegacyLayout ? lastExecutionView : View(0))
     fingerprint.combine(stableProof, checkpoints, entries)
     if !epochProofs.isEmpty { fingerprint.combine(epochProofs) }
+    // Include the stored state of a VR or Multi-Paxos replica.
     if let crashTolerant { fingerprint.combine(crashTolerant) }
   }
 }

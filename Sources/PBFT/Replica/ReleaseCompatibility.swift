@@ -1,7 +1,8 @@
 /// An earlier release of this program.
 ///
-/// The setting `compat=` emulates a release, so that sessions saved by it replay unchanged. The
-/// emulation affects timers and how lagging replicas catch up. It never restores a safety defect.
+/// The setting `compat=` emulates a release, so that sessions saved by it replay unchanged.
+/// ``EarlierBehaviour`` lists the differences, which mostly concern timers and how lagging replicas
+/// catch up. The emulation never restores a safety defect.
 package enum Release: String, Hashable, Sendable, CaseIterable {
   case first = "0.1"
   case second = "0.2"
@@ -24,7 +25,7 @@ package enum Release: String, Hashable, Sendable, CaseIterable {
 package enum EarlierBehaviour: Sendable {
   /// The view-change timeout doubles for each view since the replica last executed a request.
   case backOffByViews
-  /// A replica does not infer from votes above its high watermark that it is behind.
+  /// A replica does not treat votes above its high watermark as a sign that it has fallen behind.
   case ignoringVotesAboveWindow
   /// When the user fires the resend timer manually, a replica that is missing no messages sends no
   /// STATUS.
@@ -32,17 +33,18 @@ package enum EarlierBehaviour: Sendable {
 
   /// Replicas and clients send no extra catch-up messages when they have missed a reconfiguration.
   case noRecoveryAcrossEpochs
-  /// After a reconfiguration, a replica keeps the old epoch's last log slots, and resumes work
-  /// before it fetches the new epoch's state.
+  /// After a reconfiguration, a replica keeps the last log entries of the old epoch.
+  ///
+  /// The replica also resumes processing messages before it has the new epoch's state.
   case keepingSlotsAcrossEpochs
   /// A new view or a restart cancels the repair of a corrupt state.
   case cancellingStateRepair
   /// A replica validates the clock value in a proposal even if the proposal has already committed.
   case recheckingCommittedClocks
-  /// A request that is blocked by an earlier request of its client still starts the view-change
-  /// timer.
+  /// A request starts the view-change timer even if it must wait for an earlier request from the
+  /// same client.
   ///
-  /// The primary may then re-propose the blocked request forever, or fail to re-propose it at all.
+  /// With this behaviour, the primary may re-propose the waiting request forever, or never.
   case waitingOnUnexecutableRequests
   /// When a Byzantine replica runs as two instances (twins), the second instance ignores healed
   /// links, changed settings and the clock.
@@ -58,7 +60,8 @@ package enum EarlierBehaviour: Sendable {
   /// With MACs, a backup that rejects a NEW-VIEW waits for its timer to expire instead of starting
   /// the next view change at once.
   case waitingAfterWrongNewView
-  /// A later VIEW-CHANGE or VIEW-CHANGE-ACK replaces its sender's earlier one, whatever the view.
+  /// A new VIEW-CHANGE or VIEW-CHANGE-ACK overwrites the previous one from the same sender, even if
+  /// the previous one is still needed.
   case forgettingAcknowledgements
   /// A replica keeps refreshing its MAC keys even while it makes no progress.
   case refreshingKeysWhileStalled

@@ -11,8 +11,8 @@ public struct Coverage: Hashable, Sendable {
 
   /// Creates coverage counts that start at zero.
   ///
-  /// If PBFT `settings` are given, the first result counted is whether they satisfy the
-  /// cluster-size rule. The settings need not be valid.
+  /// If `settings` are for PBFT, this also checks the cluster size and counts that result. The
+  /// settings need not be valid.
   public init(of settings: Settings? = nil) {
     if let settings, settings.protocol == .pbft {
       count(settings.clusterSizeResult, without: settings.rulesOff)
@@ -38,8 +38,9 @@ public struct Coverage: Hashable, Sendable {
         add(rule, true, rulesOff)
       }
     }
-    // Count the result and the results that it implies. Every verdict other than `accepted`, even
-    // for a buffered message, counts as "not accepted".
+    // One result can decide several rules: a COMMIT that leaves a quorum incomplete also leaves the
+    // rule `committed` unsatisfied. Count each of these rules. A buffered message counts as "not
+    // accepted".
     result.forEachConclusion(of: kind) { conclusion in
       add(conclusion.rule, conclusion.verdict == .accepted, rulesOff)
       if conclusion.verdict == .notYet { rulesWithNotYetVerdict.insert(conclusion.rule) }
@@ -76,8 +77,8 @@ extension RuleResult {
     case .recoveringSilent: passedEndIndex = path.startIndex
     // In a reconfigurable cluster, the epoch is checked first.
     case .sameEpoch, .oldVotesVoid: passedEndIndex = path.startIndex
-    // With MACs, two checks directly follow the MAC check: that the message was not forwarded, and
-    // that it uses the current key.
+    // These two checks directly follow the MAC check. `ownWords` rejects a forwarded message, and
+    // `keyCurrent` rejects a message with an outdated key.
     case .ownWords where verdict == .refused, .keyCurrent where kind != .newKey:
       passedEndIndex = path.firstIndex(of: .authentic).map { $0 + 1 }
     case .requestVouched: passedEndIndex = path.firstIndex(of: .requestsAuthentic)
@@ -92,23 +93,24 @@ extension RuleResult {
     case .withinWatermarks where kind == .decided, .requestsAuthentic where kind == .decided:
       passedEndIndex = path.firstIndex(of: .decisionVouched)
     case .repliesOfEpoch: passedEndIndex = path.firstIndex(of: .replyCurrent)
-    // The buffer for later views rejects a message if the buffer is full or already holds that
-    // message. Such a message has passed only the rules before `higherViewKept`.
+    // In these two cases, a message for a later view was not buffered, because the buffer was full
+    // or the message was a duplicate. The message passed the rules before `higherViewKept`.
     case .bufferBound: passedEndIndex = path.firstIndex(of: .higherViewKept)
     case .oneVote where values[.n] == nil: passedEndIndex = path.firstIndex(of: .higherViewKept)
     default: passedEndIndex = path.firstIndex(of: rule)
     }
-    // If the result's rule is not in `path`, as with the rules for proposing a request, the message
-    // has passed every rule in `path`.
+    // Some rules, such as those for proposing a request, run after all the checks listed in `path`.
+    // A message that reaches such a rule has passed the whole list.
     return path[..<(passedEndIndex ?? path.endIndex)]
   }
 }
 
 extension Rule {
-  /// Returns the rules that are applied to every message of this kind, in order.
+  /// Returns the main rules that check a message of this kind, in the order in which they are
+  /// applied.
   ///
   /// A message that one rule rejects has passed all earlier rules. A test checks this order against
-  /// the handlers.
+  /// the handlers. The list is empty for the message kinds of VR and Multi-Paxos.
   public static func path(for kind: Message.Kind) -> [Rule] {
     switch kind {
     case .request: CheckOrder.request

@@ -35,7 +35,7 @@ extension Rule {
 
   /// The rule's source: a section of the OSDI '99 paper (`4.2`) or of another paper (`TOCS 4.5`).
   ///
-  /// For a rule that this project adds, the text names the kind of addition.
+  /// A rule that this project adds has the source `extension`, `membership` or `stable storage`.
   public var section: String { definition.source.shortText }
 
   public func section(in protocol: ReplicationProtocol) -> String {
@@ -44,8 +44,8 @@ extension Rule {
 
   /// Returns the citation for the rule in the given protocol.
   ///
-  /// A PBFT rule reused in another protocol is cited as this project's addition, unless its
-  /// definition cites that protocol's paper.
+  /// If VR or Multi-Paxos reuses a PBFT rule, the PBFT citation does not apply. The citation then
+  /// defaults to `.addition` (added by this project).
   package func source(in protocol: ReplicationProtocol) -> Citation {
     definition.variantField(\.source, in: `protocol`)
       ?? (`protocol` != .pbft && applies(to: .pbft) ? .addition : definition.source)
@@ -60,11 +60,10 @@ extension Rule {
   package var feature: OptionalFeature? { definition.feature }
   package var enablingSettings: String? { feature?.settingsText }
 
-  /// The names of the numbers that can be reported when the rule is checked; a result may include
-  /// only some of them.
+  /// The names of the values that a result of this rule can carry, such as a view or a vote count.
   ///
-  /// The list is empty if the rule's results are only derived from other rules' results: see
-  /// ``RuleResult/forEachConclusion(of:_:)``.
+  /// A result need not carry all of them. The list is empty for a rule that is only reported as a
+  /// consequence of other rules: see ``RuleResult/forEachConclusion(of:_:)``.
   public var quantities: [Quantity] { definition.quantities }
 
   /// The guarantee that is lost if the rule is disabled.
@@ -97,7 +96,9 @@ extension Rule {
     return "the simulator can disable it only for PBFT"
   }
 
-  /// The guarantee that is lost if a rule is disabled, even with at most f faulty replicas.
+  /// The guarantee that a rule protects.
+  ///
+  /// Without the rule, the guarantee can fail even though at most f replicas are faulty.
   public enum ProtectedProperty: String, Hashable, Sendable {
     /// The rule prevents incorrect behaviour, such as executing two different requests at one
     /// sequence number.

@@ -4,8 +4,8 @@ package import Language
 extension Question {
   /// Whether the choices are listed as 1), 2), 3) for the student to pick from.
   ///
-  /// If the choices themselves contain numbers, such as `5` or `R2`, the student types that number
-  /// instead, provided that no two choices contain the same one.
+  /// Choices that already contain distinct numbers, such as `R1` and `R2`, are not numbered again.
+  /// The student types the number in the choice.
   package var hasNumberedChoices: Bool {
     let values: [String] = numbersInChoices.compactMap { $0 }
     return !choices.isEmpty && (values.isEmpty || Set(values).count < values.count)
@@ -36,10 +36,10 @@ extension Question {
     return String(digits)
   }
 
-  /// Returns the index of the choice that pressing one digit key selects immediately, or nil.
+  /// Returns the index of the choice that a digit key selects immediately, or nil.
   ///
-  /// If the choices are not numbered, the digit must equal one choice's value, and no other value
-  /// may start with it.
+  /// In an unnumbered list, the digit must be unambiguous: `1` selects `R1`, but not if `R10` is
+  /// also a choice.
   package func choice(for digit: Character) -> Int? {
     if hasNumberedChoices { return choices.indices.first { "\($0 + 1)" == String(digit) } }
     let numbers: [String?] = numbersInChoices
@@ -69,8 +69,8 @@ extension Question {
 
   /// Parses a student's answer, which is either a choice or a value.
   ///
-  /// If `acceptsPosition` is true, as in scripts, a choice can also be selected by position even in
-  /// an unnumbered list: `2` means the second choice, unless some choice has the value 2.
+  /// Scripts set `acceptsPosition` to select from an unnumbered list by position. `2` then means
+  /// the second choice, unless a choice has the value 2.
   ///
   /// - Throws: A `LanguageError` that describes the expected input if the answer is of the wrong
   ///   kind.

@@ -2,7 +2,7 @@ package import Language
 internal import PBFT
 package import Simulation
 
-/// The branch and step at which a lesson reached one of its pauses (stops).
+/// The branch and step at which a lesson reached one of its pauses.
 package struct ReachedStop: Hashable, Sendable {
   /// The number of this pause within the lesson, counted from 1.
   package let number: Int
@@ -16,8 +16,7 @@ package struct ReachedStop: Hashable, Sendable {
 
 /// Writes a history as the lines of a session file, from which a ``SessionReader`` rebuilds it.
 ///
-/// A writer remembers what it has written, and each later call writes only what is new. The first
-/// call writes the whole session.
+/// A writer remembers what it has written, so each call writes only what is new.
 package struct SessionWriter: Sendable {
   /// The maximum number of steps between two `check` lines, which hold the hashes that verify a
   /// replay.
@@ -45,9 +44,7 @@ package struct SessionWriter: Sendable {
     let cursor: Cursor
   }
 
-  /// The history branches written so far.
-  ///
-  /// They correspond, in order, to a prefix of the history's list of branches.
+  /// The branches written so far, in the same order as in the history.
   var branches = [WrittenBranch(id: 0, parent: nil, name: "main", endStep: 0)]
   /// The position that a ``SessionReader`` reaches by replaying the lines written so far.
   var cursor = Cursor(branchID: 0, step: 0)
@@ -57,8 +54,10 @@ package struct SessionWriter: Sendable {
   /// The lines produced by the current call of `lines(_:reached:)`.
   var lines: [String] = []
   private var checksum: TextChecksum = TextChecksum()
-  /// The heading to write before the first new line, if another revision of the simulation engine
-  /// last wrote the file.
+  /// A heading that records the current program version, to be written before any new lines.
+  ///
+  /// It is needed only when appending to a file that a different revision of the simulation engine
+  /// last wrote.
   private var pendingHeading: Session.Heading?
 
   /// Creates a writer for a new session, with nothing written yet.
@@ -117,7 +116,8 @@ package struct SessionWriter: Sendable {
     return header + writer.lines(history, reached: reached).map { $0 + "\n" }.joined()
   }
 
-  /// The start of a new file: the scenario, the `session` line and their checksum.
+  /// Returns the start of a new session file: the scenario, a heading that records the program
+  /// version, and a checksum of both.
   package mutating func fileHeader(_ scenario: Scenario, program: String) -> String {
     var scenario = scenario
     let heading: Session.Heading = Session.Heading(
@@ -130,8 +130,8 @@ package struct SessionWriter: Sendable {
     Cursor(branchID: history.branches[history.branch].id, step: history.step)
   }
 
-  /// Returns the pauses that the lesson has reached, with each branch index replaced by the
-  /// branch's stable ID.
+  /// Converts the pauses that a lesson has reached to their saved form, which identifies branches
+  /// by ID instead of by index.
   ///
   /// A pause is omitted if its branch or step has been deleted.
   private static func stops(_ reachedStops: [ReachedStop], _ history: History) -> [Stop] {

@@ -15,7 +15,9 @@ package struct Tour: Hashable, Sendable {
   /// that is already complete.
   var requiresManualAdvance = false
 
-  /// The step and request counts by which the tour detects that the user has done what it asked.
+  /// How far the simulation has run.
+  ///
+  /// The tour watches these counts to detect that the user has followed an instruction.
   struct Counters: Hashable, Sendable {
     var step = 0
 
@@ -56,6 +58,8 @@ extension Model {
 
   /// Moves the tour forwards or backwards by `distance` steps, whether or not the current step is
   /// complete.
+  ///
+  /// Moving past the last step ends the tour.
   mutating func moveTour(by distance: Int) {
     guard let step = teachingAids.tour?.step else { return }
     guard step + distance >= 0 else {
@@ -96,7 +100,8 @@ extension Model {
     }
   }
 
-  /// Advances the tour if the current step is complete; called after every input.
+  /// Advances the tour if the current step is complete and does not require a manual advance;
+  /// called after every input.
   mutating func refreshTour() {
     // Do not advance while an error is shown, so that the user can read it; Space still advances.
     guard teachingAids.tour != nil, notice?.isError != true, !isWorking else { return }

@@ -22,7 +22,10 @@ extension Model {
       : [Scene(model)]
   }
 
-  /// Plays a scenario to its end, continuing after failing lines, and returns the error messages.
+  /// Plays the whole lesson and returns its error messages.
+  ///
+  /// Playback continues after an error, as long as each attempt reaches another pause of the
+  /// lesson.
   package mutating func playWholeLesson() -> [String] {
     var problems: [String] = []
     while let stopCountBefore = lesson?.reachedStops.count, let problem = playLesson() {
@@ -45,8 +48,7 @@ extension Model {
 
   /// Moves to a point in the history and draws the screen.
   ///
-  /// If `stop` is not nil, it is the index of a pause in the lesson, and the screen shows the tab
-  /// chosen for that pause.
+  /// If `pauseIndex` is given, the screen shows the tab that the lesson selects at that pause.
   package mutating func screenshot(at moment: Moment, stop: Int?, size: Size) -> CellBuffer {
     seek(Moment(branch: moment.branch, step: max(moment.step - 1, 0)))
     let previousWorld: World = world
@@ -66,8 +68,8 @@ extension Model {
 
   /// Draws the tab that the lesson shows at the given pause.
   ///
-  /// Returns nil for the Cluster, Network, Diagram and Compare tabs, because exports draw that
-  /// content themselves.
+  /// Returns nil for the Cluster, Network, Diagram and Compare tabs, because the exporters have
+  /// their own drawing code for that content.
   package func tabScreenshot(ofStop stop: Int, size: Size) -> (title: String, cells: CellBuffer)? {
     var model: Model = self
     model.lesson?.lastVisitedStopIndex = stop

@@ -14,8 +14,11 @@ enum JumpWindowItem: Hashable {
 
 /// The window for jumping to the next or previous step of a chosen kind.
 struct JumpWindow: ListWindow {
+  /// The index of the selected item.
   var choice: Int = 0
+  /// Keeps the shortcuts that select a replica working while the window is open.
   let isAboutReplica: Bool = true
+  /// Keeps the shortcuts that move through the history working while the window is open.
   let isAboutStep: Bool = true
 
   /// Returns everything that the user can jump to: the lesson's pauses, kinds of event, events at
@@ -52,6 +55,7 @@ struct JumpWindow: ListWindow {
     return true
   }
 
+  /// Returns the window's contents: the list of items and a description of the selected item.
   func chooser(in scene: Scene) -> Chooser {
     let items = items(in: scene)
     let stopCount = scene.lesson?.stopCount ?? 0

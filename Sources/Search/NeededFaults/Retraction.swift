@@ -5,19 +5,20 @@ package import Simulation
 ///
 /// Later commands run at their original simulated times, provided that they are still valid.
 package struct Retraction: Sendable {
-  /// The commands that are left out.
+  /// The commands that injected the fault, which the replay leaves out.
   package let omittedCommands: [Command]
-  /// The step before the first omitted command, where the new branch starts.
+  /// The step at which the replay branches off from the original run, just before the fault.
   package let forkStep: Int
   private let worldAtFork: World
   private var recordedRun: RecordedRun
-  /// The replay in progress; nil while the original branch is still being recorded.
+  /// The replay in progress; nil until `recordedRun` has collected the original commands and their
+  /// times.
   private var replay: PartialReplay?
 
   /// Prepares a replay without the command at `step`.
   ///
-  /// If `step` is nil, the replay omits the command right after the current step. If there is no
-  /// command there, it omits the latest fault.
+  /// `step` defaults to the next step if that step is a command, and otherwise to the step of the
+  /// latest fault.
   ///
   /// - Throws: `CommandError` if the current branch has no such command.
   package init(of step: Int?, in history: History) throws(CommandError) {
@@ -51,7 +52,7 @@ package struct Retraction: Sendable {
     return commands
   }
 
-  /// The later commands that were skipped because they are invalid without the fault.
+  /// The commands that the replay skipped, because removing the fault made them invalid.
   package var skippedCommands: [Command] { replay?.skippedCommands ?? [] }
 
   /// Continues for about `steps` steps, and returns whether the replay is over.

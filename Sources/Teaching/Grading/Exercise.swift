@@ -14,12 +14,13 @@ package struct Exercise: Sendable {
   /// The maximum number of steps that a submission may take; a longer run is treated as endless.
   package static let maxSteps = 20_000
 
-  /// Plays a scenario up to its task.
+  /// Plays a scenario up to its `task` line, where the student takes control.
   ///
   /// - Parameters:
   ///   - scenario: The exercise's scenario.
   ///   - seed: A seed that replaces the scenario's own.
-  /// - Throws: `LanguageError` if the scenario has no task or does not reach it.
+  /// - Throws: `LanguageError` if the scenario has no task with a goal, if it fails before the
+  ///   task, or if a condition of the task can never hold.
   package init(_ scenario: Scenario, seed: UInt64? = nil) throws(LanguageError) {
     guard let (taskIndex, assignment) = scenario.exercise, !assignment.goals.isEmpty else {
       throw LanguageError(

@@ -18,7 +18,7 @@ struct Student: Sendable {
     let submission: Submission
     let answerResemblance: Exercise.Resemblance
     let label: String
-    /// A line for each file that is not graded, with the reason.
+    /// Notes that say which files are not graded, and why.
     let notes: [String]
   }
 
@@ -36,6 +36,9 @@ struct Student: Sendable {
   init(_ name: String, at rootEntry: ListedFile) { (self.name, self.rootEntry) = (name, rootEntry) }
 
   /// Adds a file, or the files in a folder and its subfolders.
+  ///
+  /// Within a folder, hidden and system files are skipped, and reading stops at the limit
+  /// `maxEntries`.
   mutating func add(_ entry: ListedFile, in folders: [String] = [], namingFolder: Bool = true) {
     entriesLeft -= 1
     guard entry.kind == .folder else {
@@ -74,15 +77,16 @@ struct Student: Sendable {
 
   /// Chooses the first file that looks like an answer, so that a student gains nothing by
   /// submitting many attempts.
+  ///
+  /// If no file looks like an answer, a readable file is preferred.
   func chooseSubmission(for exercise: Exercise) -> ChosenSubmission {
     var bestCandidate: (file: File, submission: Submission, resemblance: Exercise.Resemblance)?
     for file in files.filter({ !$0.entry.isAuxiliaryFile }) + files.filter(\.entry.isAuxiliaryFile)
     {
       let submission: Submission = Self.read(file.entry, for: exercise)
       var resemblance: Exercise.Resemblance = exercise.resemblance(of: submission)
-      // Give a README or similar file the lowest rank, unless it looks like an answer. If the
-      // student also submitted an unreadable `answer.docx`, an error about `answer.docx` is more
-      // helpful than one about the README.
+      // Rank a README or similar file lowest, unless it looks like an answer. The error then names
+      // the student's real attempt, such as an unreadable `answer.docx`, rather than the README.
       if file.entry.isAuxiliaryFile, resemblance != .answer { resemblance = .unreadable }
       if bestCandidate.map({ resemblance > $0.resemblance }) ?? true {
         bestCandidate = (file, submission, resemblance)

@@ -11,7 +11,7 @@ import Testing
     arguments: try `VR and Multi-Paxos compared with PBFT`.scenarioFiles().filter {
       try !RepositoryFiles.text(of: $0).contains("without=")
     })
-  func `the trace contains the votes for every quorum that a replica claims`(path: String) throws {
+  func `whenever a replica reaches a quorum, the trace shows that it received enough votes`(path: String) throws {
     var player = ScenarioPlayer(try Scenario(parsing: RepositoryFiles.text(of: path)))
     try player.play()
     var checkedQuorumCount = 0
@@ -37,11 +37,11 @@ private struct TracedVotes {
 
   init(_ header: `JSON traces`.Line) throws { quorum = try #require(header["q"] as? Int) }
 
-  /// Records a trace line.
+  /// Records a trace line, and returns the numbers of votes received and needed if the line reports
+  /// a quorum or a commit.
   ///
-  /// If the line reports that a replica reached a quorum, returns the numbers of votes received and
-  /// needed; otherwise returns `nil`. A replica's own vote is not a message, so a quorum of q needs
-  /// q - 1 received votes.
+  /// A replica's own vote is not a message, so a quorum of q needs q - 1 received votes. A replica
+  /// that learns of a commit from another replica needs only one message.
   mutating func read(_ line: `JSON traces`.Line) -> (votes: Int, need: Int)? {
     if line["kind"] as? String == "receive" { receiveLines.append(line) }
     let values = line["values"] as? `JSON traces`.Line ?? [:]

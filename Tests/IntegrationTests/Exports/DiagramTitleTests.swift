@@ -3,7 +3,7 @@ import Language
 import Testing
 
 @Suite struct `The titles of diagrams on a web page` {
-  @Test func `the initial title of a diagram says whether it shows a view change or a request`()
+  @Test func `a diagram's title names the new view, or the client of a request not yet proposed`()
     throws
   {
     let run: ExportedRun = try ExportedRun(

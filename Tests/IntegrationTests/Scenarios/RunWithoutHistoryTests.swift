@@ -10,7 +10,7 @@ import Testing
   private static let scenarioFiles = try? ScenarioCorpus.files() + RepositoryFiles.ruleDemos()
 
   @Test(arguments: try #require(scenarioFiles), [false, true])
-  func `a scenario gives the same events and results with or without a history`(
+  func `a scenario gives the same events and results whether or not past steps are stored`(
     file: String, enablesAllRules: Bool
   ) throws {
     var scenario = try Scenario(parsing: RepositoryFiles.text(of: file))

@@ -64,7 +64,7 @@ import Testing
     #expect(driver.press(.enter) == .quit)
   }
 
-  @Test func `the preview of the next event labels requests A, B and so on instead of by digest`()
+  @Test func `the preview of the next event never shows a raw hexadecimal digest`()
     throws
   {
     var driver = try ScreenDriver()

@@ -77,7 +77,7 @@ import Testing
     #expect(distinctFrames.count > 25)
   }
 
-  @Test func `animated time never runs backwards or past the next event`() throws {
+  @Test func `an animation never runs backwards or past the time of the next event`() throws {
     var driver = try runningDriver()
     var lastElapsedByID: [Int: Int] = [:]
     for _ in 0..<40 {

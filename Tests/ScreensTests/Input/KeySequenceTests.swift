@@ -27,7 +27,8 @@ import Testing
       try #require(screens.count < 12)
     }
     #expect((4...6).contains(screens.count), "\(screens.count) presses")
-    // Sending the request is not a phase, so going back stops at the first phase.
+    // Skip the first screen: it was captured before any phase began, so the [ key cannot return to
+    // it.
     for screen in screens.dropFirst().reversed() {
       driver.press(.character("["))
       #expect(driver.textWithoutTimeline == screen)
@@ -118,7 +119,7 @@ import Testing
     #expect(driver.press(.control("c")) == .quit)
   }
 
-  @Test func `timer ticks are requested only while playback is running`() throws {
+  @Test func `the playback timer runs only while the simulation is playing`() throws {
     var driver = try ScreenDriver()
     #expect(driver.model.tickInterval == nil)
     driver.press(.character("."))
@@ -171,8 +172,8 @@ import Testing
     driver.press(.character(" "))
     #expect(driver.shows("3/3 Done."))
 
-    // On a new branch, the screen shows the last lesson pause before the fork. Space resumes the
-    // lesson on its original branch.
+    // Crashing a replica between pauses 1 and 2 starts a new branch, which shows the text of pause
+    // 1. Space then returns to the original branch, at pause 2.
     driver.press(.backspace)
     driver.press(.left)
     driver.press(.character("c"))
@@ -183,7 +184,7 @@ import Testing
     #expect(driver.shows("2/3 The primary proposes it.") && driver.model.history.branch == 0)
   }
 
-  @Test func `a lesson continues on a new branch if the user stepped ahead during a pause`() throws
+  @Test func `a paused lesson resumes on a new branch if the user has advanced the simulation`() throws
   {
     let scenario = try Scenario(
       parsing: """
@@ -202,8 +203,8 @@ import Testing
       driver.text.containsWords(
         "the lesson continues on branch request-bob; your changes are on main (press o to switch)"))
     #expect(driver.shows("2/2 Two. Three.") && driver.model.history.branches.count == 2)
-    // If the lesson pauses twice at the same step, the screen shows the text of the pause that the
-    // user moved to.
+    // Backspace returns to the first pause, and Space leads to the second pause on the new branch
+    // again.
     driver.press(.backspace)
     #expect(driver.shows("1/2 One.") && driver.model.history.step == 1)
     driver.press(.character(" "))
@@ -211,7 +212,7 @@ import Testing
   }
 
   @Test
-  func `the help window blocks other keys, and Esc returns to the Cluster tab`() throws {
+  func `keys pressed while the help window is open do not affect the simulation`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("T"))
     #expect(driver.model.tab == .timeline)
@@ -221,6 +222,7 @@ import Testing
       driver.press(key)
       #expect(driver.model.world == world && driver.model.activeFilter != nil)
     }
+    // The first Esc closes the help window, and the second returns to the Cluster tab.
     driver.press(.escape)
     #expect(driver.model.overlay == nil && driver.model.tab == .timeline)
     driver.press(.escape)

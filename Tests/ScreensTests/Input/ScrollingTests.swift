@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct `Scrolling stops at the end of a window` {
   @Test(arguments: PictureTests.sizes)
-  func `one press of Up scrolls back, however often Down was pressed at the end of a window`(
+  func `pressing Down at the bottom of a window does nothing, and Up scrolls back at once`(
     _ columns: Int, _ rows: Int
   ) throws {
     var keysOfScrolledWindows: [String] = []

@@ -22,7 +22,7 @@ import Testing
     #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
   }
 
-  @Test func `a state transfer that covers a pending request stops the view-change timer`() throws {
+  @Test func `the view-change timer stops when fetched state already includes the pending request`() throws {
     var testCluster = TestCluster()
     // Until the other replicas have a stable checkpoint, R3 receives nothing except the client's
     // request.

@@ -51,7 +51,7 @@ import Testing
   }
 
   @Test(arguments: [0, 1, 2, 3, 4, 5])
-  func `with the interval check off, a replica adopts a checkpoint near the integer maximum`(
+  func `a checkpoint with a sequence number near the integer maximum causes no overflow`(
     distanceFromMax: Int
   )
     throws
@@ -87,7 +87,7 @@ import Testing
     [Rule.newViewQuorum], [.newViewQuorum, .withinWatermarks], [.newViewQuorum, .newViewComputed],
     [.newViewQuorum, .newViewComputed, .nullRequest, .highestView],
   ])
-  func `the log stays bounded if an unchecked NEW-VIEW has extreme sequence numbers`(
+  func `the log stays bounded when a replica gets a NEW-VIEW with extreme sequence numbers`(
     rules: [Rule]
   )
     throws

@@ -6,8 +6,8 @@ struct MACState: EmptyByDefault {
   /// *Q*, the last view in which this replica pre-prepared each pair of sequence number and digest.
   var prePrepared: [Claims.Entry] = []
   var acknowledgements: [ViewChangeAck] = []
-  /// The VIEW-CHANGEs that this replica has acknowledged and whose senders have since requested a
-  /// later view.
+  /// Acknowledged VIEW-CHANGEs for the current or next view that a later VIEW-CHANGE from the same
+  /// sender has replaced.
   var replacedViewChanges: [ViewChange] = []
   var unconfirmedNewViews: [NewView] = []
   var unverifiedProposals: [UnverifiedProposal] = []
@@ -17,17 +17,19 @@ struct MACState: EmptyByDefault {
 
 /// A replica's state for refreshing its MAC keys; the keys themselves are in its ``Signer``.
 struct KeyRefreshState: EmptyByDefault {
-  /// The token of the key-refresh timer, while it runs.
+  /// The number that identifies the running key-refresh timer; nil if the timer is not running.
   var timerToken: Int?
   /// The counter of the last NEW-KEY (session key announcement) from each replica, by replica
   /// number; missing entries are 0.
   var newKeyCounters: [Int] = []
-  /// The value of `lastExecuted` at the last key refresh, if the replica was missing messages then;
-  /// otherwise nil.
-  var stalledAtSequence: SequenceNumber?
-  /// The replicas to which this replica may resend its STATUS (a retransmission request) once.
+  /// The value of `lastExecuted` when the replica refreshed its keys while it was missing messages.
   ///
-  /// The STATUS is resent if a key change may have invalidated its MACs or those of the responses.
+  /// The next refresh waits until `lastExecuted` changes. The value is nil if nothing was missing,
+  /// or if an earlier release is emulated.
+  var stalledAtSequence: SequenceNumber?
+  /// The replicas to which this replica has sent a STATUS (a request for missing messages).
+  ///
+  /// If a MAC key turns out to be outdated, the STATUS is resent once to the affected replica.
   var pendingStatusReceivers: ReplicaSet = ReplicaSet()
 }
 

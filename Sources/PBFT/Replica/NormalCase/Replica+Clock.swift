@@ -1,4 +1,5 @@
-/// Agreement on the time: each proposal carries the primary's clock reading (not in the paper).
+/// Optional agreement on the time, in which proposals carry the primary's clock reading (not in the
+/// paper).
 extension Replica {
   /// The key under which the service stores the agreed time.
   package static let timeKey: String = "time"
@@ -10,7 +11,8 @@ extension Replica {
   /// Returns a rejection if a proposal's clock reading is too far from this replica's clock,
   /// otherwise nil.
   ///
-  /// A reading that correct replicas have already accepted is not checked again.
+  /// The check is skipped if the rule `clock-near` is disabled, or if correct replicas have already
+  /// accepted the reading.
   func checkClock(in batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) -> RuleResult? {
     guard isOn(.clockNear), !isClockAlreadyAccepted(of: batch, at: n),
       let proposedClock = batch.clock
@@ -42,7 +44,8 @@ extension Replica {
   /// Returns whether correct replicas have already accepted the batch's clock reading.
   ///
   /// That is so if the batch has 2f + 1 COMMITs or was re-proposed in the NEW-VIEW. Such a reading
-  /// need not be close to the current time.
+  /// need not be close to the current time. The result is always false if the rule `clock-once` is
+  /// disabled, or if release 0.1 or 0.2 is emulated.
   func isClockAlreadyAccepted(of batch: Batch, at n: SequenceNumber) -> Bool {
     guard !settings.usesLegacy(.recheckingCommittedClocks), isOn(.clockOnce), let slot = log[n]
     else {

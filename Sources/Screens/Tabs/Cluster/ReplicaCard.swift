@@ -47,8 +47,8 @@ extension ClusterDrawing {
       extraProgressLabels($0, width: width).map { ReplicaCard.Line(spans: [$0]) }
     }
     let extraRows: Int = extraLines.map(\.count).max() ?? 0
-    // The list of sequence numbers may shrink the log. Unless the box is very short, the log keeps
-    // two rows: its heading and its newest line.
+    // The list of sequence numbers shares the box with the log. Unless the box is very short, leave
+    // the log at least two rows, for its heading and its newest line.
     let (blocks, hiddenCount): ([ReplicaCard.Block], Int) = blocks(
       width: width,
       rows: (availableRows < 6 ? availableRows : min(availableRows - 2, max(availableRows / 2, 6)))
@@ -82,6 +82,7 @@ extension ClusterDrawing {
     let (candidates, inUseCount): ([SequenceNumber], Int) = sequencesByImportance
     let faultyReplicas: [ReplicaID] = world.machines.filter(world.isFaulty)
     // Omit proposals that a faulty primary logged but never sent, because they would only distract.
+    // The most important sequence number is always kept.
     let sequencesToShow: [SequenceNumber] = candidates.filter { n in
       n == candidates[0]
         || !faultyReplicas.contains { world.progress(of: n, at: $0).remark == .withheld }
@@ -137,8 +138,9 @@ extension ClusterDrawing {
     return Span(firstFitting(width, stateTexts.map { "\(rangeText) \($0)" }), style)
   }
 
-  /// The sequence numbers that are in conflict or highlighted by the lesson; they can be shown even
-  /// at or below a stable checkpoint.
+  /// The sequence numbers that can still be shown after a stable checkpoint covers them.
+  ///
+  /// These are the numbers that the lesson highlights, and a number with conflicting requests.
   private var pinnedSequences: [SequenceNumber] {
     scene.lessonHighlightedSequences + [world.sequenceInConflict].compactMap { $0 }
   }
@@ -204,8 +206,8 @@ extension ClusterDrawing {
       let badge: Span = scene.badge(progress, padded: padded)
       return badge.columns > 0 ? [sequenceLabel, badge, " "] : [sequenceLabel]
     }
-    // If the phase was reached in an earlier view, show that view's number. It goes on the next
-    // line if no votes are shown there, and otherwise beside the phase.
+    // If the phase was reached in an earlier view, name that view on the line below. If that line
+    // is hidden or shows votes, name the view beside the phase instead.
     let viewNote: Span? =
       hasDetail && progress.votes == nil
       ? progress.earlierView.map { Span(formatter.phrase(in: $0), .muted) } : nil
@@ -222,8 +224,10 @@ extension ClusterDrawing {
     ]
   }
 
-  /// Returns labels for a replica's view-change votes, waiting reads, checkpoint and twin (second
-  /// running copy), if it has any.
+  /// Returns the labels shown below a replica's sequence numbers; empty if the replica has crashed.
+  ///
+  /// The labels describe view-change votes, waiting reads and a checkpoint. If a Byzantine replica
+  /// runs as two instances, another label describes the second instance.
   func extraProgressLabels(_ id: ReplicaID, width: Int) -> [Span] {
     guard !world.isCrashed(id) else { return [] }
     let viewChangeLabel: Span? = world.viewChangeVotes(at: id).map {

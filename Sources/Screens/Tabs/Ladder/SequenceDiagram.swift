@@ -42,8 +42,7 @@ extension LadderDrawing {
         &buffer, diagramRow, outcomes, y, lanes, inFlight,
         showsArrivalTimes: diagram.showsArrivalTimes)
       if diagram.selectedPosition == diagramRow.position {
-        // Start the highlight just after the timestamp, or one column later if the timestamp is
-        // long.
+        // Start the highlight after the timestamp; a long timestamp takes one more column.
         let hasLongTimestamp =
           diagram.diagramRows[row].time.roundedSecondsText.columns >= SequenceDiagramLanes.timeWidth
           - 1
@@ -196,7 +195,7 @@ extension LadderDrawing {
     }
   }
 
-  /// The alternative labels for a row, longest first.
+  /// The alternative labels for a row, in order of preference; the first that fits is drawn.
   func labels(_ diagramRow: SequenceDiagramRow) -> [String] {
     switch diagramRow.content {
     case .message(let message): return labels(message)
@@ -226,8 +225,8 @@ extension LadderDrawing {
       }
       labels.append("\(message.kind.abbreviation) \(viewText)\(scene.compactSummary(message))")
     case .reply where !message.replySuffix.isEmpty:
-      // To shorten a label, abbreviate "tentative" and "digest" first and "REPLY" last, so that
-      // adjacent replies show the same message name.
+      // Shorten the suffixes "tentative" and "digest" before abbreviating "REPLY", so that
+      // neighbouring replies show the same message name.
       labels += ["REPLY \(scene.compactSummary(message))", "REPLY"].map { $0 + message.replySuffix }
       labels += [" digest", " dig."].map {
         "REPLY" + message.replySuffix(tentative: " tent.", digest: $0)

@@ -1,13 +1,13 @@
 internal import Cells
 
-/// One row of the View change tab, as pieces of text that can be clicked.
+/// One row of the View change tab, as segments of text, some of which can be clicked.
 struct ViewChangeLine {
   struct Piece {
     let columns: Range<Int>
     let spans: [Span]
     var target: ClickTarget?
     var isSelected: Bool = false
-    /// The ID of the message whose delivery this piece shows.
+    /// The ID of the message whose delivery this segment shows.
     var messageID: Int?
   }
 

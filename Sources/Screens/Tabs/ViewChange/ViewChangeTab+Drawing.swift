@@ -87,8 +87,8 @@ struct ViewChangeDrawing: Drawing {
     let stageLines: [ViewChangeLine] = allocate(
       text: stageLine(table, captions, width: size.columns))
     let footer: [ViewChangeLine] = allocate([grid.footer])
-    // If the table already highlights the selected replica, the "Selected:" caption matters less,
-    // so give screen rows to the important notes first.
+    // The "Selected:" caption adds little if the table already highlights the selected replica. In
+    // that case, reserve its row only after the important notes have theirs.
     let isSelectedReplicaInTable: Bool =
       item == nil && table.viewChangeRows.contains { $0.sender == scene.replica }
     var caption: [ViewChangeLine] =
@@ -138,8 +138,9 @@ struct ViewChangeDrawing: Drawing {
     return table.viewChangeRows.firstIndex { $0.sender == scene.replica } ?? 0
   }
 
-  /// Returns the title line, which names this view change and lists the other selectable views on
-  /// the right.
+  /// Returns the title line, which names this view change.
+  ///
+  /// If there are several views to choose from, up to three are listed on the right.
   private func titleLine(_ table: ViewChangeTable, _ captions: ViewChangeCaptions, width: Int)
     -> ViewChangeLine
   {
@@ -178,8 +179,9 @@ struct ViewChangeDrawing: Drawing {
     return ViewChangeLine([ViewChangeLine.Piece(columns: 0..<max(endX, 0), spans: spans)] + pieces)
   }
 
-  /// Returns the line of the four view-change stages, with a tick on completed stages and an arrow
-  /// on the current one.
+  /// Returns the line of the four view-change stages, with a tick on completed stages.
+  ///
+  /// The current stage has an arrow, or a cross if the view change was abandoned.
   private func stageLine(_ table: ViewChangeTable, _ captions: ViewChangeCaptions, width: Int)
     -> [Span]
   {

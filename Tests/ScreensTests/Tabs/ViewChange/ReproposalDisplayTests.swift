@@ -11,11 +11,11 @@ import Testing
 /// happens after the view has started.
 @Suite struct `Reasons for re-proposals on the View change tab` {
   @Test
-  func `a re-proposal's explanation names its certificate's view and the replicas that sent it`()
+  func `a re-proposal's explanation names the view and senders of its prepared certificate`()
     throws
   {
     var driver = try ScreenDriver()
-    // R1, the next primary, never sees what R2 and R3 have prepared.
+    // R1, the next primary, misses the PRE-PREPARE for the request that R2 and R3 prepare.
     for line in [
       "run until R0 pre-prepared 1", "drop PRE-PREPARE R0>R1 v0 n1", "run until R3 prepared 1",
       "cut REQUEST *>R1", "crash R0", "run 6s", "heal", "restart R0", "request bob append x b",
@@ -44,7 +44,7 @@ import Testing
     #expect(checkedStepCount > 40)
   }
 
-  @Test func `a NEW-VIEW's re-proposals are checked against the rules enabled when it was sent`()
+  @Test func `disabling a rule does not change how an earlier NEW-VIEW is explained`()
     throws
   {
     var driver = try ScreenDriver()
