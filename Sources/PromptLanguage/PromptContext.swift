@@ -27,10 +27,10 @@ package struct PromptContext: Sendable {
     self.world = world
   }
 
-  /// Expands a template into command lines by substituting `$1`, `$2`, … from `slots`, and
-  /// variables such as `$primary`.
+  /// Expands a command template, such as `crash $primary`, into command lines.
   ///
-  /// A line is omitted if one of its variables has no value in the current cluster.
+  /// `$1`, `$2` and so on take their values from `arguments`. A line is repeated for each value of
+  /// a variable, and is omitted if the variable has no value in the current cluster.
   func expand(_ template: String, _ slots: [[String]] = []) -> [String] {
     template.split(separator: ";").flatMap { pattern -> [String] in
       let parts: [Substring] = pattern.split(separator: "$", omittingEmptySubsequences: false)
@@ -43,7 +43,8 @@ package struct PromptContext: Sendable {
     }
   }
 
-  /// The values of a variable in a template.
+  /// Returns the values to substitute for a variable in a command template, such as the backups'
+  /// names for `$backups`.
   func values(of variable: String) -> [String] {
     switch variable {
     case "replicas": names(members)
@@ -57,16 +58,16 @@ package struct PromptContext: Sendable {
     case "client": vocabulary.clients.prefix(1).map(\.description)
     case "next": (world?.inFlight ?? []).prefix(1).map { "#\($0.id)" }
     case "epoch": ["\(world?.members.epoch ?? 0)"]
-    // If the cluster has no standby replicas to add, name any replica. The command then fails with
-    // an error that points the user to the `spare` setting.
+    // This cluster has no spare replicas. Substitute an ordinary replica, so that the command fails
+    // with an error that explains how to configure spares.
     case "spare" where !vocabulary.hasAdministrator: [exampleReplica]
     case "spare": names(vocabulary.replicas.filter { !members.contains($0) }.prefix(1))
     case "undo": ["\(undoSteps)"]
     case "redo": ["\(redoSteps)"]
     case "nexttab": [tab(after: 1)]
     case "previoustab": [tab(after: TabSelection.tabNames.count - 1)]
-    // The remaining template variables appear in example commands, and each always has exactly one
-    // value.
+    // The variables below are used in example commands shown to the user, so each must expand to
+    // exactly one value.
     case "replica": [exampleReplica]
     case "other": [names(runningMembers + members).first { $0 != exampleReplica } ?? "R0"]
     case "down": [mentionedReplica ?? values(of: "crashed").first ?? exampleReplica]
@@ -77,8 +78,10 @@ package struct PromptContext: Sendable {
     }
   }
 
-  /// Returns a `world` command that applies `changes`, such as `n=7`, and keeps the cluster's other
-  /// settings.
+  /// Returns the text of a `world` command, which configures a new cluster.
+  ///
+  /// The command applies `changes`, such as `n=7`. It keeps the other current settings unless
+  /// `changes` sets the protocol.
   func worldLine(changing changes: String) -> String {
     func name(_ setting: Substring) -> String {
       let name: String = setting.prefix { $0 != "=" }.lowercased()
@@ -102,7 +105,10 @@ package struct PromptContext: Sendable {
     return runningMembers.filter { $0 != primary }
   }
 
-  /// A smallest set of correct backups whose timeouts make all other replicas join a view change.
+  /// The correct backups that must time out to start a view change: f + 1 in PBFT, and otherwise
+  /// one.
+  ///
+  /// The list is shorter if too few correct backups are running.
   private var viewChangeInitiators: [ReplicaID] {
     guard let world else { return [] }
     let count: Int =

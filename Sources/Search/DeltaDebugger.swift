@@ -24,7 +24,10 @@ struct DeltaDebugger<Element: Sendable>: Sendable {
       : nil
   }
 
-  /// Records that the candidate passed the test, and keeps only the elements that the test used.
+  /// Records that the candidate passed the test.
+  ///
+  /// Minimisation continues from `usedElements`. Pass the candidate itself, or a sublist if the
+  /// test ignored some of its elements.
   mutating func accept(_ usedElements: [Element]) {
     (shortestPassing, hasShrunk) = (usedElements, true)
     startNextPassIfDue()

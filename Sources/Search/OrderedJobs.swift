@@ -44,12 +44,13 @@ private final class OrderedJobs<Totals: SearchTotals>: @unchecked Sendable {
   private var units: StrideToIterator<Int>
   private var totals: Totals
   private let shouldStop: (Totals) -> Bool
-  /// How many units have been handed out, and how many outcomes have been added to the totals.
+  /// The number of work units that have been started, and the number whose outcomes have been added
+  /// to `totals`.
   private var (startedCount, recordedCount): (Int, Int) = (0, 0)
   /// The outcomes that are waiting for an earlier unit to finish, keyed by their unit's position.
   private var pendingOutcomes: [Int: Totals.Outcome] = [:]
-  /// The position of the earliest known outcome that ends the search, or `Int.max` if there is
-  /// none.
+  /// The queue position of the earliest work unit whose outcome ends the search; `Int.max` until
+  /// such a unit is found.
   private var finalPosition: Int = .max
 
   init(_ units: StrideTo<Int>, _ totals: Totals, _ shouldStop: @escaping (Totals) -> Bool) {
@@ -69,7 +70,8 @@ private final class OrderedJobs<Totals: SearchTotals>: @unchecked Sendable {
     }
   }
 
-  /// Whether the time is up, or an earlier unit has ended the search.
+  /// Returns whether the work unit at `position` should stop, because an earlier unit has ended the
+  /// search or `shouldStop` returns true.
   func isCancelled(_ position: Int) -> Bool {
     lock.sync { position > finalPosition || shouldStop(totals) }
   }

@@ -15,7 +15,7 @@ import Testing
   }
 
   @Test(arguments: 1...50 as ClosedRange<UInt64>)
-  func `the log finds exactly the slots that were added, in any insertion order`(_ seed: UInt64) {
+  func `looking up a sequence number succeeds only if it was added and not yet discarded`(_ seed: UInt64) {
     var random = SplitMix64(seed)
     var log = Log(windowSize: 10)
     var expectedSequences: Set<SequenceNumber> = []

@@ -17,7 +17,7 @@ import Testing
       signature: drawsRareCase() ? .invalid : Signature(signedBy: .replica(replica)))
   }
 
-  @Test func `a VoteSet behaves like an array of votes, whether or not the votes all match`() {
+  @Test func `a VoteSet holds the same votes as a plain array after random additions and removals`() {
     var (uniformCount, mixedCount) = (0, 0)
     for seed in Seeds.part(0, of: 1, outOf: 300) {
       var random = SplitMix64(seed)
@@ -30,8 +30,8 @@ import Testing
           expectedVotes.removeAll { $0.replica == removedVote.replica }
         } else {
           let vote = randomVote(&random)
-          // A replica can vote twice only if a protocol rule is disabled, so the test allows
-          // duplicate votes for just one seed in three.
+          // Allow duplicate votes in only a third of the runs. Duplicates are unusual, because
+          // replicas reject them unless that protocol rule is disabled.
           if seed % 3 > 0, voteSet.contains(vote.replica) { continue }
           voteSet.append(vote)
           expectedVotes.append(vote)

@@ -4,7 +4,10 @@ public import PBFT
 extension PaxosReplica {
   private var hasUnexecutedEntries: Bool { entries.last.map { $0.sequence > executed } ?? false }
 
-  /// The election timeout: the view-change timeout, doubled for each election without progress.
+  /// The election timeout, with exponential back-off.
+  ///
+  /// The timeout starts at the view-change timeout. Unless back-off is disabled, it doubles with
+  /// each election that this replica has started since it last executed an entry.
   public var electionTimeout: Duration {
     settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : electionCountSinceProgress)
   }
@@ -12,9 +15,9 @@ extension PaxosReplica {
   /// How long a follower waits for the leader before starting an election, or nil if it is not
   /// waiting.
   ///
-  /// Competing proposers could pre-empt each other for ever. The timeout therefore grows after each
-  /// failed election, and is shortest for the replica whose ID follows the leader's. Paxos Made
-  /// Simple §2.4 leaves the method open.
+  /// Competing candidates could interrupt each other for ever, and Paxos Made Simple §2.4
+  /// prescribes no particular remedy. By default, the timeout grows after each failed election and
+  /// is staggered: the next replica after the leader, in ID order, times out first.
   var leaderTimeout: Duration? {
     guard role == .follower, hasUnexecutedEntries || !waiting.isEmpty || settings.heartbeat != nil
     else {

@@ -14,6 +14,7 @@ public struct SentMessage: Hashable, Sendable {
   /// The last step up to which the delivery of this message has been tracked.
   public internal(set) var lastTrackedStep: Int
 
+  /// Returns the recipient's copy that has the given message ID, if there is one.
   public func copy(_ id: Int) -> SentCopy? { copies.first { $0.id == id } }
 }
 
@@ -63,19 +64,19 @@ public struct SentCopy: Hashable, Sendable {
   /// buffered for a higher view.
   var viewToWaitFor: View? { state.bufferingReason?.rule == .higherViewKept ? message.view : nil }
 
-  /// Whether the recipient has buffered the message for a reason other than a higher view.
+  /// Whether the recipient has buffered the message to check it again later, as with a PRE-PREPARE
+  /// that cannot be verified yet or a READ that must wait.
   ///
-  /// Examples are a READ that must wait, and a PRE-PREPARE that cannot be verified yet.
+  /// Messages that are buffered for a higher view do not count.
   var isBufferedForRecheck: Bool {
     state.bufferingReason.map { $0.rule != .higherViewKept } ?? false
   }
 }
 
 extension TraceEvent.Kind {
-  /// The message that this event creates, whether it is sent, duplicated by the network or withheld
-  /// by its sender.
+  /// The message that this event sends, duplicates or withholds; nil for other events.
   ///
-  /// For a duplicate, `of` is the ID of the original message.
+  /// For a duplicate, the tuple's second element is the ID of the original message.
   var outgoingCopy: (id: Int, of: Int?, message: Message, from: Principal, to: Principal)? {
     switch self {
     case .send(let id, let message, let from, let to, _): (id, nil, message, from, to)

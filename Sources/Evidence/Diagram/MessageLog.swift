@@ -1,12 +1,12 @@
 package import PBFT
 package import Simulation
 
-/// The recent messages of a run with their delivery states, from which a ``MessageDiagram`` is
+/// A cache of recently sent messages and their delivery states, from which a ``MessageDiagram`` is
 /// built.
 ///
-/// The log is a cache. A query's result depends only on the history's current step, not on how that
-/// step was reached. For exports, a ``DiagramSource`` fills a log that keeps all messages instead
-/// (see `keepsAllMessages`).
+/// Queries give the same result whether the user reached the current step by running forward or by
+/// rewinding. For exports, a ``DiagramSource`` builds a log of all messages, not only the recent
+/// ones.
 package struct MessageLog: Sendable {
   /// A message to one recipient, with the history of its delivery.
   struct Record: Sendable {
@@ -30,12 +30,15 @@ package struct MessageLog: Sendable {
     let to: Principal
     let step: Int
     let sendTime: Instant
-    /// The diagram that the message belongs to; nil for background messages such as STATUS, which
-    /// are kept only for exports.
-    let subject: MessageDiagram.Subject?
-    /// Whether the message was sent because a resend timer fired or a STATUS arrived.
+    /// Identifies the diagram that shows this message.
     ///
-    /// In a log built for an export, heartbeats also count as resends.
+    /// The value is nil for background messages such as STATUS, which are recorded only for
+    /// exports.
+    let subject: MessageDiagram.Subject?
+    /// Whether the message is a retransmission, triggered by the resend timer or by a peer's STATUS
+    /// message.
+    ///
+    /// In exports, the heartbeats of an idle leader also count as retransmissions.
     let isResend: Bool
     var states: [State]
 
@@ -49,14 +52,16 @@ package struct MessageLog: Sendable {
     }
   }
 
-  /// The records in order of message ID; some may be later than the current step.
+  /// The records in order of message ID.
+  ///
+  /// After a rewind, the array may still hold messages that were sent after the current step.
   private var records: [Record] = []
   private var cursor: HistoryCursor = HistoryCursor()
   /// The steps that `records` covers.
   private var coveredSteps: Range<Int> = 1..<1
   private(set) var step: Int = 0
   private var costLedger: CostLedger = CostLedger()
-  /// The sequence number at which an invariant was violated, by step.
+  /// Maps each step that violated an invariant to the sequence number involved, if there is one.
   private var violatedSequenceByStep: [Int: SequenceNumber] = [:]
 
   /// Whether the log keeps every message and its outcome, as exports require; the log for the
@@ -93,8 +98,8 @@ package struct MessageLog: Sendable {
   /// Updates the log to the current step of `history`.
   package mutating func follow(_ history: History) {
     step = history.step
-    // The log covers from `windowStepCount` to 2 × `windowStepCount` steps. With n replicas, a
-    // request takes about 2n² steps in PBFT, and 3n in the other protocols.
+    // Keep only the current and the previous window of steps. The window grows with the number of
+    // replicas n, because a request takes about 2n² steps in PBFT and 3n in the other protocols.
     let replicaCount: Int = history.world.settings.machineCount
     let windowStepCount: Int =
       history.world.supports(.certificates)
@@ -118,9 +123,11 @@ package struct MessageLog: Sendable {
     coveredSteps = firstStep..<max(coveredSteps.upperBound, step + 1)
   }
 
-  /// Returns the messages, message delays, signatures and MACs that a request has needed so far.
+  /// Returns the messages, message delays, signatures and MACs that a PBFT request has needed so
+  /// far.
   ///
-  /// The result is nil if the request began before the steps that the log covers.
+  /// The result is nil if the request began before the steps that the log covers. It is also nil in
+  /// other protocols and in a log built for an export.
   package func cost(of request: RequestName) -> RequestCost? {
     costLedger.startStep(of: request) == nil ? nil : costLedger.cost(of: request, upTo: step)
   }

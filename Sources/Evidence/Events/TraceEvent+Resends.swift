@@ -2,7 +2,8 @@ internal import PBFT
 package import Simulation
 
 extension TraceEvent.Kind {
-  /// Returns whether this event retransmits a normal-case or view-change message.
+  /// Returns whether this event retransmits a protocol message, either on the resend timer or in
+  /// response to a STATUS or NEW-KEY.
   ///
   /// `cause` is the first event of the same simulation step.
   package func isResend(after cause: TraceEvent.Kind) -> Bool {
@@ -19,10 +20,12 @@ extension TraceEvent.Kind {
     }
   }
 
+  /// The Viewstamped Replication and Multi-Paxos messages that the resend timer repeats.
   private static let kindsResentByTimer: [Message.Kind] = [
     .prepare, .prepareOk, .accept, .accepted, .startViewChange, .doViewChange, .recovery,
   ]
 
+  /// The PBFT messages that a replica repeats when it receives a STATUS or NEW-KEY.
   private static let kindsResentOnRequest: [Message.Kind] = [
     .prePrepare, .prepare, .commit, .checkpoint, .viewChange, .viewChangeAck, .newView,
   ]

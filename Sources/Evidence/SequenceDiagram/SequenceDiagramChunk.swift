@@ -134,8 +134,9 @@ package struct SequenceDiagramChunk: Sendable {
 
   // MARK: Queries
 
-  /// Whether this chunk shows that the delivery status of message `id` became final at or before
-  /// `step`.
+  /// Returns whether message `id` was lost, or processed by its recipient, at or before `step`.
+  ///
+  /// Only the events in this chunk are considered.
   package func hasFinalStatus(for id: Int, upTo step: Int) -> Bool {
     guard let lastEvent = deliveryEvents[id]?.last, lastEvent.step <= step else { return false }
     var state: DeliveryState = DeliveryState()

@@ -37,18 +37,18 @@ extension EventFormatter {
     return reasons.map(\.trimmed)
   }
 
-  /// Returns a suffix in parentheses that suggests the most promising command; empty if no command
-  /// would help.
+  /// Returns a suffix in parentheses that suggests the most promising command; empty if there is no
+  /// suggestion.
   private static func suggestion(_ remedies: Remedies) -> String {
     remedies.commands.first.map {
       " (\(remedies.isFirstSufficient ? "try " : "start with ")`\($0.text)`)"
     } ?? ""
   }
 
-  /// Formats a chain of reasons as lines.
+  /// Formats a reason and its underlying causes, one per line.
   ///
-  /// If the first suggested fix is to re-enable a protocol rule, a line saying that the rule is
-  /// disabled is added, unless a reason already says so.
+  /// If the first suggested fix is to re-enable a protocol rule, the output also says that the rule
+  /// is disabled.
   package func lines(_ reason: Reason, _ remedies: Remedies) -> [String] {
     let lines = lines(reason)
     guard case .rule(let rule, isOn: true)? = remedies.commands.first else { return lines }
@@ -77,8 +77,8 @@ extension EventFormatter {
         "\(replica.id) has discarded the messages for \(n.label), because its stable checkpoint "
         + "at \(replica.lowWatermark.label) covers them"
     }
-    // If the replica executed a batch that others forwarded in DECIDED messages, its log may hold a
-    // different proposal.
+    // A lagging replica can learn a committed batch from its peers (in DECIDED messages) and
+    // execute it without collecting votes. Its log may then hold a different proposal.
     let hasSkippedVotes: Bool =
       replica.settings.forwardsDecisions && n <= replica.lastExecuted
       && replica.phase(of: n) < .committed

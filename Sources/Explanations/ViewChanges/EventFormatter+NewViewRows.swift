@@ -3,7 +3,8 @@ package import PBFT
 
 /// Explanations of what a NEW-VIEW proposes at each sequence number (§4.4).
 extension EventFormatter {
-  /// Explains why the NEW-VIEW proposes the request shown in this row.
+  /// Explains why the NEW-VIEW proposes the request shown in this row, or why that proposal is
+  /// wrong or missing.
   ///
   /// Returns alternative texts, from longest to shortest, so that the caller can pick one that
   /// fits.

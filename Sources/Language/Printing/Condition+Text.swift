@@ -3,6 +3,9 @@ package import Simulation
 
 extension Condition {
   /// The precedence of the operators, from lowest to highest.
+  ///
+  /// `protocolRestriction` is a prefix such as `in paxos`, which limits a condition to the named
+  /// protocols.
   private enum Precedence: Int { case protocolPrefix, or, and, not }
 
   /// The condition in scenario syntax, which parses back to the same condition.
@@ -19,8 +22,8 @@ extension Condition {
       return outer == .not ? "(\(text))" : text
     case .not(let condition): return "not \(condition.text(within: .not))"
     case .among(let protocols, let condition):
-      // An `in` prefix applies to everything after it, so it needs parentheses inside any other
-      // operator.
+      // A prefix such as `in paxos` applies to everything after it, so this condition needs
+      // parentheses when it is an operand of `and`, `or` or `not`.
       let text = "\(Language.protocolPrefix(protocols)) \(condition.text(within: .protocolPrefix))"
       return outer == .protocolPrefix ? text : "(\(text))"
     default: return simpleText
@@ -32,8 +35,8 @@ extension Condition {
 
   /// Returns the text of a condition that has no operators.
   ///
-  /// `prefix` is `disk ` for a condition on a replica's stored state, and otherwise empty. It is
-  /// printed only for conditions on a phase, a view or a stable checkpoint.
+  /// `prefix` is either empty or the keyword `disk` and a space, as in `R1 disk prepared 3`. Only
+  /// conditions about a phase, a view or a stable checkpoint use the prefix.
   private func simpleText(with prefix: String) -> String {
     switch self {
     case .phase(let phase, let n, let digest, let scope):
@@ -76,8 +79,9 @@ extension Condition {
     }
   }
 
-  /// Prints a `sent` condition without its count, as in `R1 sent VIEW-CHANGE v2` or `sent COMMIT
-  /// R1>R2`.
+  /// Returns the text of a condition about sent messages, such as `R1 sent VIEW-CHANGE v2`.
+  ///
+  /// The caller appends the required number of messages, if any.
   private static func sentText(_ pattern: LinkPattern) -> String {
     let kindText = pattern.filter.kind.map { " \($0.rawValue)" } ?? ""
     let isToAnyRecipient = pattern == LinkPattern(from: pattern.from, to: nil, only: pattern.filter)
@@ -92,7 +96,9 @@ extension Condition {
 }
 
 extension Scope {
-  /// Adds this scope to a condition's text, as a leading replica name or a trailing `at` clause.
+  /// Extends a condition's text to say which replicas it applies to.
+  ///
+  /// For example, `executed 1` becomes `R2 executed 1` or `executed 1 at all correct`.
   fileprivate func qualifying(_ conditionText: String) -> String {
     switch self {
     case .replica(let replica): "\(replica) \(conditionText)"

@@ -1,5 +1,5 @@
 extension CrashTolerantMessage.Content {
-  /// The message's kind, named as in the VR or Paxos paper.
+  /// The message's kind, such as PREPARE-OK or PROMISE.
   public var kind: Message.Kind {
     switch self {
     case .prepare, .ask: .prepare
@@ -23,10 +23,11 @@ extension CrashTolerantMessage.Content {
 }
 
 extension Message.Kind {
-  /// Returns a protocol's message kinds, in their typical order of appearance.
+  /// Returns a protocol's basic message kinds, in their typical order of appearance.
   ///
-  /// The same name can mean different things: a PREPARE votes in PBFT, proposes in VR, and asks for
-  /// promises in Multi-Paxos.
+  /// ``all(under:)`` adds the kinds that depend on settings. Protocols may share a name: PREPARE is
+  /// a vote in PBFT, a proposal in Viewstamped Replication, and a request for promises in
+  /// Multi-Paxos.
   public static func all(in protocol: ReplicationProtocol) -> [Message.Kind] {
     switch `protocol` {
     case .pbft:
@@ -58,14 +59,20 @@ extension Message.Kind {
 
   /// The purpose of a message kind in a protocol.
   ///
-  /// `ask` is a client request and `answer` its reply. `tell` announces a decision, `elect` belongs
-  /// to a leader change, and `move` covers catching up, state transfer and key changes.
+  /// - `ask`: a client's request.
+  /// - `propose`: the leader's proposal for a sequence number.
+  /// - `vote`: a vote for a proposal or a checkpoint.
+  /// - `tell`: the leader's announcement that a proposal has committed.
+  /// - `answer`: a reply to a client.
+  /// - `elect`: part of a view change or leader election.
+  /// - `move`: part of catching up, state transfer or a key change.
   public enum Role: String, Hashable, Sendable {
     case ask, propose, vote, tell, answer, elect, move
   }
 
-  /// Returns the purpose of this kind in a protocol: a PREPARE elects in Multi-Paxos, proposes in
-  /// VR and votes in PBFT.
+  /// Returns the purpose that this kind of message has in the given protocol.
+  ///
+  /// For example, PREPARE is a vote in PBFT, but starts a leader election in Multi-Paxos.
   public func role(in protocol: ReplicationProtocol) -> Role {
     switch self {
     case .request, .read: .ask

@@ -74,6 +74,8 @@ extension RuleResult {
     RuleResult(.oneReply, isRedundant ? .nothingNew : .refused, Values(.replica, i.index))
   }
 
+  /// The result of a client receiving a reply in a crash-fault-tolerant protocol, where the first
+  /// reply is enough.
   static func leaderReply(_ t: Timestamp, isFirst: Bool) -> Self {
     RuleResult(.firstReply, isFirst ? .accepted : .nothingNew, Values(.timestamp, t.number))
   }

@@ -23,7 +23,9 @@ struct ExportPlan {
 
   /// The parts in the order in which they are shown; there is always at least one.
   private(set) var parts: [Part]
-  /// The names of the history's branches that the export leaves out, wholly or in part.
+  /// The names of the history's branches that the export does not follow to their end.
+  ///
+  /// Steps cut off by `--from` and `--to` are not taken into account.
   private(set) var omittedBranches: [String] = []
 
   /// The range from the earliest to the latest step of all parts.
@@ -52,8 +54,10 @@ struct ExportPlan {
     try restrictToRequestedSteps(options, in: history)
   }
 
-  /// Plans an export that visits each point at which the lesson has paused, then the end of the
+  /// Plans an export that follows a lesson from pause to pause, and also covers the rest of the
   /// current branch.
+  ///
+  /// If the options name a branch, only that branch is exported.
   init(throughStopsOf model: Model, _ options: ExportOptions) throws(ExportError) {
     guard options.branch == nil else {
       parts = try ExportPlan(alongBranchOf: model, options).parts

@@ -7,10 +7,10 @@ internal import Simulation
 
 /// Tracks the user's progress on the assignments of a lesson.
 extension Model {
-  /// Updates the solution of the lesson's current question and the progress of the current
-  /// assignment.
+  /// Updates the lesson after user input.
   ///
-  /// This method is called after every user input.
+  /// This method computes the correct answer to a question that has just been revealed, and checks
+  /// the user's progress on the current assignment.
   mutating func refreshLesson() {
     guard let lesson, let stopIndex = lesson.lastPassedStop(in: history) else {
       self.lesson?.attempt = nil
@@ -114,8 +114,10 @@ extension LessonDrawing {
     scene.lesson?.attempt.map { statusSpans($0.attempt).text } ?? ""
   }
 
-  /// Describes an attempt that is solved, has broken the assignment's rules, or is stuck; otherwise
-  /// returns no spans.
+  /// Returns the status text for the user's attempt at an assignment.
+  ///
+  /// The text says that the assignment is solved, that the user broke one of its rules, or why the
+  /// simulation is stuck. In other cases the text is empty.
   private func statusSpans(_ attempt: Attempt) -> [Span] {
     if attempt.isSolved {
       let nextStopHint = scene.lesson?.isOver == false ? "; \(scene.hint(.nextStop))" : ""
@@ -156,7 +158,7 @@ extension LessonDrawing {
       + scene.hint(.goBack)
   }
 
-  /// Rewrites the key names in `text` to match the user's key bindings.
+  /// Rewrites the key names in `text` to match the user's key bindings, except in `--plain` mode.
   private func withBoundKeys(_ text: String) -> String {
     display.isPlainMode ? text : scene.asciiIfNeeded(scene.keys.replacingKeyNames(text))
   }

@@ -5,8 +5,11 @@ internal import Simulation
 /// Runs the commands `search` (find an attack), `needed` (find which faults matter) and `retract`
 /// (remove a past command).
 extension Model {
-  /// Starts a search command, which the caller then continues with ``proceed(until:clock:)`` or
-  /// ``finishSearch(clock:showProgress:output:)``.
+  /// Starts a search command.
+  ///
+  /// In the interactive and `--plain` modes, the caller continues the search with
+  /// ``proceed(until:clock:)`` or ``finishSearch(clock:showProgress:output:)``. Otherwise the
+  /// search runs to completion here.
   mutating func beginSearch(_ command: SearchCommand) {
     do throws(CommandError) {
       if case .search = command, isExerciseUnsolved {
@@ -82,10 +85,11 @@ extension Model {
     if !lines.isEmpty { window = TextWindow(title: command.text, lines: lines) }
   }
 
-  /// Switches to the history branch that replays the run without the command that the user removed.
+  /// Shows the result of removing a past command: a new history branch in which that command never
+  /// ran.
   ///
-  /// If the user was at the end of the old branch, moves to the end of the new branch. Otherwise
-  /// keeps the simulated time where possible, but moves at least one step past the fork.
+  /// A user who was at the end of the old branch moves to the end of the new branch. Otherwise the
+  /// user stays at about the same simulated time, but no earlier than the first step after `fork`.
   private mutating func show(retraction summary: String, after fork: Int, on newHistory: History) {
     let (now, isAtEnd, isBeforeFork): (Instant, Bool, Bool) = (
       world.now, history.step == history.end, history.step <= fork
@@ -99,8 +103,9 @@ extension Model {
     )
   }
 
-  /// Runs the pending search to completion and prints the result, for the line-based `--plain`
-  /// mode.
+  /// Runs the pending search until it finishes or the user interrupts it, then prints the result.
+  ///
+  /// The line-based `--plain` mode uses this method.
   package mutating func finishSearch(
     clock: () -> Duration, showProgress: (String) -> Void = { _ in }, output: (String) -> Void
   ) {

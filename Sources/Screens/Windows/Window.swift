@@ -19,11 +19,12 @@ protocol Window: Sendable {
   var receivesRawKeys: Bool { get }
   /// The text typed to search the window's list; nil if letters act as shortcuts.
   var search: TypedFilter? { get }
-  /// Sets the search text after the user has typed `key`; returns false if the window uses that key
-  /// for something else.
+  /// Replaces the window's search text with `filter`, which results from typing `key`.
+  ///
+  /// Returns false if the window does not treat `key` as search input.
   mutating func setSearch(_ filter: TypedFilter, after key: Key) -> Bool
-  /// Returns the searches of the history, such as the search for violations, whose results the open
-  /// window needs.
+  /// Returns the kinds of data that this window needs from the simulation's history, such as the
+  /// list of invariant violations.
   func lookups(in scene: Scene) -> [Lookup]
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene)
@@ -50,9 +51,10 @@ extension Window {
 
   /// Returns whether an action may run while the window is open.
   ///
-  /// Global actions such as quitting are allowed, as is changing the replica or step that this
-  /// window describes. Every window except the help also allows switching to another window.
-  /// Actions on the tab behind the window are not allowed.
+  /// - Global actions, such as quitting, are always allowed.
+  /// - Opening a window such as the fault menu is allowed, except from the help window.
+  /// - Selecting another replica is allowed if the window shows the selected replica.
+  /// - Moving to another step is allowed if the window shows the current step.
   func allows(_ action: Action) -> Bool {
     switch action {
     case .close, .quit, .help, .legend, .palette, .nextTheme, .toggleASCII, .redraw, .toggleMouse,

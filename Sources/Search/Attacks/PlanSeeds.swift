@@ -3,7 +3,9 @@
 ///
 /// Replacing only some of the seeds gives a similar plan, in which the other choices stay the same.
 struct PlanSeeds: Hashable, Sendable {
-  /// A random decision that has its own seed, either for the whole plan or for each view.
+  /// An aspect of an attack plan that is chosen at random, such as which replicas are Byzantine.
+  ///
+  /// Some choices are made once per plan, and others once per view.
   enum Decision: Int, CaseIterable {
     case startingState, viewChangeCount, requests, byzantineReplicas, byzantineFaults, droppedFaults
     case proposalLoss, voteLoss, otherLinkFault, excludedReplica, timeouts, restarts,
@@ -12,17 +14,20 @@ struct PlanSeeds: Hashable, Sendable {
 
   private var seeds: [UInt64]
 
-  /// The number of views in an attack plan that have their own seeds.
+  /// The number of seeds stored for each random choice: one for each of the attack's first four
+  /// views.
   ///
-  /// A later view reuses an earlier view's seed plus its own index, so it still gets different
-  /// random numbers.
+  /// Later views reuse these seeds. The view's index is added to the seed, so each view still gets
+  /// different random numbers.
   private static let seededViewCount: Int = 4
 
   init(_ random: inout RandomSource) {
     seeds = (0..<Decision.allCases.count * Self.seededViewCount).map { _ in random.nextSeed() }
   }
 
-  /// The random number generator for one decision in one stage (view) of the attack plan.
+  /// The random number generator for one choice in the attack plan.
+  ///
+  /// For a choice that is made once per view, `stage` is the index of that view within the plan.
   subscript(decision: Decision, stage: Int = 0) -> RandomSource {
     let index: Int = decision.rawValue * Self.seededViewCount + stage % Self.seededViewCount
     return RandomSource(seeds[index] &+ UInt64(stage))

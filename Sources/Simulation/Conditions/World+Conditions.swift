@@ -4,14 +4,16 @@ package import PBFT
 extension World {
   /// Whether a condition is currently true.
   ///
-  /// A condition that names a nonexistent replica, client or digest is false.
+  /// A claim about the state of a nonexistent replica, client or batch is false, not an error.
   public func holds(_ condition: Condition) -> Bool {
     var counts = SentMessageCounts()
     return holds(condition, &counts)
   }
 
-  /// Whether a condition is currently true, reusing `counts` so that repeated checks count only
-  /// newly sent messages.
+  /// Returns whether a condition is currently true.
+  ///
+  /// `counts` caches the numbers of sent messages between calls, so that old messages are not
+  /// counted again.
   func holds(_ condition: Condition, _ counts: inout SentMessageCounts) -> Bool {
     if usesOtherProtocol, condition.isUnsupported(in: self) { return false }
     switch condition {
@@ -66,7 +68,7 @@ extension World {
     }
   }
 
-  /// Checks that everything named in a condition exists.
+  /// Checks that a condition can be evaluated in this cluster.
   ///
   /// - Throws: `CommandError` for a replica, a client, a timer or a feature that this cluster does
   ///   not have.
@@ -100,6 +102,8 @@ extension World {
     try checkSettings(allow: condition)
   }
 
+  /// Returns whether `predicate` holds for the replicas that `scope` selects: a named replica, all
+  /// correct replicas, or at least one correct replica.
   func isTrue(_ scope: Scope, _ predicate: (ReplicaID) -> Bool) -> Bool {
     switch scope {
     case .replica(let replica): replica.index < settings.machineCount && predicate(replica)
@@ -109,7 +113,10 @@ extension World {
     }
   }
 
-  /// Whether the replica has ever reached the phase for sequence number n, in any view.
+  /// Whether the replica has reached the phase for sequence number `n` in any view; false if the
+  /// record for `n` has been discarded.
+  ///
+  /// If `name` is given, only the batch with that name counts.
   private func hasReached(
     _ phase: Phase, _ n: SequenceNumber, _ name: DigestName?, _ replica: ReplicaID
   ) -> Bool {
@@ -122,8 +129,9 @@ extension World {
     }
   }
 
-  /// Whether the replica has executed up to n or, if a digest is named, has executed that batch at
-  /// n.
+  /// Returns whether the replica has executed sequence number `n`.
+  ///
+  /// If `name` is given, the replica must have executed the batch with that name at `n`.
   private func hasExecuted(
     _ n: SequenceNumber, _ name: DigestName?, _ replica: ReplicaID
   ) -> Bool {
@@ -155,12 +163,13 @@ extension World {
   }
 }
 
-/// Conditions on what messages contain and what is on a disk.
+/// Evaluates conditions about the contents of view-change messages and of the replicas' disks.
 extension World {
-  /// Returns whether the given set (C, P, V or O) contains the entry.
+  /// Returns whether one of the sets in a view-change message contains `entry` (§4.4).
   ///
-  /// The set comes from the replica's last VIEW-CHANGE or from the NEW-VIEW that it accepted. A nil
-  /// entry tests that the message exists and the set is empty.
+  /// The sets C and P come from the replica's last VIEW-CHANGE, and V and O from the NEW-VIEW that
+  /// it accepted. If `entry` is nil, the result is whether the set is empty. If there is no such
+  /// message, the result is false.
   func contains(
     _ set: ViewChangeSet, _ entry: ViewChangeSet.Entry?, _ name: DigestName?,
     _ replica: ReplicaID
@@ -178,8 +187,9 @@ extension World {
     }
   }
 
-  /// Evaluates a condition on a phase, view or checkpoint against the state that the replicas have
-  /// saved to disk.
+  /// Returns whether a condition is true of the state that the replicas have saved to disk.
+  ///
+  /// Only conditions about a phase, a view or a checkpoint are supported; others are false.
   func isOnDisk(_ condition: Condition) -> Bool {
     switch condition {
     case .phase(let phase, let n, let name, let scope):

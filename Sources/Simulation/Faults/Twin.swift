@@ -6,8 +6,9 @@ internal import PBFT
 /// cluster talk to different copies. This produces attacks without attack-specific code (Bano et
 /// al., Twins).
 struct Twin: Equatable, Sendable {
-  /// The second copy's state under PBFT; nil under other protocols, which use `anyNode` instead.
+  /// The twin's state if the cluster runs PBFT; otherwise nil.
   var replica: Replica?
+  /// The twin's state if the cluster runs a protocol other than PBFT; otherwise nil.
   var anyNode: AnyNode?
   /// Two groups of participants: the first is connected only to the original replica, and the
   /// second only to the twin.
@@ -18,8 +19,9 @@ struct Twin: Equatable, Sendable {
   var firstGroup: [Principal] { groups.first ?? [] }
   var secondGroup: [Principal] { groups.last ?? [] }
 
-  /// Returns whether a replica or client is connected to the replica's second copy or, if
-  /// `isSecond` is false, to the original.
+  /// Returns whether `participant` can exchange messages with one of the two copies of the replica.
+  ///
+  /// `isSecond` selects the copy: true for the twin, false for the original.
   func connects(_ participant: Principal, toSecondCopy isSecond: Bool) -> Bool {
     isSecond ? !firstGroup.contains(participant) : !secondGroup.contains(participant)
   }

@@ -17,8 +17,10 @@ extension World {
     return machines.filter { !isCrashed($0) && equivocation(of: $0)?.partner == primary }
   }
 
-  /// Sends the extra messages that a Byzantine replica's faults create, and those of any replicas
-  /// that collude with it.
+  /// Sends the messages that a Byzantine replica makes up on its own initiative.
+  ///
+  /// If the replica is part of a colluding group whose primary is running, the group's other
+  /// running members send theirs too.
   mutating func sendAdversaryMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let primary: ReplicaID = equivocation(of: replica)?.partner ?? replica
     guard equivocation(of: primary) != nil, !isCrashed(primary) else {
@@ -49,8 +51,10 @@ extension World {
     }
   }
 
-  /// Throws unless the cluster runs PBFT and `partner` is another replica with its own equivocation
-  /// plan.
+  /// Checks that `replica` can collude with `partner`.
+  ///
+  /// The cluster must run PBFT. The partner must be a different replica that already equivocates
+  /// and is not itself another replica's accomplice.
   func checkCollusion(of replica: ReplicaID, with partner: ReplicaID) throws(CommandError) {
     try check(.replica(partner))
     guard supports(.certificates) else {

@@ -2,15 +2,19 @@ internal import PBFT
 
 /// The rules for branch names.
 extension Branch {
-  /// The maximum number of characters in a branch name.
+  /// The maximum length of a branch name, in Unicode scalars.
   public static let maxNameLength = 24
 
-  /// The keywords that would be ambiguous as branch names, as in `goto end` and `break off`.
+  /// Command keywords that cannot be used as branch names.
+  ///
+  /// For example, a branch named `end` would make the command `goto end` ambiguous.
   private static let reservedNames = ["start", "end", "of", "off"]
 
   /// Returns whether the text is a valid branch name.
   ///
-  /// A name consists of Unicode letters, digits, `-` and `_`, and must not consist only of digits.
+  /// A name consists of 1 to ``maxNameLength`` Unicode letters, combining marks, digits, hyphens
+  /// and underscores. It must not be a number or a reserved keyword, or start with a combining
+  /// mark.
   public static func isValidName(_ text: String) -> Bool {
     let scalars = text.unicodeScalars
     return (1...maxNameLength).contains(scalars.count)

@@ -13,7 +13,9 @@ extension History {
     jump(to: branch, target)
   }
 
-  /// Moves to a step of another branch, or to that branch's end if `step` is nil.
+  /// Moves to a step of the given branch, or to that branch's end if `step` is nil.
+  ///
+  /// Nothing happens if the branch does not exist or the history does not record past steps.
   public mutating func go(to branch: Int, step: Int? = nil) {
     guard branches.indices.contains(branch) else { return }
     jump(to: branch, max(0, min(step ?? branches[branch].end, branches[branch].end)))

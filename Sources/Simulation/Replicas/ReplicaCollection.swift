@@ -2,8 +2,8 @@ internal import PBFT
 
 /// Read access to the replicas of a simulation, whichever replication protocol they run.
 ///
-/// Whole arrays of replicas conform, rather than single replicas, because an array fits in an
-/// existential container without a heap allocation.
+/// The conforming types are arrays of replicas. Unlike a single replica, an array is small enough
+/// to be stored in an `any` value without a heap allocation.
 protocol ReplicaCollection {
   /// A proposal in a replica's log, with the phase that it has reached.
   typealias Proposal = (sequence: SequenceNumber, digest: Digest, phase: Phase)
@@ -34,20 +34,21 @@ protocol ReplicaCollection {
   /// new members.
   func servesSuccessors(_ replica: ReplicaID) -> Bool
 
-  /// Returns whether a sequence number has reached a given phase, or has been executed, at a
-  /// replica.
+  /// Returns whether sequence number `n` has reached `milestone`, such as prepared or executed, at
+  /// a replica.
   ///
-  /// `protocol` is nil if the replica is a user-defined ``Node``.
+  /// Pass nil for `protocol` if the replica runs a user-defined protocol (see ``Node``).
   func hasReached(
     _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID,
     in protocol: ReplicationProtocol?
   ) -> Bool
 
-  /// Returns the proposals in a replica's log, in order; only the last 200 if the protocol never
-  /// truncates its log.
+  /// Returns the proposals in a replica's log, in order; at most the last 200 in protocols other
+  /// than PBFT.
   func proposals(of replica: ReplicaID, in protocol: ReplicationProtocol?) -> [Proposal]
 
-  /// The batch with this digest, if any replica holds it.
+  /// Returns the batch with this digest, if it is in a replica's log; nil in a user-defined
+  /// protocol.
   func batch(with digest: Digest) -> Batch?
 
   /// A second copy of a replica in its present state.

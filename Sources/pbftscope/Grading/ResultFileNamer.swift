@@ -14,10 +14,10 @@ struct ResultFileNamer {
   /// of a file name.
   private static let maxNameBytes: Int = 240
 
-  /// Creates a namer that names each result file after the student's submitted file.
+  /// Creates a namer that names each result file after its submission.
   ///
-  /// `labels` holds the names of the submissions. If several submissions share a name, the
-  /// student's name is used instead.
+  /// If several submissions have the same name, their result files are named after the students
+  /// instead.
   init(in folder: String, labels: [String], students: [String]) {
     var labelCounts: [String: Int] = [:]
     for label in labels { labelCounts[label, default: 0] += 1 }

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 @Suite struct `pbftscope soak` {
-  @Test func `soak prints its statistics and exits 0 when it finds no failure`() throws {
+  @Test func `a soak test that finds no failure prints its statistics and exits with status 0`() throws {
     let result = try Program.run("soak --seconds 1 --seed 5")
     #expect(result.status == 0, "\(result.output)")
     for word in ["simulations", "steps", "deliveries", "views entered", "rejections", "same-view"] {
@@ -12,7 +12,7 @@ import Testing
       result.output.contains(/violations +0\n/) && result.output.contains(/liveness failures +0\n/))
   }
 
-  @Test func `soak prints a scenario that reproduces a failure, and exits 1`() throws {
+  @Test func `a failing soak test prints a scenario that reproduces the failure and exits with 1`() throws {
     let result = try Program.run("soak --seconds 60 --without committed --print")
     #expect(result.status == 1, "\(result.output)")
     #expect(result.output.contains("commands reproduce the failure"))
@@ -35,7 +35,7 @@ import Testing
     #expect(scenarios[0] == scenarios[1] && scenarios[0].contains("Random walk"))
   }
 
-  @Test func `soak stops at its time limit, even during a simulation that would take hours`() throws
+  @Test func `a soak test stops at its time limit, even in the middle of a long simulation`() throws
   {
     let result = try Program.run(
       "soak --seconds 1 --seed 16000 --without timeout,resend,reconnect --print")
@@ -50,7 +50,7 @@ import Testing
     ("--mixed --protocol vr", "only PBFT"), ("--mixed --members", "leave --members out"),
     ("--without comited", "unknown rule"),
   ])
-  func `invalid soak arguments exit 2 with a one-line error`(
+  func `the "soak" command rejects invalid arguments with a one-line error and exit status 2`(
     arguments: String, expectedText: String
   ) throws {
     let result = try Program.run("soak \(arguments)")

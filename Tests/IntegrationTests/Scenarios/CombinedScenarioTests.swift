@@ -64,7 +64,7 @@ import Testing
       "R0, the primary of view 0, is recovering"
     ),
   ])
-  func `the explanation of why a sequence number has not executed gives a cause and a fix`(
+  func `asking why a replica has not executed a request gives the cause and a suggested fix`(
     name: String, replica: Int, n: Int, remedy: String, cause: String
   ) throws {
     let world = try play(name).history.world
@@ -96,7 +96,7 @@ import Testing
         + extraLines)
   }
 
-  @Test func `a question in a VR lesson can ask for a replica's view number`() throws {
+  @Test func `a lesson on Viewstamped Replication can ask the user for a replica's view number`() throws {
     let player = try play("vr-answer")
     #expect(player.passed && player.solutions.count == 1)
     #expect(
@@ -109,7 +109,7 @@ import Testing
     ("pbft", "1", "primary", Message.Kind.commit, "3"), ("vr", "1", "primary", .prepareOk, "1"),
     ("paxos", "1.1", "leader", .accepted, "2"),
   ])
-  func `lesson answers and watch expressions are evaluated correctly in every protocol`(
+  func `a replica's view, role, state and vote counts can be queried in every protocol`(
     protocolName: String, view: String, role: String, voteKind: Message.Kind, voteCountText: String
   ) throws {
     let history = try afterFailover(protocolName, then: "watch R1 view\n").history
@@ -147,7 +147,7 @@ import Testing
   }
 
   @Test(arguments: ["R1 h", "R1 H", "R1 O", "R1 has COMMIT 1", "R2 lacks PREPARE-OK 1"])
-  func `a lesson question that does not apply to VR is rejected`(question: String) throws {
+  func `a Viewstamped Replication lesson fails if it asks about state that the protocol lacks`(question: String) throws {
     let player = try afterFailover("vr", then: "ask \"q\"\nanswer \(question)\nreveal\n")
     #expect(player.outcomes.contains { $0.failure?.contains("VR") == true }, "\(player.outcomes)")
   }
@@ -156,7 +156,7 @@ import Testing
   ///
   /// A full copy in each snapshot would exceed the memory limit set below.
   @Test(arguments: ["vr", "paxos"])
-  func `a long VR or Multi-Paxos history fits in 250 MB`(name: String) throws {
+  func `a 100-minute simulation of a crash-fault-tolerant protocol fits in 250 MB of memory`(name: String) throws {
     let scratch = try ScratchDirectory()
     let path = try scratch.file(
       "world protocol=\(name) scheme=ideal\nload 300ms\nrun 6000s\nback 1\nexpect executed 19000\n")

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Tests which journals (autosaved sessions) `pbftscope resume` continues and which it rejects.
+/// Tests which autosaved sessions `pbftscope resume` continues and which it rejects.
 @Suite struct `The resume command` {
   private let scratch: ScratchDirectory
 
@@ -10,7 +10,7 @@ import Testing
   private let scenario = "world seed=1\nrequest alice append x a\nrun 10ms\n"
   private let sessionHeaderLine = "session 1 \"0.1\"\n"
 
-  /// Writes a journal (an autosave file) to the state directory and returns its path.
+  /// Writes an autosave file to the state directory and returns its path.
   ///
   /// A higher `number` gives the file a later modification date.
   private func writeJournal(_ number: Int, _ text: String) throws -> String {
@@ -131,13 +131,13 @@ import Testing
     #expect(try scratch.text(of: "mine.pbft") == Self.validSession + "crash R")
   }
 
-  @Test func `without XDG_STATE_HOME or HOME there is nothing to resume`() throws {
+  @Test func `"pbftscope resume" finds no session if neither XDG_STATE_HOME nor HOME is set`() throws {
     let result = try Program.shell("env -u XDG_STATE_HOME -u HOME '\(Program.path)' resume")
     #expect(result.status == 2)
     #expect(result.output.contains("there is nothing to resume"), "\(result.output)")
   }
 
-  @Test func `the command suggested for a damaged session quotes the file's path for the shell`()
+  @Test func `the error for a damaged session suggests a recovery command with a shell-quoted path`()
     throws
   {
     let name = "it's a session.pbft"

@@ -8,11 +8,11 @@ struct RandomUser {
   private var generator: SyntaxGenerator
   let scenario: Scenario
   private(set) var history: History
-  /// The scenario's `stop` lines (pauses) reached so far.
+  /// The pauses in the scenario that the user has reached so far.
   ///
-  /// Each entry has the stop's number, and the branch ID and step at which it was reached.
+  /// Each entry holds the number of the pause, and the user's branch ID and step at that time.
   private var stops: [(number: Int, branch: Int, step: Int)] = []
-  /// A helper that splits the execution of each command into parts of random size.
+  /// A helper that runs each command in increments of random size.
   ///
   /// If nil, each command runs without interruption.
   var executionSplitter: RandomSlicer?
@@ -37,9 +37,9 @@ struct RandomUser {
     history = History(scenario.configuration, limit: 1_500)
   }
 
-  /// The branch and step at which each `stop` line of the scenario was reached.
+  /// The branch and step at which the user reached each pause in the scenario.
   ///
-  /// Stops on deleted branches are omitted.
+  /// Pauses on deleted branches are omitted.
   var reachedStops: [ReachedStop] {
     stops.compactMap { stop in
       history.branches.firstIndex { $0.id == stop.branch }.map {
@@ -48,8 +48,8 @@ struct RandomUser {
     }
   }
 
-  /// Performs one random command, moves in time, or marks the scenario's next `stop` line as
-  /// reached.
+  /// Performs one random action: runs a command, navigates the history, or records that the
+  /// scenario's next pause was reached.
   mutating func act() {
     switch generator.integer(below: 20) {
     case 0...8: perform(ResumableOperation(randomCommand()))
@@ -57,7 +57,8 @@ struct RandomUser {
       perform(ResumableOperation(.run(.milliseconds(generator.integer(below: 300)))))
     case 11...17: perform(ResumableOperation(randomTimeCommand()))
     case 18:
-      // Jump to a random step and act there at once, so that a branch can start with any command.
+      // Jump to a random step and run a command there, so that new branches are created by many
+      // kinds of command.
       history.go(
         to: generator.integer(below: history.branches.count), step: generator.integer(below: 60))
       perform(ResumableOperation(generator.coinFlip() ? .run(.milliseconds(1)) : randomCommand()))

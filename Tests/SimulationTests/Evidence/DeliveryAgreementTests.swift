@@ -6,7 +6,7 @@ import Testing
 @testable import Evidence
 
 @Suite struct `The delivery status of a message` {
-  @Test func `all three ways of tracking a message agree on its delivery status`()
+  @Test func `the sequence diagram, exports and message lookup report the same delivery status`()
     throws
   {
     var seenCategories: Set<DeliveryStatus.Category> = []
@@ -28,7 +28,8 @@ import Testing
         for copy in row.recipientCopies {
           var outcome = DeliveryOutcome()
           sequenceDiagram.applyEvents(for: copy, of: row, upTo: history.step, to: &outcome)
-          // Exported diagrams have no arrow for a message that its sender withheld.
+          // Skip messages that are still in transit, and those that a faulty sender never sent,
+          // which exported diagrams do not show.
           guard outcome.category.isFinal, outcome.category != .withheld else { continue }
           #expect(
             exportLog.states(of: copy.id).last?.arrow.status == outcome.state.latestStatus,

@@ -56,7 +56,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `accepting a tentative result is a violation if other requests commit in its place`(
+  func `a client must not accept a tentative result from a request that then fails to commit`(
     acceptsBeforeCommits: Bool
   ) {
     var serviceChecker = checkerAfterTentativeExecutions()
@@ -75,7 +75,7 @@ import Testing
       ])
   }
 
-  @Test func `a client must not accept a result that only faulty replicas executed tentatively`() {
+  @Test func `an accepted tentative result must come from at least one correct replica`() {
     var serviceChecker = checkerAfterTentativeExecutions()
     for replica in [r1, r2] { serviceChecker.markFaulty(replica, at: .start) }
     #expect(
@@ -85,7 +85,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `with MACs, the checker ignores a request's bad signature unless signing is required`(
+  func `with MACs, a bad request signature is a violation only if clients must sign requests`(
     signsRequests: Bool
   ) {
     var serviceChecker = checker { ($0.usesMACs, $0.signsRequests) = (true, signsRequests) }
@@ -100,7 +100,7 @@ import Testing
   }
 
   @Test(arguments: [(true, 5, true), (false, 5, false), (true, 0, false)])
-  func `a NEW-VIEW may omit a committed request only if a genuine checkpoint covers it`(
+  func `a NEW-VIEW may omit a committed request only if a valid checkpoint includes it`(
     isCheckpointGenuine: Bool, chosenCheckpoint: Int, isCovered: Bool
   ) {
     var checker = checker { $0.usesMACs = true }
@@ -173,7 +173,7 @@ import Testing
       ])
   }
 
-  @Test func `linearizability is eventually checked for all results of 64 concurrent clients`()
+  @Test func `the linearizability checker catches up after a burst of requests from 64 clients`()
     throws
   {
     var world = try play(
@@ -189,9 +189,10 @@ import Testing
     #expect(world.linearizabilityBacklog.map { world.formatter.clause($0) } == .some(nil))
   }
 
-  @Test func `the linearizability check is off by default, and skips requests that read the time`()
+  @Test func `a request that reads the clock is not reported as a linearizability violation`()
     throws
   {
+    // The linearizability check is off by default.
     #expect(!World(Self.configuration).invariants.contains(.linearizable))
     let world = try play(
       "world reads=fast clock=1s scheme=ideal\nrequest alice put x a\nrequest alice get time\nrun 3s"

@@ -2,7 +2,8 @@ import PBFT
 import Search
 import Simulation
 
-/// The kinds of randomly generated faulty cluster: PBFT with reconfiguration, VR and Multi-Paxos.
+/// The kinds of cluster into which tests inject random faults: reconfigurable PBFT, Viewstamped
+/// Replication and Multi-Paxos.
 enum FaultyCluster: CaseIterable {
   case reconfigured, vr, paxos
 

@@ -2,8 +2,8 @@ import Evidence
 import PBFT
 import Simulation
 
-/// Recomputes the status of every vote from the trace alone: the messages sent, received and in
-/// flight, and the views entered.
+/// Recomputes the status of PRE-PREPAREs, PREPAREs and COMMITs from the trace alone: the messages
+/// sent, received and in flight, and the views entered.
 struct ReferenceVoteTable {
   /// A PRE-PREPARE, PREPARE or COMMIT in one replica's log.
   private struct LoggedVote {
@@ -39,9 +39,10 @@ struct ReferenceVoteTable {
     recipients = world.replicas.map { _ in RecipientState() }
   }
 
-  /// Returns whether the replica's logged votes can be derived from the trace.
+  /// Returns whether this table knows which votes the replica holds.
   ///
-  /// They cannot after the replica restarts, because this table does not model the disk.
+  /// The result is false once the replica has restarted, because the table does not track what is
+  /// saved to disk.
   func isModelled(_ replica: ReplicaID) -> Bool { !recipients[replica.index].hasRestarted }
 
   mutating func record(_ traceEvents: [TraceEvent]) {

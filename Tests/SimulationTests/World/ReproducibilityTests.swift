@@ -87,7 +87,7 @@ import Testing
     }
   }
 
-  @Test func `a new command at a past step creates a branch and keeps the original one`() throws {
+  @Test func `rewinding and running a different command forks the history and keeps the original run`() throws {
     var history = History(Configuration(seed: 7, scheme: .ideal))
     try history.perform(.request(alice, .append(key: "x", value: "a")))
     try history.perform(.run(.seconds(2)))
@@ -114,7 +114,7 @@ import Testing
     #expect(history.world == worldAtFork)
   }
 
-  @Test func `repeating the recorded commands from a past step creates no branch`() throws {
+  @Test func `rewinding and repeating the same commands does not fork the history`() throws {
     var history = History(Configuration(seed: 7, scheme: .ideal))
     try history.perform(.request(alice, .append(key: "x", value: "a")))
     try history.perform(.run(.seconds(2)))

@@ -10,7 +10,7 @@ enum QuorumLine: Hashable {
   case voteStatuses(VoteRow)
 }
 
-/// The section of the Quorums tab for one kind of vote, shown with or without its rows of votes.
+/// The section of the Quorums tab for one kind of vote, such as PREPARE or COMMIT.
 struct QuorumSection {
   let kind: VoteKind
   let rows: [VoteRow]
@@ -31,8 +31,13 @@ struct QuorumsContent {
 
   /// Returns at most `maxLineCount` lines of the vote table.
   ///
-  /// If not all lines fit, the PRE-PREPAREs and section headers are kept first. The remaining space
-  /// goes to the selected or incomplete section, then to the replies, and then to the other votes.
+  /// If not all lines fit, space is allocated in this order:
+  ///
+  /// - The PRE-PREPAREs and the section headers.
+  /// - The replies, if one of them is selected.
+  /// - The votes of one section, preferably the selected one or one that lacks a quorum.
+  /// - The replies, if none is selected.
+  /// - The votes of each other section that fits completely.
   func lines(_ maxLineCount: Int, selected: VoteRow?) -> [QuorumLine] {
     var availableRows = maxLineCount - prePrepareRows.count - sections.count
     var replies = selected.map(replyRows.contains) == true ? replyRows : []
@@ -128,7 +133,8 @@ extension QuorumTable {
 
   /// Returns the status of the vote in the given row and column.
   ///
-  /// If a replica runs as two copies, the second copy's column follows those of all replicas.
+  /// There is one column per replica, followed by one per twin (a second instance of a replica with
+  /// the same identity).
   func voteStatus(_ row: VoteRow, in column: Int) -> VoteStatus? {
     let statuses =
       switch row {

@@ -7,6 +7,7 @@ internal import PBFT
 struct FalseVotes: Adversary {
   private var lastSentAt: Instant?
 
+  /// Returns a vote for the next sequence number, addressed to the leader, if one is due.
   mutating func unpromptedMessages(of nodeContext: FaultyNodeContext, at now: Instant)
     -> [AddressedMessage]
   {
@@ -23,5 +24,6 @@ struct FalseVotes: Adversary {
     ]
   }
 
+  /// Adds the adversary's mutable state to a hash of the simulation's state.
   func combineState(into fingerprint: inout Fingerprint) { fingerprint.combine(lastSentAt) }
 }
