@@ -8,13 +8,13 @@ enum PatternSlot: String {
   case number = "NUMBER"
   /// A number with or without a decimal point.
   case decimal = "DECIMAL"
-  /// A number that is small enough to be a replica's index.
+  /// A number below 20, which may be a replica's index.
   case index = "INDEX"
-  /// A number of at least 20 without a unit.
+  /// A delay typed without a unit, such as `500`, which is read as milliseconds.
   ///
-  /// It is read as milliseconds, because a delay of 20 seconds or more is unlikely.
+  /// Only numbers from 20 upwards match, because they are unlikely to mean seconds.
   case milliseconds = "MILLISECONDS"
-  /// A repeat count, which makes the resulting command run that many times.
+  /// How many times to run the command, such as the 3 in `send 3 requests`.
   case repeatCount = "REPEATS"
   case clientName = "CLIENTNAME"
   /// A replica that is currently crashed.
@@ -29,11 +29,11 @@ enum PatternSlot: String {
   case key = "KEY"
   /// The rest of the line, as it was typed.
   case restOfLine = "REST"
-  /// The rest of the line as free text; the resulting command puts it in quotation marks.
+  /// The rest of the line, with quotation marks added: `note look here` becomes `note "look here"`.
   case sentence = "SENTENCE"
-  /// A file name; the resulting command puts it in quotation marks.
+  /// A file name, with quotation marks added: `demo` becomes `"demo.pbft"`.
   ///
-  /// `.pbft` is appended if the name was typed without quotation marks or an extension.
+  /// `.pbft` is not appended if the typed name is quoted or has an extension.
   case file = "FILE"
   /// The rest of the line, read as the groups of nodes in a network partition.
   case groups = "GROUPS"

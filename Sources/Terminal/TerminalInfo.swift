@@ -10,7 +10,8 @@ package struct TerminalInfo: Sendable {
 
   /// The value of TERM; empty if it is not set.
   package let name: String
-  /// The related terminal type that is used instead if TERM is unknown; otherwise nil.
+  /// The terminal type used as a substitute when terminfo does not know TERM; nil if no substitute
+  /// is used.
   package let fallbackName: String?
   /// Whether the program uses a built-in terminal description because the system has none.
   package let usesBuiltInDescription: Bool

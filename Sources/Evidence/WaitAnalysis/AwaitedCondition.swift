@@ -5,11 +5,14 @@ package import Simulation
 /// A condition that the cluster is waiting for, such as a quorum of votes; progress towards it can
 /// be measured after each event.
 package enum AwaitedCondition: Hashable, Sendable {
-  /// A quorum of matching votes at a replica that is active in the given view.
+  /// A quorum of matching votes at a replica.
+  ///
+  /// Unless the votes are CHECKPOINTs, the replica must be active in the given view.
   case votes(Message.Kind, SequenceNumber, View, at: ReplicaID)
   /// Enough matching DECIDED messages, in which other replicas report the sequence number as
   /// committed.
   case decisions(SequenceNumber, at: ReplicaID)
+  /// A sequence number reaching a stage, such as prepared or executed, at a replica.
   case milestone(Milestone, SequenceNumber, at: ReplicaID)
   case proposal(SequenceNumber, View, at: ReplicaID)
   case request(RequestName, View, at: ReplicaID)
@@ -19,7 +22,9 @@ package enum AwaitedCondition: Hashable, Sendable {
   case result(RequestName)
   /// The expiry of a view-change timer.
   case timeout
-  /// A proposal or NEW-VIEW from a faulty primary, or a view-change timeout, whichever comes first.
+  /// A view-change timeout while the primary is faulty.
+  ///
+  /// Until the timeout, each PRE-PREPARE or NEW-VIEW that a backup accepts counts as progress.
   case primaryOrTimeout(ReplicaID, View)
   /// Enough VIEW-CHANGEs (PBFT), DO-VIEW-CHANGEs (VR) or PROMISEs (Multi-Paxos) at a replica.
   case viewChanges(View, at: ReplicaID, need: Int)
@@ -33,7 +38,7 @@ package enum AwaitedCondition: Hashable, Sendable {
   enum Status: Equatable {
     case pending(Int)
     case done
-    /// The replica has left the view in which it was waiting.
+    /// The replica has left the view in which it was waiting, or has stepped down as leader.
     case abandoned
   }
 

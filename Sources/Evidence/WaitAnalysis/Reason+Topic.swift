@@ -2,7 +2,9 @@ internal import PBFT
 internal import Simulation
 
 extension Reason {
-  /// The kind of a ``Reason/Fact``, without its associated values.
+  /// A kind of reason why the cluster is waiting.
+  ///
+  /// Each ``Reason/Fact`` has one topic. See ``sentence`` for the meaning of each case.
   public enum Topic: String, Hashable, Sendable, CaseIterable {
     // The progress of a request
     case replies, requestMissing, primaryCrashed, primaryMisbehaves, primaryElsewhere

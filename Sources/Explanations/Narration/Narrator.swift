@@ -5,15 +5,15 @@ package import Simulation
 
 /// Describes one simulation step in one sentence.
 ///
-/// Each description is a list of alternatives from longest to shortest, so that the screen can pick
-/// one that fits.
+/// Each description is a list of alternatives, most detailed first, so that the screen can pick one
+/// that fits.
 package struct Narrator {
   let world: World
   let formatter: EventFormatter
   /// Whether the description of a stall may suggest a command that would end the stall.
   let suggestsCommands: Bool
 
-  /// Creates a narrator for events up to the current step of `world`.
+  /// Creates a narrator that can describe the simulation's current step and earlier steps.
   package init(_ world: World, suggestsCommands: Bool = true) {
     (self.world, formatter) = (world, EventFormatter(world, roundsTimes: true))
     self.suggestsCommands = suggestsCommands
@@ -135,8 +135,8 @@ package struct Narrator {
       where stepEvents.contains(where: { Self.confirmsTentative(n, $0) }):
         candidate = (3, "commits its tentative execution of seq \(n.number)")
       case .observed(actor, .phase(_, _, let n, let digest, _)) where isProposing:
-        // Do not report the proposal in a faulty primary's log, because the primary may have sent a
-        // different one.
+        // A faulty primary may log one proposal and send another, so describe the logged proposal
+        // only for a correct primary.
         if !isFaulty {
           candidate = (2, "proposes \(formatter.name(of: digest)) as seq \(n.number)")
         }
@@ -180,13 +180,12 @@ package struct Narrator {
       (3, "tentatively executes seq \(execution.sequence.number)")
     case .answeredRead(let request, let result, _):
       (3, "answers \(request.client)'s read with \(quoted(result))")
-    // Rollbacks get their own clause in `outcomes(of:at:isFaulty:)`.
+    // Rollbacks get their own clause in `describeOutcomes(of:at:isFaulty:)`.
     case .rolledBack: nil
     }
   }
 
-  /// Describes the messages that a correct node sends: one clause for resent messages and one for
-  /// new ones.
+  /// Describes the messages sent in a step: one clause for resent messages and one for new ones.
   private func sendingClauses(in stepEvents: [TraceEvent], after cause: TraceEvent.Kind) -> [String]
   {
     let allSends: [TraceEvent.Kind] = stepEvents.map(\.kind).filter {
@@ -208,8 +207,10 @@ package struct Narrator {
     }
   }
 
-  /// Explains why a received message had no effect, or how many of the required votes its recipient
-  /// has.
+  /// Returns a remark about a received message, such as why it was rejected or how many votes its
+  /// recipient now has.
+  ///
+  /// Returns nil if no remark is needed.
   private func reason(for cause: TraceEvent.Kind, hasOutcome: Bool) -> String? {
     guard case .receive(_, let message, _, _, let ruleResult) = cause else { return nil }
     if ruleResult.rule == .voteForOtherDigest, let acceptedDigest = ruleResult.values[.held] {
@@ -228,8 +229,8 @@ package struct Narrator {
       ? "quorum already reached" : "it has \(voteCount) of the \(requiredCount) needed"
   }
 
-  /// Describes a command such as `drop each`, which drops, holds or releases several messages in
-  /// one step; nil for any other events.
+  /// Describes a step that drops, holds or releases several messages at once; nil for any other
+  /// step.
   private func describeBulkMessageAction(_ events: [TraceEvent]) -> [String]? {
     let outcomes: [String] = events.compactMap { event in
       switch event.kind {
@@ -262,7 +263,8 @@ package struct Narrator {
     case .release(_, let message, let from, let to, _):
       return ["\(name(message, sentBy: from)) from \(from) to \(to) is released"]
     case .command(.request(let client, let operation)):
-      // A client can have only one request outstanding, so this one is queued (§4.1).
+      // The client has reached its limit of outstanding requests (one in §4.1), so this request is
+      // queued.
       return [
         "\(client) will request \(operation.text) once its previous request is answered",
         "\(client) queues a request",

@@ -255,11 +255,10 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     return "f = \(cluster.faultsTolerated), a quorum is \(cluster.quorum)"
   }
 
-  /// Returns the setting's value as written in a scenario's `world` command, or nil if the setting
-  /// is left out.
+  /// Returns the value to write for this setting in a scenario file, or nil to omit the setting.
   ///
-  /// A setting is left out if it does not apply to the protocol, and the less common settings are
-  /// left out at their defaults. `f` is never written, because `n` determines it.
+  /// Settings that do not apply to the protocol are omitted. So are the less common settings when
+  /// they have their default values. `f` is always omitted, because `n` determines it.
   func writtenValue(in configuration: Configuration) -> String? {
     let settings: Settings = configuration.settings
     guard inapplicableReason(in: settings.protocol) == nil else { return nil }

@@ -19,16 +19,16 @@ public struct Fingerprint: Hashable, Sendable {
     state = product ^ (product >> 32)
   }
 
-  /// The fingerprint of all that has been combined so far.
+  /// The 64-bit hash of the values combined so far.
   public var bits: UInt64 {
-    // A final mixing step spreads the most recent words over all bits.
+    // Mix once more, so that the last values added can affect every bit of the hash.
     var mixer = SplitMix64(state)
     return mixer.next()
   }
 
-  /// Returns the hash of the values that `combine` adds to a new fingerprint.
+  /// Passes a new fingerprint to the closure, and returns the resulting hash.
   ///
-  /// Summing such hashes gives a hash that does not depend on order.
+  /// To hash an unordered collection, hash each element this way and add up the results.
   @inlinable public static func bits(of combine: (inout Fingerprint) -> Void) -> UInt64 {
     var fingerprint = Fingerprint()
     combine(&fingerprint)
@@ -73,8 +73,8 @@ extension String: Fingerprintable {
       for start in stride(from: 0, to: bytes.count - 7, by: 8) {
         fingerprint.combine(word(at: start))
       }
-      // Cover the leftover bytes by hashing the string's last eight bytes, or all bytes of a
-      // shorter string.
+      // If the length is not a multiple of eight, hash one more word: the last eight bytes, or the
+      // whole string if it is shorter than that.
       if bytes.count % 8 != 0 {
         fingerprint.combine(
           bytes.count > 8

@@ -8,8 +8,9 @@ internal import Screens
 
 /// One space-time diagram in SVG: a line for each node, and a column for each phase.
 ///
-/// A static figure shows each message's final delivery state. An exported web page includes all of
-/// a message's states, each tagged with the steps during which it is visible.
+/// A static figure draws each message once, in its final state, such as delivered or lost. A web
+/// page can replay the run, so it gets one arrow per state, tagged with the steps at which to show
+/// it.
 struct DiagramPanel {
   let recordedDiagram: RecordedDiagram
   let cluster: RecordedCluster
@@ -149,7 +150,7 @@ struct DiagramPanel {
   /// Returns an arrow's colour.
   ///
   /// The colour normally shows the message's phase. In a diagram with conflicting requests, it
-  /// shows which request the message refers to.
+  /// shows which request the message refers to. A rejected message always has the fault colour.
   private func colour(of arrow: MessageDiagram.Arrow) -> FigureColour {
     if arrow.status.category == .rejected { return .fault }
     guard let conflictingDigest = diagram.competingDigest(of: arrow) else {
@@ -162,7 +163,7 @@ struct DiagramPanel {
   /// Returns the SVG for the circled letter (A, B, …) that identifies the request of a conflicting
   /// proposal.
   ///
-  /// The result is empty for any other arrow.
+  /// The result is empty while the proposal is in flight, and for any other arrow.
   private func requestLabel(on arrow: MessageDiagram.Arrow, _ shape: ArrowShape) -> String {
     guard let conflictingDigest = diagram.competingDigest(of: arrow), shape.ending != .inFlight,
       arrow.message.kind.role(in: cluster.formatter.protocol) == .propose

@@ -87,7 +87,7 @@ package struct DisplayPreferences: Sendable {
 }
 
 extension Model {
-  /// Applies the user's display and input preferences.
+  /// Applies the user's display and input preferences, except `isASCIIOnly`.
   package mutating func applyPreferences(_ displayPreferences: DisplayPreferences) {
     if let theme = displayPreferences.theme { preferences.theme = theme }
     preferences.themeFollowsTerminal = displayPreferences.theme == nil

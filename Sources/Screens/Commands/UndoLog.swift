@@ -24,14 +24,18 @@ struct UndoLog: Sendable {
         branchID: Self.branchID(at: history.step, in: history)))
   }
 
-  /// Returns how many steps `undo` goes back: those of the command that ended at the current step,
-  /// or else 1.
+  /// Returns the number of steps that `undo` goes back.
+  ///
+  /// If a recorded command ended at the current step, all its steps are undone. Otherwise one step
+  /// is undone.
   func stepsBack(in history: History) -> Int {
     stepCount(in: history) { $0.endStep == history.step }
   }
 
-  /// Returns how many steps `redo` goes forward: those of the command that began at the current
-  /// step, or else 1.
+  /// Returns the number of steps that `redo` goes forward.
+  ///
+  /// If a recorded command began at the current step, all its steps are redone. Otherwise one step
+  /// is redone.
   func stepsForward(in history: History) -> Int {
     stepCount(in: history) { $0.startStep == history.step }
   }

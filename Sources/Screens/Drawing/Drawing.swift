@@ -3,8 +3,9 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// A type that draws one part of the screen from its own state and a `Scene`, the snapshot of the
-/// app's shared state.
+/// A type that draws one part of the screen.
+///
+/// It reads the app's shared state from `scene`.
 protocol Drawing {
   var scene: Scene { get }
 }

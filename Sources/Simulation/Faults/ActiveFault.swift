@@ -39,7 +39,7 @@ public struct ActiveFault: Sendable {
     }
   }
 
-  /// The filter that selects the messages that the adversary may change or send.
+  /// The recipients, sequence numbers and views to which the fault is limited.
   private let scope: FaultTarget
 
   /// Returns the messages to send to the recipient in place of `message`; an empty array withholds

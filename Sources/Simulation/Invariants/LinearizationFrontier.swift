@@ -1,10 +1,10 @@
 internal import PBFT
 
-/// The possible states of one key in the store, over all linearizations of the client calls
-/// examined so far.
+/// An incremental search for a linearization of the client calls on one key of the store.
 ///
-/// Each write is applied as late as possible: either when it completes, or just before a concurrent
-/// call that completes first.
+/// The search reads invocations and completions in order, and tracks the states that the key could
+/// be in. It applies writes lazily: only when a call completes does it try the possible orders of
+/// the writes in progress.
 struct LinearizationFrontier: Equatable, Sendable {
   /// One operation of a client.
   struct Call: Equatable, Sendable {
@@ -16,11 +16,11 @@ struct LinearizationFrontier: Equatable, Sendable {
     let predecessor: Violation.Call?
     /// Whether the client is still waiting for the call's result.
     var isPending: Bool
-    /// The accepted result.
+    /// The result that the client accepted, or nil if it is unknown.
     ///
-    /// While it is nil, the call may take effect with any result, or not at all.
+    /// A call with an unknown result may have returned anything, or may never have executed.
     var result: String?
-    /// The position in the history at which the call's result was accepted.
+    /// The position in the history at which the client accepted the result; `Int.max` until then.
     var acceptancePosition: Int = .max
 
     var isRead: Bool { if case .get = operation { true } else { false } }
@@ -28,12 +28,13 @@ struct LinearizationFrontier: Equatable, Sendable {
     var isUnobserved: Bool { !isPending && result == nil }
   }
 
-  /// The outcome of searching for an order of the calls that produces a client's accepted result:
-  /// found, impossible, or too many states to search.
+  /// Whether some order of the calls produces the result that a client accepted.
+  ///
+  /// `tooManyStates` means that the search gave up.
   enum Outcome { case explained, unexplained, tooManyStates }
 
   private struct State: Hashable, Sendable {
-    /// A store that holds only this key.
+    /// A key-value store that holds only the key being checked.
     var store: KeyValueStore = KeyValueStore()
     /// The positions of the calls that have taken effect but have not completed, in ascending
     /// order.
@@ -47,16 +48,14 @@ struct LinearizationFrontier: Equatable, Sendable {
     }
   }
 
-  /// The maximum number of states to visit when checking one result.
-  ///
-  /// Each unfinished call raises this limit by one.
+  /// Limits the search for each result to this many states, plus one for each call in progress.
   static let maxStates: Int = 1_000
   /// The maximum number of writes that may still take effect but whose results will never be known.
   static let maxUnobservedWrites: Int = 64
 
-  /// The position, in the key's history, of the next invocation or acceptance to examine.
+  /// The position of the next event to examine in the key's history of invocations and completions.
   private(set) var position: Int = 0
-  /// The calls that have been invoked but not completed at this position, in order of completion.
+  /// The calls in progress at `position`, sorted by when they will complete.
   private(set) var openCalls: [Call] = []
   private var states: Set<State> = [State()]
 
@@ -69,9 +68,9 @@ struct LinearizationFrontier: Equatable, Sendable {
       call, at: openCalls.partitionPoint { $0.acceptancePosition > call.acceptancePosition })
   }
 
-  /// Advances past the completion of the call that was invoked at `callPosition`.
+  /// Processes the completion of the call that was invoked at `callPosition`.
   ///
-  /// The set of possible states changes only if the outcome is `.explained`.
+  /// Nothing changes unless a valid linearization is found.
   mutating func complete(_ callPosition: Int) -> Outcome {
     guard openCalls.count(where: \.isUnobserved) <= Self.maxUnobservedWrites else {
       return .tooManyStates
@@ -93,7 +92,8 @@ struct LinearizationFrontier: Equatable, Sendable {
       }
     }
     guard !reachedStates.isEmpty else { return .unexplained }
-    // Stop tracking a write without a result once it has taken effect in every possible state.
+    // A write whose result will never be known has no completion event. Stop tracking it once every
+    // possible state has applied it.
     let settledWrites: [Int] = openCalls.filter { call in
       call.isUnobserved && reachedStates.allSatisfy { $0.appliedPositions.contains(call.position) }
     }.map(\.position)
@@ -130,9 +130,9 @@ struct LinearizationFrontier: Equatable, Sendable {
     return successors
   }
 
-  /// Marks as applied each read that returned the key's current value.
+  /// Returns the state after applying every read in progress whose result equals the key's value.
   ///
-  /// A read changes nothing, so it can be applied as early as possible.
+  /// A read changes nothing, so it is safe to apply it as early as possible.
   private func applyingReads(_ state: State) -> State {
     var state: State = state
     let value: String = state.store.entries.first?.value ?? KeyValueStore.missingKeyResult

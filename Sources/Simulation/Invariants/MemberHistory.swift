@@ -5,7 +5,9 @@ internal import PBFT
 struct MemberHistory: Equatable, Sendable {
   /// The membership of each epoch, starting with the initial one.
   private(set) var epochs: [Membership]
-  /// The step at which the first correct replica began each epoch after epoch 0.
+  /// The steps at which epochs 1, 2, … began.
+  ///
+  /// An epoch begins when the first correct replica enters it.
   private(set) var epochStartSteps: [Int] = []
 
   init(_ settings: Settings) { epochs = [settings.initialMembers] }

@@ -60,7 +60,8 @@ extension World {
     case .requested(let request):
       invariantChecker.serviceChecker.recordRequest(request)
       if isFaulty(client) {
-        // Even if the client withholds the request, a Byzantine replica can obtain and forward it.
+        // Record the request even though the faulty client may never send it. A Byzantine replica
+        // could still obtain it and get it executed.
         invariantChecker.linearizabilityChecker?.recordFaultyRequest(request)
       } else {
         invariantChecker.linearizabilityChecker?.recordRequest(request)
@@ -88,8 +89,8 @@ extension World {
 
   /// Returns the violations of one invariant, or all reported violations if `invariant` is nil.
   ///
-  /// Some cluster settings suppress the report of a linearizability violation. Passing
-  /// `.linearizable` returns it anyway.
+  /// Linearizability violations are reported only when optimisations are enabled. Otherwise,
+  /// passing `.linearizable` returns the first unreported one.
   package func violations(of invariant: Invariant?) -> [Violation] {
     guard let invariant else { return violations }
     if invariant == .linearizable, let violation = invariantChecker.unreportedViolation {
@@ -217,6 +218,8 @@ extension World {
 
   /// Lets the invariant checker discard its records for sequence numbers that all correct replicas
   /// have garbage-collected.
+  ///
+  /// Nothing is discarded if the simulation keeps its full history.
   private mutating func discardOldRecords() {
     guard !records.contains(.memory) else { return }
     var minLowWatermark = Int.max

@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Validation of the commands that change the network.
+/// Validation of the commands that change the network or a replica's view-change timeout.
 extension World {
   func checkNetwork(_ command: Command) throws(CommandError) {
     switch command {

@@ -134,8 +134,8 @@ struct Bench: ParsableCommand {
 
   // MARK: The history
 
-  /// Measures deliveries per second under load, step by step, with every trace event reported and
-  /// the whole history kept.
+  /// Measures message deliveries per second while the simulator records its full history and
+  /// reports every trace event.
   private func measureHistory(_ name: String, _ scheme: Scheme, _ steps: Int) throws {
     guard isSelected(name) else { return }
     let start = ContinuousClock.now

@@ -5,11 +5,11 @@ import Simulation
 import Testing
 
 @Suite struct `The version number of the simulation engine` {
-  /// It is safe to update the recorded hashes after editing a lesson.
+  /// Compares a hash of each scenario's events with the hash stored in `engine-revision.txt`.
   ///
-  /// If the hashes changed because the simulation behaves differently, raise `engineRevision`
-  /// first.
-  @Test func `every lesson produces the event hash recorded for this version of the simulator`()
+  /// After editing a scenario, just update that file. If the simulator's behaviour has changed,
+  /// raise `engineRevision` first.
+  @Test func `the demo scenarios produce the same events as long as the engine version is unchanged`()
     throws
   {
     var text =

@@ -6,9 +6,9 @@ import Testing
 
 private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
-@Suite struct `Parsing history and file commands` {
+@Suite struct `Parsing time-travel commands (back, goto) and file commands (save, open)` {
   @Test(arguments: 0..<SyntaxGenerator.timeCommandFormCount)
-  func `every history command is unchanged by printing and reparsing`(form: Int) throws {
+  func `printing a time-travel command and parsing the text gives the same command`(form: Int) throws {
     var generator = SyntaxGenerator(seed: UInt64(form) + 500)
     for _ in 0..<200 {
       let command = generator.timeCommand(form: form)
@@ -30,7 +30,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     ("break off", "break off"), ("break off idle", "break off idle"),
     ("name delay-R1_2", "name delay-R1_2"),
   ])
-  func `different spellings of a history command are printed in one canonical form`(
+  func `different spellings of a command are printed in one canonical form`(
     typedText: String, canonicalText: String
   ) throws {
     #expect(try TimeCommand(parsing: typedText, in: Vocabulary()).text == canonicalText)
@@ -82,7 +82,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
       "line 1, column 1: `state` is only allowed in a saved session (expected a `session` line before it)"
     ),
   ])
-  func `an invalid history command gives an error with its location`(text: String, message: String)
+  func `an invalid time-travel command gives an error with its line and column`(text: String, message: String)
   {
     let error = #expect(throws: LanguageError.self) {
       try Scenario.Statement(parsing: text, in: Vocabulary())
@@ -90,7 +90,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     #expect(error?.description == message)
   }
 
-  @Test func `every automatically chosen branch name is valid`() throws {
+  @Test func `a command given after rewinding starts a history branch with a valid name`() throws {
     var generator = SyntaxGenerator(seed: 77)
     var branchCount = 0
     for form in 0..<SyntaxGenerator.commandFormCount {
@@ -109,7 +109,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     #expect(branchCount > 200)
   }
 
-  @Test func `long branch names are truncated and stay unique`() throws {
+  @Test func `long names generated for history branches are truncated but stay unique`() throws {
     var history = History(Configuration(scheme: .ideal))
     try history.perform(.request(ClientID(0), .get(key: "x")))
     try history.perform(.step)
@@ -181,7 +181,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
   }
 
   @Test
-  func `"load" followed by a duration or "off" sets the client workload instead of opening a file`()
+  func `"load 300ms" and "load off" control the client workload and are not file commands`()
     throws
   {
     #expect(!FileCommand.isFileCommand("load 300ms"))
@@ -190,7 +190,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
       try Command(parsing: "load 300ms", in: Vocabulary()) == .load(every: .milliseconds(300)))
   }
 
-  @Test func `a scenario that moves back and forth in time reports each step once`() throws {
+  @Test func `a scenario that rewinds and replays steps does not emit their events twice`() throws {
     let scenario = try Scenario(
       parsing: """
         world seed=3 scheme=ideal

@@ -100,7 +100,7 @@ private let completionsAfterOpenParenthesis = completionTexts("expect ").map { "
     }
   }
 
-  @Test func `a command built from randomly chosen completions usually parses`() throws {
+  @Test func `more than half of the commands built from random completions are valid`() throws {
     var random = SplitMix64(5)
     var parsedCount = 0
     for _ in 0..<2_000 {

@@ -28,7 +28,7 @@ import Testing
     }
   }
 
-  @Test func `a crash highlights the replica's name on the Ladder tab`() throws {
+  @Test func `a crash highlights the replica's name in the sequence diagram`() throws {
     var driver = try GoldenState.request.driver()
     driver.type("3cL")
     #expect(driver.render(120, 36).changeMarks.map(\.text).contains("R3 ✗"))
@@ -70,16 +70,18 @@ import Testing
   }
 
   @Test
-  func `the Ladder tab highlights new rows and the arrowhead of a message that just arrived`()
+  func `the sequence diagram highlights the messages that were just sent or received`()
     throws
   {
     var driver = try GoldenState.request.driver()
     driver.press(.character("L"))
     let screen = driver.render(100, 28)
     let highlightedTexts = screen.changeMarks.map(\.text)
-    // In the last step, R0 received a vote that it no longer needed, and sent nothing.
+    // R0 has just received a redundant vote and sent nothing, so only that vote's arrowhead (≡) is
+    // highlighted.
     #expect(highlightedTexts == ["≡"])
-    // R1 receives a PREPARE and sends its COMMIT, which highlights one row for each message.
+    // Go back to the step in which R1 receives a PREPARE and sends a COMMIT. The rows of both
+    // messages are highlighted.
     while !driver.shows("R1 receives PREPARE for A from R2") { driver.press(.stepBack) }
     let commitScreen = driver.render(100, 28)
     let highlightedRows = Set(commitScreen.changeMarks.filter { !$0.text.hasPrefix("#") }.map(\.y))
@@ -89,7 +91,7 @@ import Testing
     #expect(timestampMarks.map(\.y) == [highlightedRows[1]], "\(commitScreen.changeMarks)")
   }
 
-  @Test func `the Rules tab highlights changed counts and a rule that was just toggled`()
+  @Test func `the list of protocol rules highlights each rule that was just applied or disabled`()
     throws
   {
     var driver = try GoldenState.request.driver()
@@ -110,7 +112,7 @@ import Testing
 
   @Test
   func
-    `the State and Why windows highlight the values that just changed`()
+    `the windows that show a replica's votes and state highlight the changed values`()
     throws
   {
     var driver = try GoldenState.request.driver()

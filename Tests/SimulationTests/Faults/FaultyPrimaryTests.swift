@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct `A primary that omits proposals or exceeds the watermarks (§4.2, §4.4)` {
   @Test func `a request proposed to only one backup executes only after a view change`() throws {
-    // The long client timeout delays alice's broadcast.
+    // A long client timeout keeps alice from resending the request to all replicas for 10 seconds.
     var testCluster = TestCluster(clientTimeout: .seconds(10))
     try testCluster.perform(
       .equivocate(r0, Equivocation(shares: [.init(requestName(alice), [r1])])))
@@ -15,7 +15,8 @@ import Testing
     #expect(testCluster.phase(r1) == "pre-prepared alice/1")
     #expect(testCluster.phase(r2) == "empty")
     #expect(testCluster.phase(r3) == "empty")
-    // Only R1 asks for view 1, fewer than the f + 1 that would make the others join.
+    // R1 is the only backup that has sent a VIEW-CHANGE. The others would need f + 1 of them to
+    // join the view change.
     #expect(
       testCluster.replicas(thatAskedForView: 1).filter(testCluster.world.correctReplicas.contains)
         == [r1])
@@ -75,8 +76,7 @@ import Testing
   }
 
   @Test func `a silent primary is replaced after all three backups time out`() throws {
-    // Messages take longer than the gap between the backups' deadlines, so each backup times out
-    // before any other backup's VIEW-CHANGE arrives.
+    // With this latency, each backup times out before another backup's VIEW-CHANGE can reach it.
     var testCluster = TestCluster(latency: 120...120)
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")

@@ -20,7 +20,7 @@ import Testing
 
     #expect(testCluster.phase(r1) == "pre-prepared alice/1")
     #expect(testCluster.phase(ReplicaID(4)) == "pre-prepared bob/1")
-    // Each group has only three PREPAREs, and 2f = 4 are needed.
+    // Nothing executes: each request has PREPAREs from only three backups, and needs 2f = 4.
     #expect(testCluster.world.replicas.allSatisfy { $0.lastExecuted == .zero })
     try testCluster.run(until: .and(.accepted(alice), .accepted(bob)))
     try testCluster.run(until: .executed(2))
@@ -32,7 +32,7 @@ import Testing
     #expect(testCluster.world.faultCount == 1)
   }
 
-  @Test func `if two copies of the primary conflict, the request sent to two backups gets seq 1`()
+  @Test func `when the primary's copies propose different requests, the one with a quorum runs first`()
     throws
   {
     var testCluster = TestCluster()
@@ -52,7 +52,7 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `running two copies of a backup does no harm`(hasSeparateGroups: Bool) throws {
+  func `running two copies of a backup causes no view change and violates no invariant`(hasSeparateGroups: Bool) throws {
     var testCluster = TestCluster()
     let groups: [[Principal]] =
       hasSeparateGroups ? [[.replica(r1), .client(alice)], [.replica(r0), .replica(r2)]] : []
@@ -90,8 +90,8 @@ import Testing
     #expect(testCluster.world.inFlight.allSatisfy { !$0.toTwin })
     #expect(testCluster.world.pendingTimers.allSatisfy { !$0.isTwin })
     #expect(testCluster.world.isFaulty(r3))
-    // R3's second copy has been removed. If the network repeats a message that was sent to that
-    // copy, the remaining copy must receive it.
+    // Resend a message that was addressed to R3's second copy, which no longer exists. This must
+    // not bring that copy back.
     let lastMessageID = try #require(
       testCluster.traceEvents.compactMap { traceEvent -> Int? in
         if case .ofTwin(.receive(let id, .checkpoint, _, _, _)) = traceEvent.kind {
@@ -137,7 +137,7 @@ import Testing
     #expect(testCluster.world.violations.contains { $0.invariant == .agreement })
   }
 
-  @Test func `duplicating a replica is rejected if it has crashed or its peer groups are invalid`()
+  @Test func `an invalid command to duplicate a replica, such as a crashed one, is rejected`()
     throws
   {
     var testCluster = TestCluster()

@@ -38,8 +38,8 @@ extension ClusterDrawing {
 
   /// Returns the part of a node's log that is visible in `region`.
   ///
-  /// In the result, `first` counts the newer lines that are scrolled out of view, and `lines` holds
-  /// the visible lines from top to bottom. `count` is the number of lines fetched, visible or not.
+  /// The result holds the scroll offset (0 at the newest line), the visible lines from top to
+  /// bottom, and the number of lines that were formatted, including hidden ones.
   func visibleLog(
     of node: Principal, _ region: Region
   ) -> (first: Int, lines: [LogLine], count: Int) {
@@ -66,16 +66,15 @@ extension ClusterDrawing {
         result.verdict == .refused || display.isZoomed && result.verdict != .accepted
       else { return [eventLine] }
       let style: Style = result.verdict == .refused ? .fault : .muted
-      // Show the reason rather than the rule's title, which states the requirement and not what was
-      // wrong.
+      // Show what was wrong with the message. The rule's title would say only what is required.
       let reasonSpan = Span(firstFitting(width, reasonTexts(result)), style)
       return [LogLine(spans: [reasonSpan], messageID: entry.messageID), eventLine]
     }
     return Array(lines.prefix(count))
   }
 
-  /// Returns alternative texts for why a message was not accepted, from longest to shortest, so
-  /// that the caller can pick one that fits.
+  /// Returns alternative texts for why a message was not accepted, most detailed first, so that the
+  /// caller can pick one that fits.
   private func reasonTexts(_ result: RuleResult) -> [String] {
     let briefReasons: [String] =
       result.verdict == .refused ? formatter.briefReasons(rejectedBy: result.rule) : []
@@ -87,8 +86,10 @@ extension ClusterDrawing {
     return texts.map { "  " + $0 }
   }
 
-  /// Formats a log entry; entries from the last step are coloured, and timestamps appear only when
-  /// zoomed.
+  /// Formats a log entry as styled text.
+  ///
+  /// Older entries are dimmed, except for rejected messages. A timestamp is added if the user has
+  /// zoomed in on the pane.
   private func line(_ entry: LogEntry, width: Int) -> [Span] {
     let timestampSpans: [Span] =
       display.isZoomed ? [Span(entry.time.roundedSecondsText.rightAligned(4) + " ", .muted)] : []
@@ -158,6 +159,7 @@ extension ClusterDrawing {
 
   private func logEntries(of node: Principal, atMost count: Int) -> [LogEntry] {
     var entries: [LogEntry] = []
+    // How many older entries to search for a duplicate of an entry.
     let maxRepeatDistance: Int = 2 * scene.machineCount
     func foldedLog(isComplete: Bool) -> LogWithCollapsedRepeats {
       LogWithCollapsedRepeats(
@@ -171,8 +173,8 @@ extension ClusterDrawing {
       let traceEvents = history.recentEvents[index]
       endIndex = index
       var sentMessages: [Message] = []
-      // A twin is a second running copy of the replica. If the twin handled this step's message or
-      // timeout, it also sent the step's messages.
+      // A faulty replica may run as two copies. Attribute the sent messages to the copy that
+      // received a message or timed out in this step.
       let isByTwin = traceEvents.contains { traceEvent in
         switch traceEvent.kind {
         case .ofTwin(.receive(_, _, _, node, _)), .ofTwin(.timerFired(node, _)): true
@@ -261,9 +263,9 @@ extension ClusterDrawing {
     }
   }
 
-  /// Returns a short label for a fault command.
+  /// Returns the label for a fault command in a replica's log.
   ///
-  /// The label omits the replica's name, because it appears in that replica's log.
+  /// Some faults have a short label without the replica's name. The others show the whole command.
   private static func shortLabel(_ command: Command) -> String {
     switch command {
     case .misbehave(_, let fault): fault.kind.keyword

@@ -33,12 +33,14 @@ struct SequenceDiagramCache: Sendable {
     return lastCommonStep
   }
 
-  /// Returns whether a chunk is cached up to its end or the current step, whichever comes first.
+  /// Returns whether a chunk is cached and complete.
+  ///
+  /// Steps after the history's current step may be missing.
   func hasChunk(_ chunkIndex: Int, of history: History) -> Bool {
     (chunks[chunkIndex]?.lastStep ?? 0) >= min((chunkIndex + 1) * Self.stepsPerChunk, history.step)
   }
 
-  /// Computes a chunk up to its end or the current step, whichever comes first.
+  /// Computes and caches a chunk, leaving out any steps after the history's current step.
   mutating func computeChunk(_ chunkIndex: Int, of history: History) {
     let lastStep = min((chunkIndex + 1) * Self.stepsPerChunk, history.step)
     var chunk =
@@ -62,7 +64,7 @@ struct SequenceDiagramCache: Sendable {
   }
 
   /// Returns the consecutive cached chunks that cover `step...last`, stopping at the first missing
-  /// one.
+  /// or incomplete one.
   func chunks(from step: Int, upTo last: Int) -> [SequenceDiagramChunk] {
     guard step <= last else { return [] }
     var result: [SequenceDiagramChunk] = []
@@ -89,7 +91,7 @@ extension [SequenceDiagramChunk] {
     for chunk in self where chunk.lastStep >= diagramRow.position.step && chunk.firstStep <= step {
       chunk.applyEvents(for: copy, of: diagramRow, upTo: step, to: &outcome)
       if outcome.state.isFinal { break }
-      // The message is still in flight, so later chunks cannot record its arrival or loss.
+      // The search has reached `step`, and the message is still in flight.
       if envelope != nil, chunk.lastStep >= step { break }
     }
     if let envelope {
@@ -97,7 +99,7 @@ extension [SequenceDiagramChunk] {
     } else if !outcome.category.isFinal {
       outcome.state.status = .unknown
     }
-    // Do not mark a message as overtaken by a later message until it has arrived.
+    // Only a message that has arrived can be marked as delivered out of order.
     if !outcome.category.hasArrived { outcome.isOvertaken = false }
     return outcome
   }

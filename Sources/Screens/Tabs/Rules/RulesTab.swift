@@ -6,8 +6,8 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// The Rules tab: the list of protocol rules, with how often each has accepted or blocked
-/// something.
+/// The Rules tab, which lists the protocol's rules and how often each rule's check has passed or
+/// failed.
 struct RulesTab: TabDefinition {
   /// The index of the selected rule among those that are listed.
   var selectedIndex: Int = 0
@@ -132,10 +132,10 @@ extension RulesDrawing {
     return "accepted \(counts[0]), blocked \(counts[1])"
   }
 
-  /// The text lines that `--plain` mode prints about faults.
+  /// The output of the `faults` command in plain-text mode (`--plain`).
   ///
-  /// They list the replica faults that count towards the limit f, the disabled rules and the faulty
-  /// links.
+  /// It lists the replica faults that count towards f, the disabled rules, the faulty links, and
+  /// the commands that undo the faults.
   fileprivate var faultLines: [String] {
     var lines = [formatter.sentence(world.guarantee)]
     let disabledRules = settings.rulesDisabledByUser

@@ -1,7 +1,7 @@
 internal import PBFT
 
-/// The faults `invent-prepared` and `invent-pre-prepared`, which put a false entry in each
-/// VIEW-CHANGE (TOCS 2002, §4.5).
+/// The faults `invent-prepared` and `invent-pre-prepared`, which put a false entry in the replica's
+/// MAC-authenticated VIEW-CHANGEs (TOCS 2002, §4.5).
 ///
 /// In a VIEW-CHANGE for view v + 1, the entry is for sequence number h + 1 in view v. Its request
 /// differs from the one that the replica really prepared.
@@ -19,8 +19,8 @@ struct InventedClaims: Adversary {
       candidateBatches(at: replica).map(\.digest).first { $0 != preparedDigest } ?? .bogus
     let inventedEntry: Claims.Entry = Claims.Entry(
       n, digest, in: View(original.view.numberInEpoch - 1, in: original.view.epoch))
-    // The false entry replaces the true ones, because receivers limit the entries per sequence
-    // number.
+    // Remove the true entries for n, because a receiver accepts only a limited number of entries
+    // per sequence number.
     let withInventedEntry: ([Claims.Entry]) -> [Claims.Entry] = {
       [inventedEntry] + $0.filter { $0.sequence != n }
     }
@@ -44,8 +44,9 @@ struct InventedClaims: Adversary {
     return [(.data(data), .replica(fetch.replica))]
   }
 
-  /// Returns the authentic batches that a false VIEW-CHANGE entry can name: waiting requests first,
-  /// then logged batches.
+  /// Returns the real batches that the false entry may refer to.
+  ///
+  /// Each waiting request forms one batch. The batches in the log come after those.
   private func candidateBatches(at replica: Replica) -> [Batch] {
     replica.waitingRequests.map { Batch([$0.request]) } + replica.log.slots.compactMap(\.batch)
   }

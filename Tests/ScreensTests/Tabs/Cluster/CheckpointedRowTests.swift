@@ -6,7 +6,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `Sequence numbers below a stable checkpoint` {
-  @Test func `all sequence numbers covered by a checkpoint collapse into one row at the top`()
+  @Test func `a replica's pane shows all checkpointed sequence numbers as a single row`()
     throws
   {
     var driver = try ScreenDriver("")
@@ -23,7 +23,7 @@ import Testing
     #expect(driver.words(of: "number").hasPrefix("seq 11 "))
   }
 
-  @Test func `sequence numbers show as discarded only at replicas whose checkpoint is stable`()
+  @Test func `a replica's log entries are labelled "discarded" only once its checkpoint is stable`()
     throws
   {
     let driver = try ScreenDriver(
