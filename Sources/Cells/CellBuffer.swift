@@ -70,7 +70,7 @@ package struct CellBuffer: Hashable, Sendable {
 // MARK: - Areas
 
 extension CellBuffer {
-  /// Fills a region with copies of a cell.
+  /// Fills a region with copies of a cell, or with blanks if the cell is half of a wide character.
   package mutating func fill(_ region: Region, with cell: Cell = .blank) {
     let visibleRegion = region.intersection(self.region)
     guard !visibleRegion.isEmpty else { return }
@@ -108,7 +108,7 @@ extension CellBuffer {
 }
 
 extension CellBuffer {
-  /// Returns a new buffer with a copy of the given rows.
+  /// Returns a new buffer with a copy of the given rows, which must all exist.
   package func rows(_ range: Range<Int>) -> CellBuffer {
     var excerpt: CellBuffer = CellBuffer(size: Size(columns: size.columns, rows: range.count))
     excerpt.cells = range.flatMap(row)

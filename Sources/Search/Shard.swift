@@ -1,4 +1,4 @@
-/// One of several equal parts of a search, for running on separate machines.
+/// One of several nearly equal parts of a search, for running on separate machines.
 ///
 /// The units of work are numbered from 0 and assigned round-robin, so the parts are disjoint and
 /// together cover the whole search.

@@ -7,7 +7,7 @@
 
   extension RealTerminal {
     /// Tests cases that tmux cannot produce: invalid bytes, extreme window sizes and a terminal
-    /// that reads no output.
+    /// that stops reading the program's output.
     @Suite struct `A raw pseudo-terminal` {
       /// The bytes that the `TerminalProbe` helper program or the terminal driver treats as
       /// commands, such as quit or suspend.
@@ -58,7 +58,7 @@
       }
 
       @Test(arguments: [SIGTERM, SIGINT, SIGUSR1])
-      func `a signal ends the program even if the terminal reads no output`(signal: Int32) throws {
+      func `a signal ends the program even if the terminal has stopped reading its output`(signal: Int32) throws {
         let probe = try HeadlessProbe()
         // Each key redraws the screen, and the test never reads that output.
         for keyIndex in 0..<2_000 { probe.terminal.type(keyIndex % 2 == 0 ? "\u{C}" : "a") }
@@ -95,7 +95,7 @@
       _ = ioctl(terminal.masterDescriptor, UInt(TIOCSWINSZ), &size)
     }
 
-    /// Waits until the probe's input log has grown and ends with `line`.
+    /// Waits until the input log has grown and ends with `line`, and throws if that takes too long.
     func waitForLoggedInput(_ line: String, after context: String) throws {
       let deadline = ContinuousClock.now + Tmux.timeout
       while ContinuousClock.now < deadline {
@@ -111,7 +111,8 @@
   }
 
   extension PseudoTerminal {
-    /// Returns the signal that ended the program, or nil if it is still running after `time`.
+    /// Returns the signal that ended the program, 0 if it exited normally, or nil if it is still
+    /// running after `time`.
     fileprivate func terminatingSignal(within time: Duration) -> Int32? {
       let deadline = ContinuousClock.now + time
       while ContinuousClock.now < deadline {

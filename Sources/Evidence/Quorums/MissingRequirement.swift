@@ -1,20 +1,25 @@
 package import PBFT
 package import Simulation
 
-/// What a replica still needs to execute a sequence number and make its checkpoint stable.
+/// The next thing that a replica is waiting for at one sequence number, from the PRE-PREPARE to a
+/// stable checkpoint.
 package enum MissingRequirement: Hashable, Sendable {
-  /// The replica is not one of the members that are responsible for this sequence number.
+  /// The replica is not a member of the cluster at this sequence number; the value lists the
+  /// members.
   case notMember(Membership)
   /// The replica is fetching the state of this checkpoint.
   case checkpointState(SequenceNumber)
   /// Nothing is missing: this stable checkpoint covers the sequence number, so its messages are
   /// discarded (§4.3).
   case discarded(StableProof)
-  /// Nothing is missing: the replica has executed the given digest, although it has accepted
-  /// another digest for the same sequence number.
+  /// Nothing is missing, but the batch that the replica executed differs from the one in its
+  /// current PRE-PREPARE.
+  ///
+  /// The value is the digest of the executed batch.
   case executedOtherDigest(Digest)
   case nothing
-  /// The replica has executed the sequence number, but the next checkpoint is not stable yet.
+  /// The replica has executed the sequence number, and has some CHECKPOINTs for the next
+  /// checkpoint, which is not stable yet.
   case checkpoints
   /// The replica lacks the PRE-PREPARE.
   case proposal
@@ -39,6 +44,8 @@ extension World {
 
   /// Returns two view numbers for the replica in this column: the view that it is in or changing
   /// to, and the view that it last entered.
+  ///
+  /// The result is empty if that replica does not exist.
   package func views(of column: QuorumColumn) -> [View] {
     if column.isTwin, twin(of: column.replica) == nil { return [] }
     return replicaState(of: column).map { [$0.view, $0.enteredView] } ?? []

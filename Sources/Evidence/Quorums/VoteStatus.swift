@@ -37,18 +37,23 @@ public struct VoteStatus: Hashable, Sendable {
     case counts(Int)
     /// The vote does not count, because its digest differs from the accepted PRE-PREPARE or the
     /// recipient's own checkpoint.
-    case otherDigest
-    /// The vote is stored, but the recipient lacks the matching PRE-PREPARE or checkpoint.
     ///
-    /// A PRE-PREPARE whose requests the recipient cannot authenticate is also in this state, until
-    /// other backups vouch for the requests.
+    /// A REPLY is in this state if it does not match the replies that the client counts.
+    case otherDigest
+    /// The vote is stored, but cannot count until the recipient has the matching PRE-PREPARE or
+    /// checkpoint.
+    ///
+    /// This state also covers a PRE-PREPARE whose requests the recipient cannot authenticate. It
+    /// waits until other backups confirm those requests.
     case early
-    /// The vote is buffered until the recipient enters the vote's view.
+    /// The vote is for a later view, and is buffered until the recipient enters that view.
     case later
     /// The recipient has the proposal, but not its requests.
     case withoutRequests
-    /// The recipient has not stored the vote; the value says whether the message is in flight, was
-    /// lost or was rejected.
+    /// The recipient has not stored the vote.
+    ///
+    /// The value says what happened to the recipient's copy of the message: for example, it is in
+    /// flight, lost or rejected.
     case copy(DeliveryStatus)
     /// The vote has not arrived; `isSent` says whether its sender has sent it.
     case absent(isSent: Bool)
@@ -76,7 +81,7 @@ public struct VoteStatus: Hashable, Sendable {
   }
 }
 
-/// The number of votes received, and the number that a quorum needs.
+/// The number of votes counted (`have`), and the number that a quorum needs (`need`).
 public struct QuorumTally: Hashable, Sendable {
   public let have: Int
   public let need: Int
@@ -84,10 +89,12 @@ public struct QuorumTally: Hashable, Sendable {
   public var isReached: Bool { have >= need }
 }
 
-/// One recipient's state for a sequence number, apart from its individual votes.
+/// A column of the quorum table: one replica's view, vote totals and progress for one sequence
+/// number.
 public struct QuorumColumn: Hashable, Sendable {
   public let replica: ReplicaID
-  /// Whether the replica belongs to the set of replicas that orders this sequence number.
+  /// Whether the replica is a member of the cluster at this sequence number; a reconfiguration can
+  /// change the members.
   package let isMember: Bool
   /// Whether the column shows the second copy (the twin) of a Byzantine replica that runs twice.
   package let isTwin: Bool
@@ -128,7 +135,9 @@ extension QuorumColumn {
   }
 }
 
-/// The votes of one kind: a row for each sender, with a ``VoteStatus`` for each recipient.
+/// A section of the quorum table that holds one kind of vote, such as the PREPAREs.
+///
+/// It has a row for each sender, with a ``VoteStatus`` for each recipient.
 public struct QuorumBlock: Hashable, Sendable {
   public let voteKind: VoteKind
   public let rows: [Row]
@@ -140,7 +149,8 @@ public struct QuorumBlock: Hashable, Sendable {
   }
 }
 
-/// The replies to one request, with a ``VoteStatus`` for each replica that replies.
+/// The replies to one request, with a ``VoteStatus`` for each replica, whether or not it has
+/// replied.
 public struct ReplyRow: Hashable, Sendable {
   public let request: RequestName
   /// The status of each replica's reply.
@@ -154,7 +164,8 @@ public struct ReplyRow: Hashable, Sendable {
   package var isRead: Bool = false
   /// The reply of each replica, where that is known.
   package var replies: [Reply?] = []
-  /// The replies that count towards the client's quorum; nil unless the cluster uses an
-  /// optimisation of §5.
+  /// The replies that count towards the client's quorum.
+  ///
+  /// The value is set only if the cluster uses an optimisation, such as tentative execution (§5).
   package var countedReplies: ReplyCount?
 }

@@ -5,7 +5,7 @@ package import Simulation
 /// where, and which replicas entered the view.
 package struct ViewChangeRecord: Sendable {
   package let view: View
-  /// Every VIEW-CHANGE for the view, sorted by sender; a Byzantine replica may have sent several
+  /// The VIEW-CHANGEs for the view, sorted by sender; a Byzantine replica may have sent several
   /// versions.
   package private(set) var viewChanges: [TrackedMessage<ViewChange>] = []
   /// Every NEW-VIEW for the view in order of sending, followed by those that a Byzantine replica
@@ -15,8 +15,7 @@ package struct ViewChangeRecord: Sendable {
   private(set) var crashTolerantViewChange: CrashTolerantViewChange
   /// When and why each replica started changing to the view, indexed by replica.
   package private(set) var initiations: [Initiation?]
-  /// For each replica, when it entered the view and which re-proposals (the NEW-VIEW's set O) it
-  /// entered with.
+  /// When each replica entered the view, and which re-proposals it accepted, indexed by replica.
   package private(set) var viewEntries: [ViewEntry?]
   /// The crash time of each replica that is down, indexed by replica.
   package private(set) var crashTimes: [Instant?]
@@ -31,7 +30,8 @@ package struct ViewChangeRecord: Sendable {
 
     package enum Cause: Hashable, Sendable {
       case timeout
-      /// The replica joined after f + 1 others had requested a later view.
+      /// The replica followed other replicas into the view change; in PBFT, f + 1 of them must have
+      /// requested a later view.
       case joining
       /// The replica rejected the NEW-VIEW of the given view.
       case rejection(View)
@@ -41,6 +41,7 @@ package struct ViewChangeRecord: Sendable {
   package struct ViewEntry: Hashable, Sendable {
     package let time: Instant
     package let step: Int
+    /// The batches that the new view re-proposes: the NEW-VIEW's set O.
     package let selection: Selection?
   }
 
@@ -54,16 +55,18 @@ package struct ViewChangeRecord: Sendable {
   package private(set) var batchFetches: [(step: Int, by: ReplicaID, digest: Digest)] = []
   /// The VIEW-CHANGE-ACKs that the new primary has counted.
   private(set) var acknowledgements: [ViewChangeAck] = []
-  /// The tentative executions that replicas undid when they left their view for this one.
+  /// The tentative executions that were rolled back because of this view change.
   package private(set) var rollbacks:
     [(replica: ReplicaID, execution: TentativeExecution, step: Int)] = []
-  /// The most recent rollback of a tentative execution, kept until a later event shows which view
-  /// change caused it.
+  /// The most recent rollback of a tentative execution.
+  ///
+  /// It is added to `rollbacks` if the same replica moves to this view in the same step.
   private var lastRollback: (replica: ReplicaID, execution: TentativeExecution, step: Int)?
   /// The VIEW-CHANGEs as the replicas created them, before any Byzantine tampering, whether or not
   /// they were sent.
   private(set) var genuineViewChanges: [ViewChange] = []
-  /// The duplicated replicas (twins) whose second instance has requested this view.
+  /// The Byzantine replicas that run as two copies, and whose second copy has requested or entered
+  /// this view.
   private(set) var initiatedByTwin: Set<ReplicaID> = []
   private let usesMACs: Bool
   private let primary: ReplicaID
@@ -174,8 +177,8 @@ package struct ViewChangeRecord: Sendable {
     case .altered:
       for index in viewChanges.indices { viewChanges[index].record(.gone, from: event, at: to) }
       for index in newViews.indices { newViews[index].record(.gone, from: event, at: to) }
-    // The only view-change message that a replica buffers for later processing is a NEW-VIEW
-    // authenticated with MACs.
+    // Ignore the delayed processing of a buffered message, unless it is a NEW-VIEW authenticated
+    // with MACs. Replicas buffer no other view-change message.
     case .judgedLater where !usesMACs || event.message.kind != .newView || event.isAtTwin: return
     default: break
     }
@@ -234,9 +237,9 @@ package struct ViewChangeRecord: Sendable {
   private mutating func addUnsentViewChanges(_ world: World) {
     for replica in world.pbftReplicas {
       guard let initiation = initiations[replica.id.index] else { continue }
-      // Combine the VIEW-CHANGEs in the replica's log with those seen in its disk writes. Neither
-      // source is complete: a replica drops its logged VIEW-CHANGE when it enters the view, and it
-      // may have no disk.
+      // The disk writes have already supplied some VIEW-CHANGEs, but a replica may have no disk, so
+      // add those in its log. The log alone is not enough either, because a replica deletes its
+      // VIEW-CHANGE when it enters the view.
       genuineViewChanges += replica.viewChanges.filter {
         $0.replica == replica.id && $0.view == view
       }
@@ -261,10 +264,10 @@ package struct ViewChangeRecord: Sendable {
     }
   }
 
-  /// Removes a Byzantine backup's unsent VIEW-CHANGE if the backup sent a different one instead.
+  /// Removes each VIEW-CHANGE that a Byzantine backup created but replaced before sending.
   ///
-  /// Listing both would suggest equivocation. The new primary's unsent VIEW-CHANGE stays, because
-  /// it becomes part of the set V.
+  /// Listing both versions would wrongly suggest that the backup sent both. A VIEW-CHANGE is kept
+  /// if a NEW-VIEW contains it, or if it is the new primary's own, which becomes part of the set V.
   private mutating func removeReplacedViewChanges() {
     let digestsInNewViews: [Digest] = newViews.flatMap { $0.content.viewChanges.map(\.digest) }
     for unsentViewChange in viewChanges
@@ -302,10 +305,11 @@ extension NewView {
 }
 
 extension ViewChangeRecord {
-  /// Returns, in order, all views that a replica requested or entered, or that appear in a message.
+  /// Returns, in ascending order, the views that replicas requested or entered and the views named
+  /// in messages.
   ///
-  /// `latest` is the highest view that a replica requested or entered. If there is none, it is the
-  /// highest view in any message, even a forged one.
+  /// `latest` is the highest view that a replica requested or entered. If no replica has changed
+  /// its view, `latest` is the highest view in any message, even a forged one.
   package static func views(in pastEvents: some Sequence<TraceEvent>) -> (
     all: [View], latest: View?
   ) {

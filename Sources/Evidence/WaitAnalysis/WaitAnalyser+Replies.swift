@@ -35,7 +35,7 @@ extension WaitAnalyser {
       $0.kind != .read && !world.isFaulty($0.replica)
     }
     let mixedViewCauses: [Reason] = mixedViewReasons(at: client)
-    // The replies so far cannot grow into a quorum unless the request has been ordered.
+    // The client can get enough replies only after the replicas have ordered the request.
     let isOrdered: Bool =
       !finalExecutors.isEmpty || tentativeReplicas.contains { $0.view == quorumView }
     guard isOrdered || pendingReply != nil || !mixedViewCauses.isEmpty else {
@@ -55,8 +55,9 @@ extension WaitAnalyser {
       client.id, have: bestReplies?.replies.count ?? 0, need: requiredCount)
     if let reason = whyInEarlierEpoch(client, request) { return Reason(fact, [reason]) }
     var causes: [Reason] = quorumCause(rule, need: requiredCount, of: client) + mixedViewCauses
-    // Also explain the lagging replicas if too few replicas have executed the request, or if the
-    // client needs more than f + 1 replies and none is in flight.
+    // The client depends on replicas that have yet to execute the request in two cases: too few
+    // replicas have executed it, or the client needs more than f + 1 replies and no correct
+    // replica's reply is in flight.
     let needsLaggingReplicas: Bool =
       finalExecutors.count + tentativeReplicas.count < requiredCount
       || (requiredCount > quorumSizes.replies && pendingReply == nil)
@@ -92,8 +93,10 @@ extension WaitAnalyser {
     return Reason(fact, causes)
   }
 
-  /// Explains why a request has not been ordered, starting with the rollback of its tentative
-  /// execution if there was one.
+  /// Explains why a request has not been ordered.
+  ///
+  /// If a correct, running replica has rolled back its tentative execution of the request, the
+  /// explanation starts with that rollback.
   private mutating func whyNotOrdered(_ request: Request) -> Reason {
     let reason: Reason = whyNotExecuted(request)
     for replica in runningMembers where !world.isFaulty(replica.id) {
@@ -113,8 +116,10 @@ extension WaitAnalyser {
     return Reason(.notYet(replica.id, .executed, n), reason.map { [$0] } ?? [])
   }
 
-  /// Explains why a client that missed a membership change cannot count the new members' replies;
-  /// nil if it can count them.
+  /// Explains what a client that missed a membership change is waiting for.
+  ///
+  /// Returns nil if the client knows the current members, or if the rule that checks a reply's
+  /// epoch is disabled.
   func whyInEarlierEpoch(_ client: Client, _ request: Request) -> Reason? {
     guard client.view.epoch < world.members.epoch, !world.rulesOff.contains(.repliesOfEpoch) else {
       return nil
@@ -136,9 +141,8 @@ extension WaitAnalyser {
       .max { rank($0) < rank($1) }
   }
 
-  /// Returns a reply group that contains only the in-flight reply in `envelope`.
-  ///
-  /// The caller uses the group to find out how many matching replies the client will need.
+  /// Wraps the in-flight reply in a `ReplyGroup`, which tells how many matching replies the client
+  /// will need; nil if the message is not a reply.
   private func expectedGroup(of envelope: Envelope, at client: Client) -> Client.ReplyGroup? {
     guard case .reply(let reply) = envelope.message else { return nil }
     return client.replyGroup(of: reply, among: [reply])
@@ -162,10 +166,11 @@ extension WaitAnalyser {
     return [Reason(.mixedViews(client.id, views))]
   }
 
-  /// Returns a reason which says that a replica's reply differs from `bestReplies`, the group of
-  /// matching replies closest to a quorum.
+  /// Explains why a replica's reply does not count: it differs from the replies in
+  /// `leadingReplyGroup`.
   ///
-  /// Returns nil if the replica has not replied, or if it will replace its reply later.
+  /// Returns nil if there is no such group, if the replica has not replied, or if its reply is
+  /// tentative and will be replaced.
   private func mismatchedReplyReason(
     of id: ReplicaID, than bestReplies: Client.ReplyGroup?, at client: Client
   )
@@ -175,7 +180,8 @@ extension WaitAnalyser {
       let reply = client.replies.first(where: { $0.replica == id })
     else { return nil }
     let isSame: Bool = reply.hasSameResult(as: referenceReply)
-    // A tentative reply of another view is replaced when the request is executed again.
+    // A tentative reply from another view is not a lasting mismatch: the replica sends a new reply
+    // when it executes the request again.
     if reply.kind == .tentative, isSame || behaviour(of: id, affecting: .reply) == nil {
       return nil
     }

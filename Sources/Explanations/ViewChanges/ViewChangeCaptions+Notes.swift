@@ -55,10 +55,9 @@ extension ViewChangeCaptions {
     return notes + detailLines.map { ViewChangeNote(.detail, [$0]) }
   }
 
-  /// Returns notes on what the new primary is waiting for.
+  /// Returns notes on what the new primary and the backups are waiting for.
   ///
-  /// Once the primary has sent the NEW-VIEW, or if it cannot send one, the notes say what the
-  /// backups are waiting for.
+  /// Most notes about backups are omitted while the primary is still collecting VIEW-CHANGEs.
   private func waitingNotes(_ pbftFormatter: ViewChangeFormatter) -> [ViewChangeNote] {
     var notes: [ViewChangeNote] = []
     var waitingBackups: [(replica: ReplicaID, awaited: String)] = []
@@ -97,8 +96,8 @@ extension ViewChangeCaptions {
       case .waitsForViewChanges(let voteCount, let requirement) where !isPrimaryCollecting:
         waitingBackups.append(
           (id, pluralised(requirement.effectiveCount - voteCount, "more VIEW-CHANGE")))
-      // Skip a backup if a NEW-VIEW is on its way to it, because the note on overall progress
-      // already names that backup.
+      // A backup whose NEW-VIEW is in flight needs no note here, because the progress summary
+      // already mentions it.
       case .waitsForNewView(let arrival)
       where arrival.map({ $0.status.arrivalTime == nil }) ?? !isPrimaryCollecting:
         waitingBackups.append((id, awaitedEventText(arrival, from: pbftFormatter.primary)))
@@ -145,7 +144,8 @@ extension ViewChangeCaptions {
     }
   }
 
-  /// A note on the replicas whose timeout has doubled after consecutive view changes (§4.5.2).
+  /// A note on the replicas whose timeout has doubled after consecutive view changes (§4.5.2);
+  /// empty unless the table shows the latest view.
   private var timeoutNotes: [ViewChangeNote] {
     let baseTimeout: Duration = world.settings.viewChangeTimeout
     let backedOffReplicas: [ReplicaID] = table.members.filter { id in

@@ -1,7 +1,7 @@
 /// Counting replies (§4.1).
 extension Client {
-  /// A set of matching replies, with the rule that determines how many the client needs to accept
-  /// their result.
+  /// A set of matching replies, together with the number of replies that the client needs and the
+  /// protocol rule that sets that number.
   public struct ReplyGroup: Hashable, Sendable {
     public let rule: Rule
     public let replies: [Reply]
@@ -13,14 +13,14 @@ extension Client {
   /// Handles ⟨REPLY, v, t, c, i, r⟩, in which replica i reports the result of the request with
   /// timestamp t (§4.1).
   mutating func receive(_ reply: Reply, _ effects: inout [Effect]) -> RuleResult {
-    // The reply must be signed by a replica of the cluster.
+    // The reply must come from a known replica, and must be authentic unless that rule is disabled.
     guard reply.replica.index < settings.machineCount else { return .unknownSender(reply.replica) }
     guard reply.isFromClaimedSender || isOff(.authentic) else { return .refused(.authentic) }
     if let result = checkEpoch(of: reply, &effects) { return result }
     guard let request = request(answeredBy: reply) else { return resultOfUnexpectedReply(reply) }
     if settings.hasOptimisations { return receiveWithOptimisations(reply, to: request, &effects) }
-    // The client waits for f + 1 replies from different replicas, with the same timestamp and
-    // result.
+    // In PBFT, the client waits for f + 1 replies from different replicas, with the same timestamp
+    // and result.
     if let result = store(reply, to: request) { return result }
     let matchingGroup: ReplyGroup = replyGroup(of: reply, among: self[repliesTo: request])
     if matchingGroup.isEnough { accept(matchingGroup.replies, to: request, &effects) }
@@ -45,7 +45,9 @@ extension Client {
       t, awaited: outstandingRequest?.timestamp ?? Timestamp(0), isRedundant: isLate)
   }
 
-  /// Stores a replica's first reply to a request, and rejects any further one.
+  /// Stores a reply and returns nil, or returns the reason for not storing it.
+  ///
+  /// A second reply from the same replica is not stored, unless the one-reply rule is disabled.
   mutating func store(_ reply: Reply, to request: Request) -> RuleResult? {
     if !isOff(.oneReply),
       let earlierReply = self[repliesTo: request].first(where: { $0.replica == reply.replica })
@@ -82,8 +84,8 @@ extension Client {
       assert(request == outstandingRequest)
       (outstandingRequest, isReading) = (nil, false)
       lastAcceptedReply = ReplyTable.Entry(timestamp: t, result: r)
-      // At least one of the f + 1 repliers is correct, so the cluster has reached the lowest view
-      // that they report.
+      // Trust only the lowest view in the replies. At least one of the f + 1 replies is from a
+      // correct replica, so the cluster has reached that view.
       view = max(view, matchingReplies.indices.lazy.map { matchingReplies[$0].view }.min() ?? view)
       effects.append(.stopTimer(.retry))
     }

@@ -2,8 +2,8 @@
 ///
 /// Each start of a timer gets a new token, and an expiry with an outdated token is ignored.
 public enum TimerName: UInt8, Hashable, Sendable, CaseIterable {
-  /// Expires if a backup waits too long for a request to execute, or for the NEW-VIEW during a view
-  /// change (§4.4).
+  /// Expires if a replica waits too long for a request to execute, or for the NEW-VIEW during a
+  /// view change (§4.4).
   case viewChange
   /// Makes a replica ask again for missing messages.
   case resend
@@ -77,22 +77,24 @@ public enum Phase: UInt8, Hashable, Comparable, Sendable, CaseIterable {
   }
 }
 
-/// The kinds of frequent event that a replica reports to observers such as the user interface.
+/// The optional reports that a replica makes to observers such as the user interface.
 ///
-/// Rare events are always reported.
+/// Only frequent events, such as executions, are optional. Rare ones, such as view changes, are
+/// always reported.
 public struct ReportingOptions: OptionSet, Hashable, Sendable {
   public let rawValue: UInt8
 
   public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-  /// Reports the results of the intermediate protocol checks that the replica makes while it
-  /// handles an event.
+  /// Reports the result of routine protocol checks, such as whether to start the view-change timer.
   public static let details = ReportingOptions(rawValue: 1)
   /// Reports each phase that a sequence number reaches, and each executed batch.
   public static let phases = ReportingOptions(rawValue: 2)
   /// Reports each executed request with its result.
   public static let executions = ReportingOptions(rawValue: 4)
-  /// Reports each disk write, ahead of the message that depends on it.
+  /// Reports each disk write.
+  ///
+  /// The report comes before any message that depends on the write.
   public static let writes = ReportingOptions(rawValue: 8)
 
   public static let everything: ReportingOptions = [.details, .phases, .executions, .writes]
@@ -113,7 +115,8 @@ public enum Effect: Hashable, Sendable {
   case setTimer(TimerName, token: Int, after: Duration)
   /// Cancels the named timer.
   case stopTimer(TimerName)
-  /// Reports an observation, which requires no action from the simulation.
+  /// Tells observers that something happened, such as the execution of a request or the start of a
+  /// view change.
   indirect case observed(Observation)
 }
 
@@ -124,7 +127,9 @@ extension [Effect] {
     append(.observed(observation()))
   }
 
-  /// Reports the result of an intermediate protocol check, separately from the final verdict on the
-  /// received message.
+  /// Reports the result of a protocol check to observers, such as the finding that a timer is
+  /// outdated.
+  ///
+  /// Whether a received message was accepted is reported separately.
   mutating func report(_ result: RuleResult) { observe(.held(result)) }
 }

@@ -15,7 +15,7 @@ enum ArrowEnding: CaseIterable {
       }
   }
 
-  /// The text that explains this ending in a legend.
+  /// The text that explains this outcome in a legend.
   var legendCaption: String {
     switch self {
     case .delivered: "delivered"

@@ -2,6 +2,7 @@ internal import Cells
 
 /// The help window, which lists the key bindings and the legend of symbols.
 struct HelpWindow: ScrollingWindow {
+  /// The index of the first visible row.
   var scroll: Int = 0
   var filter: TypedFilter = TypedFilter()
 
@@ -159,7 +160,8 @@ struct HelpDrawing: Drawing {
         "Replay from the start, or close the open window (the remote's start button; never quits)"
       ),
     ]
-    // Omit keys that the user has rebound; the sections on key bindings show their new meaning.
+    // Omit "." or F5 if the user has bound that key to another action. The list of key bindings
+    // shows its new meaning.
     return lines.filter { $0.key.map(scene.keys.defaultKey) == $0.key }.map {
       ($0.name, $0.meaning)
     }

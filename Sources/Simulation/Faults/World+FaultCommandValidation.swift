@@ -17,8 +17,8 @@ extension World {
     case .forge(let forgery):
       try checkIsUp(forgery.from)
       try check(forgery.to)
-      // A forged message may claim a sender that is not in the cluster; replicas treat that sender
-      // as unknown.
+      // A forged message may claim a sender outside the cluster, as long as its ID is below
+      // `claimableIDCount`. Replicas treat that sender as unknown.
       if let claimedSender = forgery.claim, claimedSender.index >= Forgery.claimableIDCount {
         try check(.replica(claimedSender))
       }
@@ -83,7 +83,7 @@ extension World {
 }
 
 extension Equivocation {
-  /// Returns an error if a PBFT replica cannot send this plan's conflicting proposals.
+  /// Returns an error if a PBFT replica cannot propose the requests that this equivocation names.
   ///
   /// That happens if the replica is a backup or has already executed one of the requests.
   func validationError(for replica: Replica) -> CommandError? {

@@ -1,16 +1,16 @@
 public import PBFT
 
 extension TraceEvent.Kind {
-  /// The result of the protocol rule that this event applied; nil if the event involves no rule.
+  /// The result of the protocol check that this event records, such as the rejection of a message;
+  /// nil if there is none to report.
   ///
-  /// `kind` is the kind of message that the rule checked, if any.
+  /// `kind` is the kind of message that was checked, if any.
   public var decision: (result: RuleResult, kind: Message.Kind?)? {
     switch self {
     case .receive(_, let message, _, _, let result): (result, message.kind)
     case .write(_, let record): record.ruleResult.map { ($0, nil) }
     case .timerStopped(let owner, _):
-      // A stopped timer can no longer fire (§4.4), so report that it has no effect (`nothingNew`)
-      // under the rule `timerCurrent`.
+      // Report the cancellation under the rule that a stopped timer can no longer fire (§4.4).
       (.nothingNew(.timerCurrent, Self.values(of: owner)), nil)
     case .observed(let owner, let observation): observation.decision(at: owner)
     case .ofTwin(let kind): kind.decision
@@ -18,6 +18,7 @@ extension TraceEvent.Kind {
     }
   }
 
+  /// Returns a replica's or client's number in the form that a `RuleResult` stores.
   fileprivate static func values(of owner: Principal) -> Values {
     switch owner {
     case .replica(let replica): Values(.replica, replica.index)
@@ -27,9 +28,10 @@ extension TraceEvent.Kind {
 }
 
 extension Observation {
-  /// Returns the result of the protocol rule that led to this observation.
+  /// Returns the result of the protocol check that this observation records; nil if there is none
+  /// to report.
   ///
-  /// `kind` is the kind of message that the rule checked, if any.
+  /// `kind` is the kind of message that was checked, if any.
   fileprivate func decision(at owner: Principal) -> (result: RuleResult, kind: Message.Kind?)? {
     switch self {
     case .judgedLater(let message, let result): (result, message.kind)
@@ -69,9 +71,10 @@ extension World {
     runRecord.coverages.dropFirst().reduce(runRecord.coverages[0], Coverage.merge)
   }
 
-  /// Counts an event's rule verdict in the statistics of the replica at which the event occurred.
+  /// Adds the result of an event's protocol check, if it has one, to the coverage statistics.
   ///
-  /// Events at clients and at second copies of replicas (twins) go into one shared entry.
+  /// Each replica has its own counters. One further set of counters is shared by the clients and by
+  /// the second copies of Byzantine replicas that run twice.
   mutating func recordCoverage(_ kind: TraceEvent.Kind) {
     guard let (result, messageKind) = kind.decision else { return }
     var index = links.replicaCount

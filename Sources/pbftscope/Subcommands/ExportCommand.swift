@@ -141,15 +141,15 @@ struct ExportCommand: ParsableCommand {
     )
   }
 
-  /// Returns the model to export: a session in its saved state, or a scenario played to its end.
+  /// Returns the model to export, after restoring a saved session or playing a scenario.
   private func play(_ file: String, for format: ExportFormat) throws -> Model {
     let loadedRun: SessionFile.LoadedRun = try SessionFile.loadOrExit(file)
     var model: Model = Model(history: loadedRun.history, lesson: loadedRun.lesson)
     let problems: [String] =
       loadedRun.session == nil ? model.playWholeLesson() : loadedRun.report.lines
     for line in problems { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
-    // If the format shows only one branch of the history, use the lesson's first branch. That is
-    // the main run, and later branches are variations.
+    // A lesson may rewind and try alternatives, each on its own branch of the history. If the
+    // format can show only one branch, select branch 0, the main run.
     if loadedRun.session == nil, !loadedRun.scenario.pauseLineIndices.isEmpty, !format.followsLesson
     {
       model.seek(Moment(branch: 0, step: 0))

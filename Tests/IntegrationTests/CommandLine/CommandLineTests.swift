@@ -64,7 +64,7 @@ import TmuxSupport
     #expect(try Program.run("run --no-such-option x").status == 64)
   }
 
-  @Test func `the rules command lists all rules or describes one`() throws {
+  @Test func `the "rules" command lists all protocol rules, or describes the one that is named`() throws {
     let list = try Program.run("rules")
     #expect(list.status == 0)
     #expect(list.output.contains("within-watermarks"))

@@ -64,7 +64,7 @@ struct
   }
 
   @Test
-  func `the Quorums tab's cached data stays correct after rewinding and starting a new branch`()
+  func `cached votes stay correct when the user rewinds a run and continues it differently`()
     throws
   {
     var driver = try driver()

@@ -103,7 +103,7 @@ import Testing
     #expect(driver.shows("the question has only 3 choices"))
   }
 
-  @Test func `after the user's own commands, a lesson continues on a separate history branch`()
+  @Test func `a crash that the user injects during a pause does not affect the rest of the lesson`()
     throws
   {
     var driver = try driver()
@@ -129,7 +129,8 @@ import Testing
     var (undisturbedDriver, disturbedDriver) = (try driver(), try driver())
     for stopIndex in 0..<6 {
       if stopIndex == stop { for key in "c3cn" { disturbedDriver.press(.character(key)) } }
-      // At a question, these keys start typing an answer, so close the prompt.
+      // If the lesson is showing a question, typing "c3cn" may have opened the answer prompt. Close
+      // it.
       if disturbedDriver.model.overlay != nil { disturbedDriver.press(.escape) }
       undisturbedDriver.press(.character(" "))
       disturbedDriver.press(.character(" "))
@@ -140,7 +141,7 @@ import Testing
     #expect(!disturbedDriver.model.world.isCrashed(ReplicaID(3)))
   }
 
-  @Test func `the Space key returns from a quiz question to the lesson`() throws {
+  @Test func `pressing Space during a quiz question closes the quiz and continues the lesson`() throws {
     var driver = try driver()
     driver.press(.character(" "), .character("1"), .character("A"))
     #expect(driver.shows("0/0"))
@@ -191,7 +192,7 @@ import Testing
   @Test(arguments: [
     "R1", "R1 prepared 1", "PREPARE R2>R3", "R1 timer view-change", "rule prepared",
   ])
-  func `a lesson's "point" command highlights an item on screen, or names it in ASCII mode`(
+  func `a lesson can highlight an item on screen, and ASCII mode prints "look at" and its name`(
     target: String
   )
     throws
@@ -219,7 +220,7 @@ import Testing
   }
 
   @Test(arguments: ["ladder", "view-change"])
-  func `a lesson's "point" command highlights a message on the Ladder and View change tabs`(
+  func `a lesson can highlight a message in the sequence diagram and in the view-change table`(
     tab: String
   )
     throws
@@ -241,7 +242,7 @@ import Testing
     #expect(try #require(firstHighlightedRow) < 14, "the list of messages in flight stands below")
   }
 
-  @Test func `playback can be started and paused while a lesson lets the user experiment`() throws {
+  @Test func `the user can start and pause the simulation during a lesson's hands-on task`() throws {
     var driver = try driver()
     driver.press(.character(" "), times: 5)
     #expect(driver.shows("5/6 Crash somebody."))
@@ -254,7 +255,7 @@ import Testing
   @Test(arguments: [
     (#""Take a backup down" R2 crashed"#, "Take a backup down"), ("R2 crashed", "R2 crashed"),
   ])
-  func `a lesson shows a goal's description, or the goal's condition if it has no description`(
+  func `a lesson's task shows its goal in words if given, and otherwise as a raw condition`(
     until: String, goal: String
   ) throws {
     var driver: ScreenDriver = try driver("free \"Try it.\"\nuntil \(until)\nstop \"The end.\"")
@@ -283,7 +284,7 @@ import Testing
 }
 
 @Suite struct `Quiz questions about the current step` {
-  @Test func `the A key asks a quiz question and keeps the score`() throws {
+  @Test func `the A key starts a quiz, which counts the correct answers`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("A"))
     let activeQuestion = try #require(driver.model.activeQuestion)
@@ -302,7 +303,7 @@ import Testing
         && driver.shows("\(isRight ? 1 : 0) of 1 answers were correct"))
   }
 
-  @Test func `the quiz explains that it has no questions while a rule is disabled`() throws {
+  @Test func `the quiz explains that it is unavailable while a protocol rule is disabled`() throws {
     var driver = try GoldenState.request.driver()
     driver.command("rule join off")
     driver.press(.character("A"))
@@ -350,7 +351,7 @@ import Testing
   }
 
   @Test(arguments: ["in pbft rule quorum off", "disable quorum"])
-  func `an exercise rejects a forbidden command however the command is written`(
+  func `an exercise also rejects the alternative spellings of a forbidden command`(
     line: String
   ) throws {
     var driver = try driver()
@@ -361,7 +362,7 @@ import Testing
     #expect(driver.model.library.solvedExercises.fewestCommands.isEmpty)
   }
 
-  @Test func `the count of solved exercises appears only once the exercise list is loaded`() throws
+  @Test func `the number of solved exercises is shown only if the exercise list is loaded`() throws
   {
     var driverWithList = try driver()
     var driverWithoutList = try ScreenDriver(lesson: Lesson(Scenario(parsing: Self.source)))
@@ -374,7 +375,7 @@ import Testing
   }
 
   @Test(arguments: [("task", false), ("free", true)])
-  func `the status line suggests a repair command in a lesson, but not in an exercise`(
+  func `the status line suggests how to heal a partition in a lesson, but not in an exercise`(
     keyword: String, expectsSuggestion: Bool
   ) throws {
     let source = """
@@ -402,6 +403,6 @@ import Testing
 }
 
 extension ScreenDriver {
-  /// Returns whether the words appear on a screen that is wide enough not to wrap them.
+  /// Returns whether `words` appears on a 220-column screen, a width that avoids line wrapping.
   fileprivate func showsWhenWide(_ words: String) -> Bool { render(220, 40).text.contains(words) }
 }

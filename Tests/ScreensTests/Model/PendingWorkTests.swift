@@ -15,7 +15,7 @@ import Testing
     return driver
   }
 
-  @Test func `a long run shows its progress without covering the screen`() throws {
+  @Test func `a long run shows its progress without opening a pop-up window`() throws {
     var driver = try driver()
     driver.command("load 300ms")
     driver.command("run 99999s")
@@ -96,14 +96,16 @@ import Testing
     #expect(driver.text.containsWords("run 20s"))
   }
 
-  /// Commands that take long to run, or fail only at the end.
+  /// A sequence of commands, most of which process many steps.
+  ///
+  /// Some search for a condition that never becomes true.
   private static let slowCommands = [
     "run 15s", "run until executed 90 at all correct", "run until executed 999 at R0 within 12s",
     "step 1500", "back until executed 2 at R1", "back 1s", "next violation",
     "break executed 70 at R2", "run 40s", "back 9s", "crash R0", "run 25s", "goto 0",
   ]
 
-  @Test func `commands give the same result whether run a little at a time or all at once`() throws
+  @Test func `splitting a long command into time slices does not change its result`() throws
   {
     var slicedDriver = try driver()
     var unslicedDriver = slicedDriver
@@ -118,8 +120,7 @@ import Testing
       slicedDriver.press(.escape)
     }
     #expect(unslicedDriver.model.history.branches.count == 2)
-    // The keys that jump through the history must also give the same result whether they run a
-    // little at a time or all at once.
+    // Time slicing must not change the result of the keys that jump through the history either.
     for key: Key in [.character("("), .character(")"), .character("]"), .character("["), .home] {
       unslicedDriver.press(key)
       slicedDriver.press(key)
@@ -128,7 +129,7 @@ import Testing
     }
   }
 
-  @Test func `advancing a lesson can be interrupted and started again`() throws {
+  @Test func `the user can interrupt a lesson's run to its next pause, and then retry it`() throws {
     let source = """
       load 200ms
       run 5s
@@ -165,7 +166,7 @@ import Testing
       driver.model.lesson?.reachedStops.count == 2 && driver.model.history.branches.count == 1)
   }
 
-  @Test func `interrupting a lesson while it advances restores the earlier breakpoints`() throws {
+  @Test func `interrupting a lesson undoes the breakpoint changes that it made since its last pause`() throws {
     let source =
       "load 200ms\nbreak R1 crashed\nstop \"one\"\nbreak off\nbreak R2 crashed\nrun 90s\nstop \"two\""
     var driver = try driver(lesson: Lesson(Scenario(parsing: source)))
@@ -186,7 +187,7 @@ import Testing
     #expect(driver.model.history.breakpoints.map(\.text).sorted() == ["R2 crashed", "R3 crashed"])
   }
 
-  @Test func `a lesson's pause points stay valid after an unrelated history branch is deleted`()
+  @Test func `a lesson still knows where it paused after an unrelated branch of the run is deleted`()
     throws
   {
     let source = """

@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `The fault menu` {
-  @Test func `the b key opens the fault menu, and Enter applies the selected fault and closes it`()
+  @Test func `pressing Enter in the fault menu applies the selected fault and closes the menu`()
     throws
   {
     var driver = try ScreenDriver()
@@ -36,7 +36,7 @@ import Testing
   }
 
   @Test(arguments: [Key.character(":"), .tab])
-  func `the colon and Tab keys copy the selected fault's command to the prompt`(_ key: Key) throws {
+  func `pressing ":" or Tab in the fault menu puts the fault's command in the prompt to edit`(_ key: Key) throws {
     var driver = try ScreenDriver()
     driver.press(.character("1"), .character("b"), key)
     #expect(driver.shows(": crash R1█"))
@@ -84,7 +84,7 @@ import Testing
   }
 
   @Test(arguments: GoldenState.allCases)
-  func `every fault menu item either acts or explains why it cannot`(_ state: GoldenState) throws {
+  func `choosing any item in the fault menu either closes the menu or shows a message`(_ state: GoldenState) throws {
     for replica in 0..<4 {
       var driver = try state.driver()
       driver.press(.character(Character(String(replica))), .character("b"))

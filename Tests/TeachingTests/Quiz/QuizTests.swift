@@ -67,7 +67,7 @@ import Testing
     }
   }
 
-  @Test func `the question "which message causes execution?" has exactly one correct choice`()
+  @Test func `when the quiz asks which message lets a replica execute, exactly one choice does so`()
     throws
   {
     var questionCount = 0
@@ -155,7 +155,7 @@ import Testing
     #expect(fiveReplicaItem.answer == "1" && fiveReplicaItem.question.choices.contains("2"))
   }
 
-  @Test func `the quiz is unavailable while a rule is disabled`() throws {
+  @Test func `the quiz is unavailable while a protocol rule is disabled`() throws {
     let configuration = try Configuration(parsing: "without=committed", base: Configuration())
     #expect(Quiz.unavailableReason(in: World(configuration)) != nil)
     #expect(Quiz.unavailableReason(in: World(Configuration())) == nil)

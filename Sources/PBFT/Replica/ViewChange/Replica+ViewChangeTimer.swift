@@ -4,8 +4,8 @@ extension Replica {
   /// The current view-change timeout: *T · 2^(k − 1)* in the k-th view change without progress
   /// (§4.5.2).
   ///
-  /// The timeout returns to T after a new execution or a state transfer. It also does so when the
-  /// replica enters a view that the others started without it.
+  /// The timeout is reset to T after a new execution or a state transfer, and when the replica
+  /// enters a view that it was not waiting for. It is always T if the back-off rule is disabled.
   @inline(__always)
   public var timeout: Duration {
     settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : failedViewCount - 1)
@@ -13,7 +13,8 @@ extension Replica {
 
   /// The number of consecutive view-change timeouts, which determines the back-off (§4.5.2).
   ///
-  /// Joining other replicas' view change counts as a first timeout.
+  /// During a view change the count is at least 1, even if the replica joined before its own timer
+  /// expired. Legacy settings count differently.
   @inline(__always)
   var failedViewCount: Int {
     if settings.usesLegacy(.backOffByViews) { return view.number - lastExecutionView.number }
@@ -24,14 +25,17 @@ extension Replica {
     settings.usesLegacy(.noBackOffAfterJoining) ? consecutiveTimeouts : max(consecutiveTimeouts, 1)
   }
 
-  /// Carries the current back-off over to the next view that the replica enters or requests.
+  /// Saves the timeout count of the view change in progress, so that the back-off continues in the
+  /// next view.
   mutating func keepBackOff() {
     if !isActive { consecutiveTimeouts = timeoutsDuringViewChange }
   }
 
-  /// Starts the view-change timer for the oldest waiting request (§4.4).
+  /// Starts the view-change timer for the oldest waiting request (§4.4), or else for a pending
+  /// reconfiguration.
   ///
-  /// Does nothing if the timer is already running, or if ``reasonNotToStartTimer`` is not nil.
+  /// Does nothing during a view change, if the timer is already running, or if
+  /// ``reasonNotToStartTimer`` is not nil.
   mutating func startTimerIfNeeded(_ effects: inout [Effect]) {
     guard isActive, viewChangeTimer.isNil, reasonNotToStartTimer == nil else { return }
     guard
@@ -84,7 +88,10 @@ extension Replica {
     startTimerIfNeeded(&effects)
   }
 
-  /// If the timer expires in view v, the replica starts a view change to v + 1 (§4.4).
+  /// Starts a view change to v + 1 when the timer expires in view v (§4.4).
+  ///
+  /// No view change starts if the token is outdated, the replica is not a member, or the timeout
+  /// rule is disabled.
   mutating func viewChangeTimerFired(_ token: Int, _ effects: inout [Effect]) {
     guard isMember, isCurrentTimer(token, running: viewChangeTimer?.token) else {
       return effects.report(.staleTimer)

@@ -2,7 +2,7 @@ internal import Evidence
 internal import Language
 internal import Simulation
 
-/// The sequence diagram's rows around the selected row.
+/// Loads and holds the rows of the sequence diagram that surround the selected row.
 ///
 /// The history is divided into chunks of consecutive steps, and the rows are loaded a few chunks at
 /// a time.
@@ -11,8 +11,6 @@ struct LadderRows: Sendable {
   /// The selected row; nil selects whichever row is newest.
   var selectedPosition: SequenceDiagramIndex?
   /// The rows around the selected row, oldest first.
-  ///
-  /// More are loaded than any screen can show.
   private(set) var loadedRows: [SequenceDiagramRow] = []
   /// The index of the selected row in `loadedRows`.
   private(set) var selectedIndex = 0
@@ -35,12 +33,14 @@ struct LadderRows: Sendable {
       ? loadedRows[selectedIndex] : nil
   }
 
-  /// The number of rows that are loaded before and after the selected one.
+  /// The maximum number of rows to load on each side of the selection, chosen to be more than a
+  /// screen normally shows.
   static let rowsPerSide = 120
   /// The maximum number of chunks (blocks of history steps) to load after each key press or timer
   /// tick.
   ///
-  /// The limit keeps an update under 1/60 of a second, even if it also jumps to another step.
+  /// The limit aims to keep the response time under 1/60 of a second, even for a key that also
+  /// jumps to another step.
   static let maxChunksPerInput = 3
 
   /// Loads the rows for the history's current step.
@@ -73,8 +73,8 @@ struct LadderRows: Sendable {
 
   /// Returns the diagram rows for one chunk of history steps.
   ///
-  /// Computing a chunk that is not cached decrements `chunkBudget`. The result is nil if that
-  /// budget is used up.
+  /// Computing a chunk that is not cached decrements `remainingChunkLoads`. If no loads remain, the
+  /// result for such a chunk is nil.
   private mutating func chunk(
     _ chunkIndex: Int, _ history: History, _ chunkBudget: inout Int
   ) -> SequenceDiagramChunk? {
@@ -142,8 +142,8 @@ struct LadderRows: Sendable {
       laterRows = Array(collapsingStatusRows(laterRows + matchingRows).prefix(Self.rowsPerSide + 1))
     }
     hasMoreRows = (earlierRows.count > Self.rowsPerSide, laterRows.count > Self.rowsPerSide)
-    // Collapse STATUS messages again after joining the two lists, because a run of them may span
-    // the selected row.
+    // Collapse STATUS messages again after joining the two lists, because consecutive ones may lie
+    // on both sides of the selection.
     loadedRows = collapsingStatusRows(
       Array(earlierRows.suffix(Self.rowsPerSide) + laterRows.prefix(Self.rowsPerSide)))
     // If the selected row is no longer listed, use the nearest earlier row.
@@ -154,9 +154,11 @@ struct LadderRows: Sendable {
     collapsesStatusMessages ? diagramRows.withStatusFolded : diagramRows
   }
 
-  /// Finds out whether the messages in the loaded rows arrived or were lost.
+  /// Loads the later parts of the history that show whether the messages in the loaded rows arrived
+  /// or were lost.
   ///
-  /// This loads later parts of the history, because a message may arrive long after it was sent.
+  /// A message may arrive long after it was sent. The search looks ahead by at most half the
+  /// cache's capacity.
   private mutating func loadDeliveryOutcomes(
     _ history: History, _ inFlight: [Int: Envelope], _ chunkBudget: inout Int
   ) {
@@ -171,8 +173,8 @@ struct LadderRows: Sendable {
       let sendingChunkIndex = SequenceDiagramCache.chunkIndex(of: diagramRow.position.step)
       let sendingChunk = cache.chunks[sendingChunkIndex]
       for copy in diagramRow.recipientCopies where inFlight[copy.id] == nil {
-        // Most messages arrive or are lost within the same block of history steps in which they
-        // were sent.
+        // Usually the message arrived or was lost soon after it was sent, so no later history has
+        // to be loaded.
         if sendingChunk?.hasFinalStatus(for: copy.id, upTo: history.step) ?? false { continue }
         var outcome = DeliveryOutcome()
         for chunkIndex

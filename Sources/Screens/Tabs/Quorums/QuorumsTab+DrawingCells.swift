@@ -58,8 +58,9 @@ extension QuorumsDrawing {
     }
   }
 
-  /// Returns alternative remarks on a vote, such as `not needed` and `extra`, from longest to
-  /// shortest.
+  /// Returns the text that follows a vote's symbol in its cell, in several lengths, longest first.
+  ///
+  /// For example, a vote that arrived after the quorum gives `not needed` and `extra`.
   private func remarks(_ voteStatus: VoteStatus) -> [String] {
     if let secondVote = voteStatus.conflictingVote, secondVote.digest != voteStatus.digest {
       let secondVoteText =

@@ -6,9 +6,12 @@ internal import Simulation
 
 /// The Quorums tab: the votes for one sequence number at each replica.
 struct QuorumsTab: TabDefinition {
-  /// The row of the selected vote; its column is that of the selected replica.
+  /// The table row of the selected vote.
+  ///
+  /// The selected replica determines the column.
   var selectedVoteRow: VoteRow?
-  /// The recorded events for votes that were never counted towards a quorum.
+  /// The trace events for votes that were lost or not accepted on arrival, and for replies that
+  /// were received or lost.
   private(set) var uncountedVotes: EventArchive = EventArchive(of: .strayVotes)
 
   static let title = "Quorums"

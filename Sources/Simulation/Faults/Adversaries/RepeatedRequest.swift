@@ -1,9 +1,10 @@
 internal import PBFT
 
-/// A primary that proposes each request twice, at sequence numbers n and n + 1.
+/// A Byzantine primary that proposes each request twice, at consecutive sequence numbers.
 ///
-/// The primary's protocol code does not know about the duplicate, so it assigns n + 1 to the next
-/// request. The backups reject that proposal, but accept its duplicate at n + 2.
+/// For example, request A is proposed at 1 and 2. The primary's protocol code does not know about
+/// the duplicate, so request B is then proposed at 2 and 3. The backups reject B at 2, but accept
+/// it at 3.
 struct RepeatedRequest: Adversary {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant

@@ -21,7 +21,8 @@ import Testing
     ]
   }
 
-  // The expected counts for n replicas are:
+  // The expected counts for n replicas follow. The five-term sums are REQUEST + PRE-PREPARE +
+  // PREPARE + COMMIT + REPLY.
   // - messages: 1 + (n - 1) + (n - 1)² + n(n - 1) + n;
   // - signatures or MACs checked: one per message, plus n - 1 for the request embedded in the
   //   PRE-PREPARE;
@@ -40,7 +41,7 @@ import Testing
   }
 
   @Test(arguments: [("", [2, 8, 5, 8, 0, 0]), ("auth=macs", [2, 8, 0, 0, 8, 8])])
-  func `a fast read takes two message delays`(_ settings: String, _ expected: [Int]) throws {
+  func `with the read-only optimisation, a read takes one round trip`(_ settings: String, _ expected: [Int]) throws {
     let driver = try ScreenDriver(
       "reads=fast " + settings, "run 1s", "request alice get x", "run 1s")
     #expect(costCounts(driver, 2) == expected)
@@ -56,7 +57,7 @@ import Testing
     #expect(Set(multicastMessages.map(\.macCount)) == [n - 1])
   }
 
-  @Test func `relaying or retrying a request adds message delays, but reordered messages do not`()
+  @Test func `a request's hop count grows with relays and retries, but not with message reordering`()
     throws
   {
     // R3 gets COMMITs before its PRE-PREPARE, and the client needs R3's reply.
@@ -72,7 +73,7 @@ import Testing
     #expect(afterViewChange.plainOutput("cost").first == "alice/1: delayed by a view change")
   }
 
-  @Test func `requests in one batch share the same PREPAREs and COMMITs in their message counts`()
+  @Test func `the cost report for a batched request says how many requests share its votes`()
     throws
   {
     let batchingDriver = try ScreenDriver(
