@@ -28,12 +28,14 @@ extension RandomWalk {
     .init(43) { $0.forge($1) },
   ]
 
-  /// The lasting behaviours that a Byzantine replica can adopt, with their weights.
+  /// The ways in which a Byzantine replica can misbehave continuously, such as staying silent, with
+  /// their weights.
   private static let byzantineBehaviours: [RandomSource.WeightedChoice<ByzantineAction>] = [
     .init(1) { $0.attempt(.silence($1)) },
     .init(2) { $0.attempt(.equivocate($1, Equivocation())) },
     .init(2) { $0.attempt(.equivocate($1, Equivocation(votes: true))) },
-    // The replica follows the protocol, apart from its one-off Byzantine actions.
+    // Silencing the replica and undoing it at once marks the replica as faulty, but leaves it
+    // following the protocol.
     .init(3) {
       $0.attempt(.silence($1))
       $0.attempt(.honest($1))
@@ -101,9 +103,11 @@ extension RandomWalk {
     }
   }
 
-  /// Randomly assigns peers to the two copies of a replica that runs twice (a twin).
+  /// Randomly splits the other replicas and clients into two groups, one for each copy of a replica
+  /// that runs twice (a twin).
   ///
-  /// A peer in neither group exchanges messages with both copies.
+  /// A peer in neither group exchanges messages with both copies. Sometimes no groups are returned,
+  /// so that this applies to all peers.
   private mutating func randomTwinGroups(without replica: Principal) -> [[Principal]] {
     guard randomSource.chance(85) else { return [] }
     var groups: [[Principal]] = [[], []]

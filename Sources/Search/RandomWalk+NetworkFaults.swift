@@ -22,7 +22,7 @@ extension RandomWalk {
     guard !messages.isEmpty else { return }
     let id = randomSource.element(of: messages).id
     if randomSource.chance(10) {
-      // The network can also duplicate a message that was delivered long ago.
+      // The network can also duplicate an earlier message, which may already have been delivered.
       attempt(.duplicate(.number(max(1, id - randomSource.integerBelow(80)))))
     } else {
       randomSource.draw(from: Self.messageFaults)(&self, .number(id))
@@ -44,7 +44,8 @@ extension RandomWalk {
     }
   }
 
-  /// Injects a fault that affects only some messages on a link, or changes one replica's timeout.
+  /// Loses, holds or delays one kind of message on a link, adds jitter or duplication to the link,
+  /// or changes one replica's timeout.
   private mutating func injectFineGrainedFault(_ pattern: LinkPattern) {
     let filteredPattern = LinkPattern(
       from: pattern.from, to: pattern.to, bothWays: pattern.bothWays,

@@ -45,7 +45,7 @@ import Testing
       restoring: disk, as: ReplicaID(1), settings: fixture.settings, signer: fixture.key(1))
   }
 
-  @Test func `the state digest changes when replica 0 is added as the last member`() {
+  @Test func `the state digest distinguishes members 1, 2, 3, 4 from members 1, 2, 3, 4, 0`() {
     func digest(_ members: [Int]) -> Digest {
       var state = Snapshot()
       state.memberships = [
@@ -53,8 +53,8 @@ import Testing
       ]
       return state.digest
     }
-    // The order of primaries is packed into four bits per replica, so appending R0 adds only zero
-    // bits.
+    // The member list is encoded with four bits per replica ID. R0 is encoded as 0000, so a
+    // trailing R0 could be mistaken for unused bits.
     #expect(digest([1, 2, 3, 4]) != digest([1, 2, 3, 4, 0]))
   }
 
@@ -111,7 +111,7 @@ import Testing
   }
 
   @Test
-  func `a checkpoint certificate needs a quorum of the membership in force at that checkpoint`() {
+  func `a checkpoint certificate needs a quorum of the replicas that were members at the time`() {
     let replica = Self.restoredReplica()
     func rejectingRule(_ stable: StableProof) -> Rule? {
       replica.rejection(of: Self.fixture.viewChange(1, from: 2, stable: stable))?.rule

@@ -8,7 +8,7 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `The line-based --plain mode in a terminal` {
-    @Test func `the --plain prompt shows the current step and branch`() async throws {
+    @Test func `the --plain prompt shows the step number and the name of the history branch`() async throws {
       let terminal = try Tmux(columns: 120, rows: 40)
       try terminal.runProgram("--plain")
       try await terminal.waitForText("step 1 main>")
@@ -85,7 +85,7 @@ extension RealProgram {
       try terminal.type("llLs")
       try await terminal.waitForText(
         "saved: pbftscope-main-3-ladder.svg and pbftscope-main-3-ladder.txt")
-      // Saving an unchanged screen again creates no new file.
+      // Pressing `s` again straight away creates no new file.
       try terminal.type("sss")
       try await terminal.waitForText("already saved: pbftscope-main-3-ladder.svg")
       try terminal.type("Cs")

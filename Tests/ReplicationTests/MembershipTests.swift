@@ -7,7 +7,7 @@ import Testing
     numbers.map { ReplicaID($0) }
   }
 
-  /// The arguments are n, f and the quorum size for every supported cluster size.
+  /// The arguments are n, f and the quorum size for each PBFT cluster size from 4 to 16.
   @Test(arguments: [
     (4, 1, 3), (5, 1, 4), (6, 1, 4), (7, 2, 5), (8, 2, 6), (9, 2, 6), (10, 3, 7), (11, 3, 8),
     (12, 3, 8), (13, 4, 9), (14, 4, 10), (15, 4, 10), (16, 5, 11),

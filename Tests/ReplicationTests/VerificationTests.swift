@@ -3,8 +3,9 @@ import Testing
 @testable import Replication
 
 @Suite struct `Signature verification` {
-  /// Both test cases use the correct signer name and epoch, so only Ed25519 verification can detect
-  /// the wrong key.
+  /// Seed 1 gives the private key that matches the published key; seed 2 gives a different one.
+  ///
+  /// Nothing else differs, so only Ed25519 verification can tell the two signatures apart.
   @Test(arguments: [(UInt64(1), true), (2, false)])
   func `a signature is valid only if it matches the published key`(keySeed: UInt64, isValid: Bool) {
     let owner = Principal.replica(ReplicaID(1))

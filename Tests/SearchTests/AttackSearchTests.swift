@@ -33,7 +33,7 @@ import Testing
   @Test(arguments: [
     ("", 2), ("auth=macs", 2), ("protocol=vr", 1), ("protocol=paxos", 1), ("n=7", 3),
   ])
-  func `one more Byzantine replica than tolerated lets the attack search break agreement`(
+  func `the attack search finds an agreement violation if too many replicas are Byzantine`(
     settings: String, byzantineCount: Int
   ) throws {
     let world = try playScenario(settings).world
@@ -71,7 +71,7 @@ import Testing
     #expect(search.planCount == 1_000 && search.stepCount > 20_000)
   }
 
-  @Test func `an attack found after a reconfiguration can refer to views of the new epoch`() throws
+  @Test func `the attack search finds a replayable attack after a membership change`() throws
   {
     let world = try playScenario("spare=1", "request admin members 0: +R4", "run 5s").world
     let attack = try #require(world.search("R3 refused one-pre-prepare", byzantine: 1).attack)
@@ -112,7 +112,7 @@ import Testing
     ("", "view 3", 3), ("protocol=vr", "view 2", 2), ("", "executed 12", 0), ("", "time 9s", 0),
     ("", "R1 changing 1", 1), ("", "R2 refused one-pre-prepare", 2), ("", "R0 crashed", 1),
   ])
-  func `the attack search can aim for conditions other than invariant violations`(
+  func `the attack search accepts goals other than violations, such as reaching view 3`(
     settings: String, goal: String, maxMoves: Int
   ) throws {
     let world = try playScenario(settings).world
@@ -122,7 +122,7 @@ import Testing
   }
 
   @Test
-  func `the attack search can violate one invariant when a different one is already violated`()
+  func `the search finds an agreement violation even if another invariant is already broken`()
     throws
   {
     let initialWorld = try playScenario("without=prepared").world
@@ -149,8 +149,9 @@ import Testing
   }
 
   @Test func `a search split into shards does the same total work as an undivided search`() throws {
-    // With the `committed` rule disabled, many attack plans come close to a violation, so the
-    // search also tries mutations of them. No plan reaches the goal.
+    // Disable the `committed` rule so that many candidate attacks nearly violate an invariant,
+    // which makes the search try variations of them too. No attack reaches the goal, so each search
+    // runs to its limit.
     let world = try playScenario("without=committed").world
     let goal = "violated only-requested"
     let unshardedSearch = try world.search(goal, plans: 1_600)
@@ -161,7 +162,7 @@ import Testing
     #expect(shards.map(\.stepCount).reduce(0, +) == unshardedSearch.stepCount)
   }
 
-  @Test func `mutating an attack plan keeps about three quarters of its random choices`() {
+  @Test func `mutating a candidate attack leaves about three quarters of its random seeds unchanged`() {
     var random = RandomSource(1)
     let seeds = PlanSeeds(&random)
     let unchangedCount = (0..<100).map { _ in
@@ -172,11 +173,11 @@ import Testing
   }
 
   @Test(arguments: ["", "0/4", "5/4", "1/0", "1", "1/2/3", "a/b", "-1/4", "1/2000000"])
-  func `parsing rejects a malformed or out-of-range shard number for a split search`(text: String) {
+  func `an invalid shard specification, such as 5/4 or a/b, is rejected`(text: String) {
     #expect(Shard(text) == nil)
   }
 
-  @Test func `delta debugging reduces a list to exactly the required elements`() {
+  @Test func `delta debugging shrinks a list to just the elements needed to satisfy a predicate`() {
     for requiredElements in [[], [0], [19], [3, 4, 17], Array(0..<20)] {
       var debugger = DeltaDebugger(Array(0..<20))
       while let candidate = debugger.candidate {

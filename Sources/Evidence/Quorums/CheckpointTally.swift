@@ -11,8 +11,10 @@ package struct CheckpointTally: Hashable, Sendable {
   package let tally: QuorumTally
   /// The number of CHECKPOINTs with a different digest.
   package let conflictingCount: Int
-  /// Whether the replica has taken this checkpoint itself, which it must before h can advance (TOCS
-  /// 2002, §4.4).
+  /// Whether the replica has taken this checkpoint itself.
+  ///
+  /// Its low watermark cannot advance to the checkpoint until it has (Castro and Liskov, TOCS 2002,
+  /// §4.4).
   package let hasOwnCheckpoint: Bool
 }
 

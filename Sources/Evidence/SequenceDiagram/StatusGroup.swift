@@ -19,11 +19,11 @@ package struct StatusGroup: Hashable, Sendable {
   package private(set) var answerCount = 0
   /// The distinct senders of the group's messages, sorted.
   package private(set) var senders: [Principal] = []
-  /// The distinct nodes whose resend timers fired, sorted.
+  /// The replicas whose resend timers fired in this group, sorted and without duplicates.
   package private(set) var timerOwners: [Principal] = []
   /// The number of rows that the group replaces.
   package private(set) var rowCount = 0
-  /// The last step that the group covers.
+  /// The simulation step of the group's latest event.
   package private(set) var lastStep = 0
 
   mutating func add(_ role: Role, of sender: Principal?, at step: Int) {
@@ -73,9 +73,11 @@ extension StatusGroup.Role {
 }
 
 extension StatusGroup {
-  /// Creates a group from one trace event; fails if the event is not part of a STATUS exchange.
+  /// Creates a group from one trace event: a resend timer firing, or the sending or receipt of a
+  /// STATUS or of an answer to one.
   ///
-  /// It also fails for an answer that the recipient accepted, because such an answer changes the
+  /// `answerIDs` identifies the messages that were sent in answer to a STATUS. Returns nil for any
+  /// other event. Also returns nil when a recipient accepts an answer, because that changes the
   /// recipient's state.
   package init?(_ traceEvent: TraceEvent, in answerIDs: Set<Int>) {
     let role: Role

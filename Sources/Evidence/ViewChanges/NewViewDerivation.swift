@@ -14,11 +14,14 @@ package struct NewViewRow: Hashable, Sendable {
   /// The digest that the NEW-VIEW proposes; nil if it omits this sequence number or has not been
   /// sent.
   package let proposedDigest: Digest?
-  /// Whether a NEW-VIEW exists and its proposal differs from the one that follows from V.
-  package let isWrong: Bool
-  /// The requests that the VIEW-CHANGEs report, without proof, as prepared at this sequence number.
+  /// Whether the NEW-VIEW's proposal differs from the one that follows from V.
   ///
-  /// It is set only with MACs, where such claims replace certificates.
+  /// It is false if there is no NEW-VIEW yet, or if V does not determine the proposals.
+  package let isWrong: Bool
+  /// What the VIEW-CHANGEs claim to have prepared at this sequence number.
+  ///
+  /// With MACs, such unproven claims replace prepared certificates. With signatures, this property
+  /// is nil.
   package let claims: ClaimDecision.Row?
 
   package struct Proof: Hashable, Sendable {
@@ -34,10 +37,11 @@ package struct NewViewRow: Hashable, Sendable {
 package struct NewViewDerivation: Sendable {
   /// The VIEW-CHANGEs on which the NEW-VIEW is based (the paper's set V).
   package let viewChanges: [ViewChange]
-  /// The set O as computed from V; empty while ``isDecided`` is false.
+  /// The set O as computed from V; empty while ``areProposalsDetermined`` is false.
   package let selection: Selection
-  /// With MACs, the result of choosing the proposals from the VIEW-CHANGEs' unproven claims; nil
-  /// with signatures.
+  /// The outcome of the procedure that chooses the proposals when the cluster uses MACs.
+  ///
+  /// It is nil if the cluster uses signatures.
   package let decision: ClaimDecision?
   /// Whether the VIEW-CHANGEs suffice to determine the proposals; with MACs, more may be needed.
   package let isDecided: Bool
@@ -76,7 +80,8 @@ package struct NewViewDerivation: Sendable {
       sequences.insert(proposal.sequence)
     }
     for row in decision?.rows.prefix(Self.maxRows) ?? [] { sequences.insert(row.sequence) }
-    // Include every sequence number in the range, so that an omitted null request shows as a gap.
+    // Add rows for the sequence numbers after min-s and up to max-s (at most `maxRows`), so that
+    // the table shows where a null request is missing.
     let lastSequence = min(selection.maxS, selection.minS + Self.maxRows).number
     for n in selection.minS.number..<max(lastSequence, selection.minS.number) {
       sequences.insert(SequenceNumber(n + 1))
@@ -124,8 +129,10 @@ package struct NewViewDerivation: Sendable {
 }
 
 extension ViewChangeRecord {
-  /// Returns the derivation of O for each NEW-VIEW or, if there is none yet, from the VIEW-CHANGEs
-  /// collected so far.
+  /// Returns one derivation of the set O for each NEW-VIEW.
+  ///
+  /// If no NEW-VIEW has been sent yet, returns a single derivation from the VIEW-CHANGEs collected
+  /// so far.
   package func derivations(in world: World) -> [NewViewDerivation] {
     newViews.isEmpty
       ? [
@@ -144,9 +151,11 @@ extension ViewChangeRecord {
       rulesOff: rulesOff(at: newView.step, in: world), under: world.settings(of: view))
   }
 
-  /// Returns whether the new primary lacks the requests for `digest`.
+  /// Returns whether the new primary still has to fetch the requests for `digest`.
   ///
-  /// That can happen because a PRE-PREPARE in a NEW-VIEW carries only the digest.
+  /// It may lack them because a PRE-PREPARE in a NEW-VIEW carries only the digest. The result is
+  /// false if it has already executed `n`, is still active in an earlier view, or has moved to a
+  /// later view.
   package func needsRequests(of digest: Digest, at n: SequenceNumber, in world: World) -> Bool {
     guard let replica = newPrimary(in: world) else { return false }
     guard digest != Batch.null.digest, replica.view == view || !replica.isActive,

@@ -64,7 +64,7 @@ extension QuorumFormatter {
       return "has only the digest of \(acceptedLabel) and is fetching the request"
     case .votes(let kind):
       let tally = column.tally(kind)
-      // During a view change, a replica accepts only CHECKPOINT, VIEW-CHANGE and NEW-VIEW (§4.4).
+      // During a view change, a replica accepts no PREPAREs or COMMITs (§4.4).
       let nextView: View = world.replicaState(of: column)?.view ?? column.view
       if case .rolledBack(let previousView)? = progress?.remark, !column.isActive {
         return "has rolled back \(n.label) and left view \(previousView.name). "
@@ -92,7 +92,7 @@ extension QuorumFormatter {
   private func missingVotesSuffix(_ block: QuorumBlock, _ columnIndex: Int) -> String {
     let column = table.columns[columnIndex]
     var groups: [(reason: String, names: [String])] = []
-    // Votes in flight form one group, labelled with the earliest arrival.
+    // Votes in flight that can still count form one group, labelled with the earliest arrival time.
     let inFlight = block.rows.map { $0.statuses[columnIndex] }.filter {
       $0.state.deliveryStatus?.arrivalTime != nil && !column.isLeftBehind(by: $0)
         && !isForOtherRequest($0, column)

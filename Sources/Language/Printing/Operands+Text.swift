@@ -51,9 +51,10 @@ extension LinkPattern {
 }
 
 extension MessageFilter {
-  /// The view and sequence filters as text with a leading space, such as ` v0 n1..3`.
+  /// The filter's views and sequence numbers in scenario syntax, such as ` v0 n1..3`.
   ///
-  /// The text is printed after the sender and recipient.
+  /// Each part starts with a space, so that it can follow a link such as `R1>R2`. The text is empty
+  /// if the filter restricts neither.
   var suffix: String {
     func text(_ low: Int, _ high: Int) -> String { low == high ? "\(low)" : "\(low)..\(high)" }
     func text(_ views: ClosedRange<View>) -> String {

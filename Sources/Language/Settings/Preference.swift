@@ -2,7 +2,7 @@
 package enum Preference: Hashable, Sendable {
   /// `theme light`: selects the colour theme.
   case theme(String)
-  /// `ascii on`: only plain ASCII characters.
+  /// `ascii on`: draws the screen with ASCII characters only.
   case ascii(Bool)
   /// `motion off`: turns off the animation of messages and timers.
   case motion(Bool)
@@ -100,6 +100,9 @@ extension Parser {
     }
   }
 
+  /// Parses a word that must be one of `names`, ignoring case.
+  ///
+  /// An error message calls the word a `kind`, such as "theme".
   package mutating func name(
     _ kind: String, among names: [String]
   ) throws(LanguageError) -> String {
@@ -116,7 +119,8 @@ extension Parser {
   /// Parses the name of the action to bind to a keyboard key; its words may be joined by hyphens or
   /// spaces.
   ///
-  /// There are many actions, so an error lists only those that resemble the unknown name.
+  /// There are many actions, so an error lists at most six that resemble the unknown name, or a few
+  /// examples if none does.
   private mutating func keyActionName(among names: [String]) throws(LanguageError) -> String {
     let examples = "a key action, such as step, drop or page-ladder"
     let token = try word(examples, among: names)

@@ -1,20 +1,20 @@
 /// Size limits on input text.
 ///
-/// Larger input is rejected before it is parsed.
+/// Input that exceeds a limit is rejected.
 package enum TextLimits {
   /// The maximum size in bytes of a scenario, session or journal file.
   ///
-  /// A session of a million steps is smaller.
+  /// The limit leaves room for a typical session of a million steps.
   package static let maxFileSize: Int = 64_000_000
 
   /// The maximum number of lines in a file.
   ///
-  /// An autosaved session never reaches this limit, because it would exceed `maxFileSize` before it
-  /// had four million lines.
+  /// An autosaved session reaches `maxFileSize` first, at fewer than four million lines.
   package static let maxLineCount: Int = 5_000_000
 
-  /// The maximum number of commands in a scenario or session, which equals the default limit on the
-  /// steps that `History` records.
+  /// The maximum number of commands in a scenario or session.
+  ///
+  /// By default, `History` records at most the same number of steps.
   static let maxCommandCount: Int = 1_000_000
 
   /// The maximum length in bytes of a command line.

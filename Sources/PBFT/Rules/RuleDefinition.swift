@@ -3,12 +3,14 @@ package struct RuleDefinition: Sendable {
   /// The rule's name, which must never change because saved files contain it.
   let name: String
   let title: String
-  /// The citation for the rule; if several protocols share the rule, the citation is for the first
-  /// one in `protocols`.
+  /// Where the rule is published.
+  ///
+  /// If several protocols share the rule, this cites the source for `protocols[0]`.
   package let source: Citation
   let protocols: [ReplicationProtocol]
   package let topic: Topic
   let purpose: Purpose
+  /// The labels of the numbers that a check of this rule can report.
   let quantities: [Quantity]
   /// The optional feature that must be enabled for the rule to apply, or nil if the rule needs
   /// none.
@@ -28,7 +30,9 @@ package struct RuleDefinition: Sendable {
     (self.disabling, self.variants) = (disabling, variants)
   }
 
-  /// The headings under which the rules' demo scenarios are listed, in display order.
+  /// The subject area of a rule.
+  ///
+  /// The list of demos uses these topics as headings, in this order.
   package enum Topic: Sendable, CaseIterable {
     case normalCase, quorums, viewChanges, timeouts, byzantine, checkpoints, recovery
     case macs, optimisations, reconfiguration, otherProtocols
@@ -59,10 +63,10 @@ package struct RuleDefinition: Sendable {
     }
   }
 
-  /// Returns the value that overrides one field of this definition for the given protocol and
-  /// settings; nil if there is none.
+  /// Returns a field, such as the title, from the first variant that defines it and applies to the
+  /// given protocol and settings.
   ///
-  /// The first applicable variant that defines the field wins.
+  /// Returns nil if there is no such variant.
   func variantField<Field>(
     _ field: (Variant) -> Field?, in protocol: ReplicationProtocol, under settings: Settings? = nil
   ) -> Field? {

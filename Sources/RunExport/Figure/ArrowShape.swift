@@ -5,10 +5,9 @@ struct ArrowShape {
   let start: Point
   let end: Point
   let ending: ArrowEnding
-  /// The index of this message's request among the diagram's conflicting requests; 0 for the first
-  /// or only request.
+  /// Which request this message refers to, when the diagram shows several conflicting requests.
   ///
-  /// The index selects the dash pattern.
+  /// The first or only request has index 0. Arrows for the other requests are dashed.
   var conflictIndex: Int = 0
   /// Whether the message was altered in transit.
   var isAltered: Bool = false
@@ -60,8 +59,8 @@ struct ArrowShape {
 
   /// Returns the SVG for the arrow's line and head.
   ///
-  /// The head is hollow if the message refers to a request that conflicts with the diagram's first
-  /// request.
+  /// If the diagram shows conflicting requests, the head is filled for the first request and hollow
+  /// for the others.
   private func arrowMarkup(_ dashes: String?, _ writer: SVGWriter) -> String {
     let tip: Point = start.moved(towards: end, by: 1 - 2 / length)
     let base: Point = start.moved(towards: end, by: 1 - 10 / length)

@@ -9,7 +9,7 @@ struct Pool<Value: Hashable> {
   /// The index of a value; nil if it has not been added.
   subscript(value: Value) -> JSON? { indices[value].map(JSON.number) }
 
-  /// Adds a value, and returns its index.
+  /// Adds a value that is not yet in the table, and returns its index.
   mutating func add(_ value: Value, as json: JSON) -> JSON {
     indices[value] = encodedValues.count
     encodedValues.append(json)

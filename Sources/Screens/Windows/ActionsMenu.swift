@@ -6,6 +6,7 @@ internal import Simulation
 ///
 /// The user opens the menu by pressing Enter or by clicking the selected item.
 struct ActionsMenu: ListWindow {
+  /// The index of the selected action.
   var choice: Int = 0
   /// The text that filters the menu; nil until the user presses `/`.
   ///
@@ -24,8 +25,8 @@ struct ActionsMenu: ListWindow {
     return true
   }
 
-  /// Returns the actions that are currently possible and match the search, without duplicate
-  /// titles.
+  /// Returns the actions that are currently possible and match the text in `filter`, without
+  /// duplicate titles.
   func availableActions(in world: World) -> [OfferedAction] {
     var actions: [OfferedAction] = []
     for offer in offeredActions where offer.commands.first.flatMap(world.validationError) == nil {

@@ -9,6 +9,8 @@ public indirect enum Command: Hashable, Sendable {
   /// `run 500ms`: processes all events that are due within the duration.
   case run(Duration)
   /// `run until CONDITION [within 60s]`: processes events until the condition becomes true.
+  ///
+  /// The command fails if it reaches its limit or runs out of events first.
   case runUntil(Condition, within: Duration?)
 
   // Commands for messages in flight. `REF` is a message's ID (`#31`) or description (`PREPARE
@@ -26,6 +28,9 @@ public indirect enum Command: Hashable, Sendable {
   case release(MessageReference)
   /// `alter REF view 3`: changes an in-flight message from a faulty sender, and signs it again with
   /// the sender's key.
+  ///
+  /// The `corrupt` alteration instead models damage by the network, so it applies to any sender's
+  /// message.
   case alter(MessageReference, Alteration)
   /// `drop each NEW-VIEW R1>* v1`: applies an action to every in-flight message that matches the
   /// pattern.
@@ -44,11 +49,13 @@ public indirect enum Command: Hashable, Sendable {
   case among([ReplicationProtocol], Command)
 
   // Clients
-  /// `request alice append x a`: sends a request as soon as the client's earlier requests are
-  /// answered.
+  /// `request alice append x a`: submits a request.
+  ///
+  /// The client queues it if too many of its earlier requests are still unanswered.
   case request(ClientID, Operation)
-  /// `load 300ms`: submits a request at this interval, from each client in turn; `load off` (nil)
-  /// stops the load.
+  /// `load 300ms`: submits a request at this interval, from each client in turn.
+  ///
+  /// A client that is waiting for a reply misses its turn. `load off` (nil) stops the load.
   case load(every: Duration?)
 
   // Replicas
@@ -66,7 +73,8 @@ public indirect enum Command: Hashable, Sendable {
   case corruptState(ReplicaID)
   /// `fire R1 view-change`: makes the timer expire immediately.
   ///
-  /// With a built-in protocol, even a timer that is not set fires, as if the clock were faulty.
+  /// In PBFT, VR and Multi-Paxos, a replica's timer fires even if it is not running, as if the
+  /// clock were faulty. In a user-defined protocol, the timer must be running.
   case fire(Principal, TimerName)
   /// `timers spread 300ms`: reschedules the running view-change timers to expire this far apart.
   ///
@@ -94,8 +102,8 @@ public indirect enum Command: Hashable, Sendable {
   case heal(LinkPattern?)
   /// `partition R0 R1 alice | R2 R3`: cuts all links between the groups.
   ///
-  /// An unlisted replica joins the first group. A client reaches every group that lists it, or all
-  /// groups if it is unlisted.
+  /// An unlisted replica joins the first group. An unlisted client stays connected to all groups. A
+  /// client may be listed in several groups.
   case partition([[Principal]])
   /// `timeout R2 500ms`: overrides the replica's view-change timeout, from the next time that the
   /// timer is set.
@@ -111,24 +119,27 @@ public indirect enum Command: Hashable, Sendable {
   case silence(ReplicaID)
   /// `equivocate R0 …`: makes the replica send conflicting messages to different replicas.
   case equivocate(ReplicaID, Equivocation)
-  /// `misbehave R0 withhold COMMIT to R1,R2`: adds a Byzantine fault to any that the replica
-  /// already has.
+  /// `misbehave R0 withhold COMMIT to R1,R2`: gives the replica a Byzantine fault.
+  ///
+  /// The new fault replaces `silence`, and may replace an earlier fault of the same kind. Other
+  /// faults stay active.
   case misbehave(ReplicaID, FaultSpecification)
   /// `honest R2`: removes the replica's Byzantine faults.
   ///
   /// The replica still counts as faulty.
   case honest(ReplicaID)
-  /// `twin R3 R1 alice | R0 R2`: runs the replica as two honest copies that share one key, each
-  /// connected to one of the two groups.
+  /// `twin R3 R1 alice | R0 R2`: runs two copies of a replica, which both follow the protocol and
+  /// sign with the same key.
   ///
-  /// A replica or client in neither group is connected to both copies. Repeating the command
-  /// changes the groups but keeps the state of both copies.
+  /// In the example, one copy of R3 is connected to R1 and alice, and the other to R0 and R2. A
+  /// replica or client in neither group is connected to both copies. Repeating the command changes
+  /// the groups but keeps the state of both copies.
   case twin(ReplicaID, [[Principal]])
   /// `misbehave alice only-to R2`: makes a client faulty.
   ///
   /// Faulty clients do not count against f.
   case misbehaveClient(ClientID, ClientFault)
-  /// `honest alice`: removes the client's fault.
+  /// `honest alice`: makes a faulty client follow the protocol again.
   case honestClient(ClientID)
   /// `forge R0>R1 COMMIT v0 n1 A`: makes a replica send one forged message.
   case forge(Forgery)
@@ -149,18 +160,19 @@ public struct Equivocation: Hashable, Sendable {
 
   /// The request that the primary proposes to each group of backups: `alice/1>R1,R2 bob/1>R3`.
   ///
-  /// If the list is empty, the backups are split in half by ID. The lower half gets the first
-  /// authentic request, and the upper half gets the second.
+  /// If the list is empty, the primary waits for two client requests. It proposes the first to the
+  /// lower-numbered half of the backups and the second to the rest. Colluding backups always get
+  /// the first.
   public let shares: [GroupProposal]
   /// Whether the primary also sends each group a vote for that group's proposal (the `votes`
   /// option).
   ///
-  /// Otherwise the primary falls silent after proposing.
+  /// Otherwise the primary falls silent after proposing, unless a backup colludes with it.
   public let votes: Bool
   /// The equivocating primary that this backup colludes with, written `with R0`.
   ///
-  /// Both tailor their votes: each recipient gets votes for whichever request the primary proposed
-  /// to it.
+  /// The primary and this backup then send each replica votes for the request that was proposed to
+  /// that replica.
   public let partner: ReplicaID?
 
   public init(shares: [GroupProposal] = [], votes: Bool = false) {
@@ -179,7 +191,7 @@ public struct Equivocation: Hashable, Sendable {
 /// A single message that a faulty replica forges for one recipient and signs with its own key.
 public struct Forgery: Hashable, Sendable {
   public enum Content: Hashable, Sendable {
-    /// `REQUEST alice/1`: a request that the replica has seen, sent again.
+    /// `REQUEST alice/1`: a copy of a request that the client has already sent.
     case request(RequestName)
     /// `PRE-PREPARE v0 n1 alice/1`: a proposal, with the requests attached if they are known.
     case prePrepare(View, SequenceNumber, DigestName)
@@ -189,19 +201,21 @@ public struct Forgery: Hashable, Sendable {
     case checkpoint(SequenceNumber, DigestName)
     /// `REPLY v0 alice/1 LIE`: a reply to the named request, with an arbitrary result.
     case reply(View, RequestName, result: String)
-    /// `VIEW-CHANGE v1`: a VIEW-CHANGE with the replica's true checkpoint proof C and, by default,
-    /// an empty prepared set P.
+    /// `VIEW-CHANGE v1`: by default, a VIEW-CHANGE with the replica's real stable checkpoint and no
+    /// prepared certificates.
     ///
-    /// The option `stable n10 bogus` forges C. The option `prepared n1 v0 A` adds a prepared
-    /// certificate signed only with the forger's key. With MACs, that option instead lists the
-    /// batch as prepared and pre-prepared.
+    /// Adding `stable n10 bogus` forges the checkpoint. Adding `prepared n1 v0 A` forges a prepared
+    /// certificate, signed only with the forger's key. With MACs there are no certificates, so the
+    /// message just lists batch A as prepared and pre-prepared.
     case viewChange(View, stable: ClaimedCheckpoint? = nil, prepared: [ClaimedProof])
-    /// `NEW-VIEW v1 from R1 R2 R3`: a NEW-VIEW whose set V holds the VIEW-CHANGEs that the forger
-    /// has from the listed replicas.
+    /// `NEW-VIEW v1 from R1 R2 R3`: a NEW-VIEW built from the VIEW-CHANGEs of the listed replicas,
+    /// if any.
     ///
-    /// V is empty if no replicas are listed. The `empty` option leaves the set O empty.
+    /// The forger must have received those of the other replicas. Adding `empty` omits the
+    /// PRE-PREPAREs (the paper's set O).
     case newView(View, from: [ReplicaID], emptyO: Bool)
-    /// `STATUS v0`: a retransmission request that claims the given view.
+    /// `STATUS v0`: a request for missed messages, in which the sender claims to be in the given
+    /// view.
     case status(View)
     /// `FETCH n1 A`: a request for the batch with the given sequence number and digest.
     case fetch(SequenceNumber, DigestName)
@@ -212,13 +226,12 @@ public struct Forgery: Hashable, Sendable {
     case dataState(SequenceNumber)
     /// `EPOCH 1 R0 R1 R2 R4 from R0 R1 R2`: announces that `members` form the new membership.
     ///
-    /// The attached proof claims to be signed by the `from` replicas. Faulty replicas among them
-    /// sign with the keys that they still hold. The other signatures are made with the forger's
-    /// key.
+    /// The attached proof names the `from` replicas as its signers. Faulty signers collude by
+    /// signing with their own keys. The forger fakes the other signatures with its key.
     case epoch(Int, members: [ReplicaID], from: [ReplicaID])
     /// `DECIDED n1 A`: claims that the replica has executed this batch.
     case decided(SequenceNumber, DigestName)
-    /// `DO-VIEW-CHANGE v1 of v9 bob/1`: a VR or Multi-Paxos message.
+    /// A VR or Multi-Paxos message of the given kind, such as a DO-VIEW-CHANGE.
     case told(Message.Kind, CrashTolerantFields)
   }
 
@@ -233,7 +246,8 @@ public struct Forgery: Hashable, Sendable {
     /// In VR it is the log's last normal view. In Multi-Paxos it is the ballot in which the values
     /// were accepted.
     public let origin: View?
-    /// `alice/1 bob/1`: the batches in the message, one for each sequence number.
+    /// The batches of requests that the message carries, one per sequence number, written as in
+    /// `alice/1 bob/1`.
     public let digests: [DigestName]
 
     public init(
@@ -252,10 +266,10 @@ public struct Forgery: Hashable, Sendable {
     public let sequence: SequenceNumber
     /// The claimed state digest.
     ///
-    /// The name `bogus` stands for the digest of the fake state that a replica with the fault
-    /// `bogus-state` sends.
+    /// Writing `bogus` gives the digest of a fake state, the same one that the `bogus-state` fault
+    /// sends.
     public let digest: DigestName
-    /// `from R0 R1 R2`: the claimed senders of the proof's CHECKPOINTs; empty means all replicas.
+    /// `from R0 R1 R2`: the claimed senders of the proof's CHECKPOINTs; empty means all members.
     public let signers: [ReplicaID]
 
     public init(_ sequence: SequenceNumber, _ digest: DigestName, from signers: [ReplicaID] = []) {
@@ -280,7 +294,7 @@ public struct Forgery: Hashable, Sendable {
 
   public let from: ReplicaID
   public let to: Principal
-  /// The number of replica IDs that a forged message can name as its sender.
+  /// The exclusive upper bound on the replica ID that a forged message can name as its sender.
   ///
   /// It equals the size of the largest supported cluster.
   public static let claimableIDCount = Cluster.supportedSizes.max() ?? 0

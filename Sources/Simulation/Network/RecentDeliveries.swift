@@ -3,7 +3,7 @@ internal import PBFT
 /// The most recently delivered messages, which the network can duplicate and a Byzantine replica
 /// can replay.
 ///
-/// The buffer is bounded, so that a simulation does not grow as it runs.
+/// The buffer holds at most `capacity` messages, however long the simulation runs.
 struct RecentDeliveries: Sendable {
   /// The maximum number of messages kept.
   static let capacity = 128

@@ -24,14 +24,17 @@ public struct World: Sendable {
   var crashedFlags: [Bool]
   var disks: [StableStorage]
   var activeFaults: [[ActiveFault]]
-  /// Bit i is set while replica i has an active Byzantine fault.
+  /// Bit i is set while `activeFaults` holds a fault for replica i.
   var byzantineMask: UInt16 = 0
   var clientFaults: [ClientFault?]
   var load: Load?
-  /// The extra delay of the PREPARE that is currently being sent, in microseconds.
+  /// A random delay, in microseconds, that is added to the latency of the PREPARE being broadcast.
+  ///
+  /// It is at most `configuration.voteWait`, and zero for other messages.
   var voteDelay = 0
-  /// How far ahead each replica's clock runs, in milliseconds; empty if the settings have no clock
-  /// bound.
+  /// How far each replica's clock is ahead of simulated time, in milliseconds.
+  ///
+  /// The array is empty unless proposals carry a clock reading (see `Settings.clockBound`).
   private(set) var clockSkews: [Int] = []
   /// The copy-on-write storage behind the ``runRecord`` property.
   var sharedRunRecord: CopyOnWrite<RunRecord>
@@ -56,12 +59,13 @@ public struct World: Sendable {
 
     public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-    /// Commands return every trace event, and the simulation keeps the data needed to evaluate a
-    /// ``Condition``.
+    /// Commands return their trace events, and the simulation keeps the event data that a
+    /// ``Condition`` can query.
     public static let traceEvents = Records(rawValue: 1)
     /// The invariants are evaluated at every step.
     public static let invariants = Records(rawValue: 2)
-    /// The full history is kept, so conditions can refer to any past sequence number.
+    /// Records of past messages, requests and results are kept, so a ``Condition`` can refer to any
+    /// past sequence number.
     public static let memory = Records(rawValue: 4)
 
     /// Replicas' disk writes are kept, and read back on restart.
@@ -71,8 +75,7 @@ public struct World: Sendable {
 
     public static let everything: Records = [.traceEvents, .invariants, .memory, .storage]
 
-    /// The information that replicas must report so that the simulation can record what these
-    /// options select.
+    /// What replicas must report to the simulator when these options are on.
     var reporting: ReportingOptions {
       let writes: ReportingOptions = contains(.storage) ? .writes : []
       if contains(.traceEvents) { return [.details, .phases, .executions, writes] }
@@ -124,8 +127,8 @@ public struct World: Sendable {
     activeFaults = Array(repeating: [], count: replicaIDs.count)
     clientFaults = Array(repeating: nil, count: clients.count)
     twins = Array(repeating: nil, count: replicaIDs.count)
-    // Each replica, its possible second copy (twin) and each client have one timer per `TimerName`.
-    // The background load has one more.
+    // Reserve a full set of timers for each client and two sets for each replica, because the
+    // `twin` command can run a second copy of it. Reserve one more timer for the background load.
     eventQueue = EventQueue(
       timers: (2 * replicaIDs.count + clients.count) * TimerName.count + 1)
     if settings.clockBound != nil {
@@ -146,8 +149,9 @@ public struct World: Sendable {
 
   /// Starts the timers that run while no request is pending.
   ///
-  /// The primary of view 0 needs its idle timer from the start, before it has received any message.
-  /// In a protocol with heartbeats, the other replicas also start waiting for the first heartbeat.
+  /// An idle primary periodically sends a null request or a heartbeat, so the first primary needs a
+  /// timer before any message arrives. In a protocol with heartbeats, the other replicas also start
+  /// waiting for the first heartbeat.
   private mutating func startIdleTimers() {
     var traceEvents: [TraceEvent] = []
     for index in nodes.indices {
@@ -206,14 +210,16 @@ public struct World: Sendable {
 
   /// The members that are running and have never been Byzantine.
   ///
-  /// A crashed replica is correct again once it restarts from its disk. The user interface and
-  /// `Condition` use this definition. The invariants instead check everything that a replica did
-  /// while it was correct, even if it crashed later.
+  /// A crashed replica is correct again once it has restarted and recovered its state. The user
+  /// interface and ``Condition`` use this list. The invariant checker does not: it also checks what
+  /// a replica did before it became faulty.
   public var correctReplicas: [ReplicaID] {
     members.replicas.filter { !invariantChecker.serviceChecker.faultIntervals.isFaulty($0) }
   }
 
-  /// Whether a replica has lost its record of the messages that it sent, and so counts as faulty.
+  /// Whether a replica counts as faulty because it restarted with an empty disk.
+  ///
+  /// This is false in a protocol that can recover the lost state, such as VR.
   public func hasForgotten(_ replica: ReplicaID) -> Bool {
     invariantChecker.serviceChecker.amnesiaMask & 1 << UInt16(replica.index) != 0
   }
@@ -237,8 +243,10 @@ public struct World: Sendable {
   /// The interval between automatically generated requests, or nil if there is no background load.
   public var loadInterval: Duration? { load?.interval }
 
-  /// The link faults that affect every message on a link; ``networkFaults`` also lists faults that
-  /// affect only some messages.
+  /// The faulty links, each with its delay, loss rate and other faults.
+  ///
+  /// This omits faults that are restricted to certain messages, and the links of a replica's second
+  /// copy (twin). See ``networkFaults`` for those.
   public var linkFaults: [(from: Principal, to: Principal, state: LinkState)] { links.faultyLinks }
 
   public var violations: [Violation] { invariantChecker.serviceChecker.violations }
@@ -251,8 +259,8 @@ public struct World: Sendable {
 
   /// Makes every replica and client sign with `scheme`.
   ///
-  /// Replaying a run uses simulated signatures (`.ideal`), because the outcome of every
-  /// verification is already known.
+  /// Replays switch to simulated signatures (`.ideal`), which are faster than real ones and give
+  /// the same outcome.
   package mutating func use(_ scheme: Scheme) {
     var configuration = configuration
     configuration.scheme = scheme

@@ -11,7 +11,9 @@ extension WalkOutcome {
     return violations.map { formatter.sentence($0) } + [livenessFailure].compactMap { $0 }
   }
 
-  /// The run as a scenario, whose final `expect` line fails if the run failed.
+  /// A scenario that reproduces the run.
+  ///
+  /// If the run violated an invariant or stalled, the scenario's final `expect` line fails.
   var scenario: Scenario {
     let outcomeText: String =
       violations.first.map { "violates \($0.invariant.name)" }

@@ -62,7 +62,7 @@ import Testing
       ])
   }
 
-  @Test func `the why command suggests a command that lets the replica make progress`()
+  @Test func `the "why" command suggests how to unblock a replica`()
     throws
   {
     let cases = [
@@ -78,7 +78,7 @@ import Testing
     }
   }
 
-  @Test func `the why command explains why a client is waiting, or says that none is`() throws {
+  @Test func `the "why" command explains what a client is waiting for, if anything`() throws {
     let stuckWorld = try world(["crash R0", "request alice put x 1", "run 2s"])
     let lines = try answer("why", in: stuckWorld)
     #expect(
@@ -95,7 +95,7 @@ import Testing
     ("why R1 prepard 1", "prepared"), ("why R1 prepared 0", "start at 1"),
     ("why alice 3", "unexpected"), ("wy", "why"),
   ])
-  func `an invalid why command is rejected with a helpful error`(
+  func `an invalid "why" command is rejected with a helpful error`(
     question: String, expectedText: String
   ) {
     do {

@@ -24,7 +24,7 @@ import Testing
     )
   }
 
-  @Test func `with the quorum rule off and two crashes, the header says 'no guarantee'`() throws {
+  @Test func `the header says 'no guarantee' after two crashes if quorums of 2f + 1 are not required`() throws {
     try ScreenDriver("", "rule quorum off", "crash R0", "crash R1").expect("no guarantee")
   }
 
@@ -36,7 +36,7 @@ import Testing
     (["cut R0>R1", "cut R0>R2", "cut R1>R3"], "some links cut"),
     (["cut R0>R1", "delay R2>* 1s", "hold R3>R1"], "link cut +2 more"),
   ])
-  func `the header describes link faults in words instead of counting them`(
+  func `the header summarises link faults in a phrase such as 'COMMITs to R3 lost'`(
     _ commands: [String], _ label: String
   ) throws {
     var driver = try ScreenDriver("")

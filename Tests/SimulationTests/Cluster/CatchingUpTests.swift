@@ -188,7 +188,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a PRE-PREPARE without its requests gets no PREPARE and is not re-proposed`() throws {
+  @Test func `a PRE-PREPARE that carries only a bogus digest is neither prepared nor re-proposed`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")

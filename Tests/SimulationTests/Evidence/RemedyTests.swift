@@ -15,7 +15,7 @@ import Testing
   static let seedCount = 64
 
   @Test(arguments: 0..<partCount)
-  func `each suggested command unblocks the request or changes why it is blocked`(
+  func `a command suggested for a blocked request unblocks it or changes the reported cause`(
     part: Int
   ) {
     var remedyCount = 0
@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: FaultyCluster.allCases)
-  func `suggested commands have an effect under reconfiguration, VR and Multi-Paxos`(
+  func `suggested commands also work in VR, in Multi-Paxos and with membership changes`(
     cluster: FaultyCluster
   ) {
     // With seed 185 two VR replicas recover at once.

@@ -13,7 +13,7 @@ import Testing
   /// Delivers a message repeatedly, each time disabling the rule that rejected it.
   ///
   /// The rules must reject the message in the order that `Rule.path(for:)` lists.
-  @Test func `handlers apply rules in the order listed for each message type`() {
+  @Test func `a received message is checked against the protocol rules in their declared order`() {
     var rejectingRules: [Message.Kind: Set<Rule>] = [:]
     var detectedSwapCount = 0
     for seed in Seeds.part(0, of: 1, outOf: Self.runCount) {
@@ -25,8 +25,8 @@ import Testing
       for _ in 0..<Self.messagesPerRun {
         let recipient = Recipient(in: world, &fuzzer.randomSource)
         let message = recipient.message(from: &fuzzer)
-        // Skip VR and Multi-Paxos messages, which may share a type name with PBFT messages but not
-        // their rules.
+        // Skip VR and Multi-Paxos messages. Some have the same name as a PBFT message, but
+        // different rules apply to them.
         if case .benign = message { continue }
         let results = recipient.rejections(of: message)
         rejectingRules[message.kind, default: []].formUnion(results.map(\.rule))
@@ -109,8 +109,8 @@ private struct Recipient {
       guard result.rule.reasonCannotBeDisabled == nil else { break }
       settings.rulesOff.insert(result.rule)
     }
-    // The check that the sender is a known replica cannot be disabled, so the loop never reaches
-    // the signature check after it. Add that check's rejection here.
+    // The signature check comes after the `knownSender` check, which cannot be disabled. If the
+    // loop stopped at `knownSender`, add the rejection that an invalid signature would have caused.
     if results.last?.rule == .knownSender, !message.isFromClaimedSender {
       results.append(.refused(.authentic))
     }

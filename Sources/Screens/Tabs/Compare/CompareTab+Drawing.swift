@@ -6,6 +6,8 @@ internal import PBFT
 internal import Simulation
 
 /// Draws one column per protocol, with its replicas, its safety status and its message diagram.
+///
+/// If the user has expanded a column, draws that protocol's cluster instead.
 struct CompareDrawing: Drawing {
   let scene: Scene
   let tab: CompareTab
@@ -16,7 +18,8 @@ struct CompareDrawing: Drawing {
       return tab.selectedIndex == 0 ? parts : parts.map(\.withoutClicks)
     }
     let scenes: [Scene] = comparedScenes
-    // If replicas of any protocol disagree about a sequence number, every column shows that number.
+    // If a protocol has conflicting requests at some sequence number, all columns show that
+    // sequence number. The first such protocol decides.
     let conflictingSequence: SequenceNumber? = scenes.lazy.compactMap(\.world.sequenceInConflict)
       .first
     return zip(bodyLayout.tabArea.columns(scenes.count), scenes.indices).map { region, index in
@@ -36,7 +39,8 @@ struct CompareDrawing: Drawing {
     comparedScenes.enumerated().map { comparedColumn($1, $0, rows: 8).table }
   }
 
-  /// The drawing state for each compared protocol, starting with the main simulation.
+  /// One `Scene` (the data to draw) for each compared protocol, starting with the simulation that
+  /// the user controls.
   var comparedScenes: [Scene] {
     // Give each request the same label in all columns, even in a protocol that has not seen the
     // request yet.
@@ -110,8 +114,10 @@ struct CompareDrawing: Drawing {
       &buffer, diagram, DiagramLayout(diagramArea, diagram, nameWidth: 6, selected: ReplicaID(0)))
   }
 
-  /// Returns lines that show each replica's request and phase, or only its request if space is
-  /// short.
+  /// Returns lines that show each replica's request and phase at sequence number `n`.
+  ///
+  /// Details are omitted if space is short. A replica that has crashed or is changing view shows
+  /// its status instead.
   private func replicaLines(_ n: SequenceNumber, _ size: Size) -> [[Span]] {
     let replicasPerRow: Int = (scene.machineCount + max(size.rows, 1) - 1) / max(size.rows, 1)
     let width: Int = size.columns / replicasPerRow

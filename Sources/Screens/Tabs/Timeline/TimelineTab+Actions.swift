@@ -1,6 +1,6 @@
 internal import Simulation
 
-/// The summary of a branch, cached until the branch's end changes.
+/// A cached summary of one branch of the history, valid while the branch still ends at `endStep`.
 struct CachedBranchSummary: Hashable, Sendable {
   /// The branch's stable ID.
   let id: Int
@@ -12,7 +12,8 @@ struct CachedBranchSummary: Hashable, Sendable {
 enum TimelineAction: TabAction {
   /// Moves the selection down by this many branches, or up if negative.
   case move(Int)
-  /// Goes to the end of the selected branch.
+  /// Goes to the end of the selected branch, or shows a notice if that is already the current
+  /// branch.
   case goToSelectedBranch
   /// Selects the branch at this index and, if `step` is not nil, goes to that step of it.
   case choose(Int, step: Int?)
@@ -51,10 +52,10 @@ extension TimelineTab {
     return cached.id == branchState.id && cached.endStep == branchState.end ? cached.summary : nil
   }
 
-  /// Validates the selection and caches the summaries of the visible branches; called after every
-  /// input.
+  /// Updates the tab after an input event.
   ///
-  /// When the history switches to another branch, the selection follows.
+  /// Selects the current branch if the user has switched branches or the selected index is out of
+  /// range. If the tab is on screen, also caches the summaries of the visible branches.
   mutating func refresh(_ context: inout ActionContext) {
     let history: History = context.history
     let currentBranchID = history.branches[history.branch].id

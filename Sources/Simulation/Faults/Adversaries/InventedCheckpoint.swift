@@ -3,8 +3,8 @@ internal import PBFT
 /// An adversary whose VIEW-CHANGEs report a fabricated stable checkpoint.
 ///
 /// The adversary claims the first checkpoint after the replica's last executed sequence number. It
-/// has no other replica's key, so it signs all CHECKPOINTs in the proof with its own. With MACs
-/// there is no proof, and the checkpoint is only listed in *C*.
+/// has no other replica's key, so it signs all CHECKPOINTs in the proof with its own. With MACs, a
+/// VIEW-CHANGE lists its checkpoints without proof, so the adversary just lists the false one.
 struct InventedCheckpoint: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let original = replica.ownViewChange(in: message) else { return nil }

@@ -2,9 +2,9 @@ internal import PBFT
 
 /// An adversary whose VIEW-CHANGEs falsely claim that a request prepared in the previous view.
 ///
-/// The false proof names an authentic request if the adversary knows one, and otherwise a bogus
-/// digest. The adversary has only its own key with which to sign the proof's PRE-PREPARE and
-/// PREPAREs.
+/// The false certificate names a waiting request other than the one that really prepared, or a
+/// bogus digest if there is none. The adversary has only its own key with which to sign the
+/// certificate's PRE-PREPARE and PREPAREs.
 struct InventedProofs: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let original = replica.ownViewChange(in: message), original.view > View(0) else {

@@ -84,7 +84,8 @@ import Testing
     }
     #expect(shownIDs == Set(expectedDeliveries.keys), "seed \(seed)")
     guard seed == 1 else { return }
-    // The run must include counted, lost, late, overtaken and duplicated messages.
+    // Check that the run is varied enough: it must have messages that were accepted, lost, late,
+    // delivered out of order and duplicated.
     let statuses = Set(expectedDeliveries.values.map(\.status))
     #expect(statuses.isSuperset(of: [.counted, .lost, .late]), "seed \(seed): \(statuses)")
     #expect(
@@ -93,7 +94,7 @@ import Testing
   }
 
   @Test
-  func `the Ladder tab matches the current step after any move through the history`() throws {
+  func `the Ladder tab shows the correct messages after stepping, rewinding or jumping`() throws {
     for seed in 4...5 as ClosedRange<UInt64> {
       var fuzzer = try SequenceDiagramFuzzer(seed: seed, steps: 250)
       var driver = try driver(fuzzer.history)
@@ -141,8 +142,8 @@ import Testing
       (previousChunkCount, tickCount) = (chunkCount, tickCount + 1)
       if tickCount > 10 { break }
     }
-    // The model stops requesting timer ticks for background work once it has searched the whole
-    // history for matching rows.
+    // The model stops requesting timer ticks once its background search for matching rows has
+    // finished.
     #expect(!driver.model.ladder.isScanningHistory && driver.model.tickInterval == nil)
     var referenceChunk = SequenceDiagramChunk(from: 1)
     driver.model.history.visit(1...7_000) { referenceChunk.append($0) }
@@ -153,7 +154,7 @@ import Testing
   }
 
   @Test
-  func `the Ladder tab's filter finds the same rows as a linear search`() throws {
+  func `the Ladder tab can be filtered by message type, replica, sequence number and view`() throws {
     let fuzzer = try SequenceDiagramFuzzer(seed: 7, steps: 1_050)
     var driver = try driver(fuzzer.history)
     let allRows = selectEveryRow(&driver)
@@ -191,7 +192,7 @@ import Testing
     try choose(.view, .right)
     try choose(.kind(.message(.prepare)), .right)
     expectOnly { $0.message?.kind == .prepare && $0.message?.view == View(0) }
-    // Esc clears the filter first, without leaving the tab.
+    // While a filter is active, Esc clears it instead of leaving the tab.
     driver.press(.escape)
     #expect(driver.model.tab == .ladder && !driver.model.ladder.filter.isActive)
     try choose(.kind(.events))
@@ -240,7 +241,7 @@ import Testing
   }
 
   @Test
-  func `on the Ladder tab, the M key opens the selected row's in-flight message`() throws {
+  func `pressing M on the Ladder tab opens the selected message in the Message tab`() throws {
     var driver = try GoldenState.request.driver()
     _ = driver.model.update(.resize(Size(columns: 100, rows: 28)))
     driver.press(.character("L"))

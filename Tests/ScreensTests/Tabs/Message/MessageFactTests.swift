@@ -24,7 +24,7 @@ extension MessageTabTests {
     }
   }
 
-  @Test(arguments: 1...6) func `the Message tab's rows match the trace in random runs`(
+  @Test(arguments: 1...6) func `the Message tab correctly reports whether a message arrived, was lost or is in flight`(
     _ seed: UInt64
   ) throws {
     var random = SplitMix64(seed)
