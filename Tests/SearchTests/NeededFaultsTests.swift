@@ -32,7 +32,7 @@ import Testing
     #expect(try neededFaults("R1 view 1", in: history, workPerCall: workPerCall) == ["crash R0"])
   }
 
-  @Test func `replaying with fewer faults keeps each fault's order among simultaneous events`()
+  @Test func `fault minimisation preserves the order of a crash and deliveries at the same instant`()
     throws
   {
     let history = try playScenario(
@@ -44,7 +44,7 @@ import Testing
     #expect(throws: CommandError.self) { try neededFaults(condition, in: history) }
   }
 
-  @Test func `replaying with fewer faults drops the same message even if its ID has changed`()
+  @Test func `fault minimisation still drops the right message when message IDs shift`()
     throws
   {
     let history = try playScenario(
@@ -67,7 +67,7 @@ import Testing
     #expect(try neededFaults("alice/1 accepted", in: history) == [])
   }
 
-  @Test func `disabling a rule is reported as a needed fault if the attack depends on it`() throws {
+  @Test func `a disabled rule is listed among the causes of the violation that it allowed`() throws {
     var history = try playScenario("", "delay R3>bob 1ms", "rule prepared off")
     for command in try #require(history.world.search().attack).commands {
       try history.perform(command)

@@ -1,11 +1,11 @@
 internal import PBFT
 public import Simulation
 
-/// All trace events of one infrequent kind since the start of the run.
+/// A record of selected trace events, such as invariant violations, since the start of the run.
 ///
 /// ``History/recentEvents`` holds only the latest events, whereas an archive can show which replica
-/// rejected a vote a thousand steps ago. Callers must update the archive before querying it. An
-/// update scans only the new steps.
+/// rejected a vote a thousand steps ago. Call ``follow(_:atMost:)`` to update the archive before
+/// querying it.
 public struct EventArchive: Sendable {
   /// The kind of event that an archive keeps.
   public enum Subject: Hashable, Sendable {
@@ -19,8 +19,10 @@ public struct EventArchive: Sendable {
     /// - In VR and Multi-Paxos, the messages of a view change or election, and a new leader's
     ///   re-proposals.
     case viewChanges
-    /// Proposals, votes and CHECKPOINTs that were lost or not accepted on arrival, and all received
-    /// or lost replies.
+    /// The events that explain why a quorum is incomplete.
+    ///
+    /// - PRE-PREPAREs, PREPAREs, COMMITs and CHECKPOINTs that were lost or not accepted.
+    /// - Replies that were received or lost.
     case strayVotes
     /// Violations of invariants.
     case violations
@@ -31,10 +33,10 @@ public struct EventArchive: Sendable {
   public private(set) var traceEvents: [TraceEvent] = []
 
   private var cursor = HistoryCursor()
-  /// The indices in ``traceEvents`` for each sequence number or request, so that a query need not
-  /// scan a long run.
+  /// An index into ``traceEvents`` by sequence number or request, so that a query need not scan a
+  /// long run.
   ///
-  /// The dictionary is filled only if `subject` is `strayVotes`.
+  /// Only an archive of votes and replies fills this index.
   private var eventIndicesByTopic: [Topic: [Int]] = [:]
 
   enum Topic: Hashable, Sendable {
@@ -50,11 +52,10 @@ public struct EventArchive: Sendable {
     traceEvents[..<traceEvents.partitionPoint { $0.step > history.step }]
   }
 
-  /// Adds the events of the steps in `history` that the archive has not scanned yet.
+  /// Brings the archive up to date by scanning the new steps of `history`.
   ///
-  /// The history is replayed in intervals, each from one snapshot to the next. `maxIntervals`
-  /// limits the intervals per call, so that the interface can spread the work over several frames.
-  /// Replaying one interval takes as long as one jump to a step.
+  /// An interval is the steps between two snapshots, and scanning one takes as long as seeking to a
+  /// step. Pass `maxIntervals` to stop early and spread the work over several frames.
   public mutating func follow(_ history: History, atMost maxIntervals: Int? = nil) {
     let lastCommonStep = cursor.lastCommonStep(with: history)
     while let last = traceEvents.last, last.step > lastCommonStep {
@@ -74,12 +75,13 @@ public struct EventArchive: Sendable {
     self.cursor = cursor
   }
 
-  /// Returns the last step of the history's current branch that the archive has scanned; it may be
-  /// later than the current step.
+  /// Returns the step up to which the archive has scanned the current branch of `history`.
+  ///
+  /// After a rewind, that step may be later than the current step.
   public func lastVisitedStep(of history: History) -> Int { cursor.lastCommonStep(with: history) }
 
-  /// Returns the archived vote and reply events for the sequence numbers and requests in `topics`,
-  /// in order, up to `step`.
+  /// Returns the archived vote and reply events for the given sequence numbers and requests, in
+  /// order, up to `step`.
   func voteEvents(about topics: [Topic], upTo step: Int) -> [TraceEvent] {
     Set(topics).flatMap { eventIndicesByTopic[$0] ?? [] }.sorted().map { traceEvents[$0] }.filter {
       $0.step <= step

@@ -15,11 +15,10 @@ public struct MessageCostTracker: Sendable {
 
   public init() {}
 
-  /// Counts the messages of the steps in `history` that the tracker has not scanned yet.
+  /// Brings the counts up to date by scanning the new steps of `history`.
   ///
-  /// The history is replayed in intervals, each from one snapshot to the next; one interval costs
-  /// as much as seeking to a step. `maxIntervals` limits the intervals per call, so that the
-  /// interface can spread the work over several frames.
+  /// An interval is the steps between two snapshots, and scanning one takes as long as seeking to a
+  /// step. Pass `maxIntervals` to stop early and spread the work over several frames.
   public mutating func follow(_ history: History, atMost maxIntervals: Int? = nil) {
     ledger.discardEntries(after: cursor.lastCommonStep(with: history))
     var cursor = cursor
@@ -27,8 +26,9 @@ public struct MessageCostTracker: Sendable {
     self.cursor = cursor
   }
 
-  /// Returns the last step of the history's current branch that the tracker has scanned; it may be
-  /// later than the current step.
+  /// Returns the step up to which the tracker has scanned the current branch of `history`.
+  ///
+  /// After a rewind, that step may be later than the current step.
   public func lastVisitedStep(of history: History) -> Int { cursor.lastCommonStep(with: history) }
 
   /// Returns the number of messages of each kind that were sent for a request up to `step`.

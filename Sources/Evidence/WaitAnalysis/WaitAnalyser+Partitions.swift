@@ -5,8 +5,10 @@ internal import Simulation
 ///
 /// No timeout can restore progress in that situation.
 extension WaitAnalyser {
-  /// Whether a quorum is running, but link faults would prevent any new request from committing
-  /// under any primary.
+  /// Whether link faults would stop every new request from committing, whichever replica is the
+  /// primary.
+  ///
+  /// The value is false if too few replicas are running to form a quorum anyway.
   private var isPartitioned: Bool {
     let quorumSizes = world.settings.voteThresholds
     let runningIDs = runningMembers.map(\.id)
@@ -50,10 +52,12 @@ extension WaitAnalyser {
     world.members.replicas.contains { isOpen(client, .replica($0), .request) }
   }
 
-  /// Returns `reason` with the network partition as its first cause, or nil if no partition blocks
-  /// progress.
+  /// Adds the network partition as the first cause of `reason`, which explains why a request is
+  /// waiting.
   ///
-  /// Causes that concern timers are removed, because no timeout can overcome a partition.
+  /// Causes that concern timers are removed, because no timeout can overcome a partition. Returns
+  /// nil if no partition blocks progress, if `reason` is itself a crash, or if it refers to a
+  /// message that is still in flight.
   func attributedToPartition(_ reason: Reason) -> Reason? {
     if case .down = reason.fact { return nil }
     guard !hasMessageInFlight(reason), isPartitioned else { return nil }

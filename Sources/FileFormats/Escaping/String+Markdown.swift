@@ -3,8 +3,8 @@ internal import Language
 extension String {
   /// The text escaped as one line of Markdown, for a paragraph, heading, list item or table cell.
   ///
-  /// The escaping covers CommonMark, and GitHub's tables, strikethrough and maths. A line break
-  /// becomes `<br>`, and other control characters are spelt out as in `\u{001B}`.
+  /// The escaping covers CommonMark, and GitHub's tables, strikethrough and maths. A line feed
+  /// becomes `<br>`. Other control characters, except tabs, are spelt out as in `\u{001B}`.
   package var escapedForMarkdown: String {
     let blockMarkerIndex: Index? = markdownBlockMarkerIndex
     var output: String = ""
@@ -25,8 +25,11 @@ extension String {
     return output
   }
 
-  /// The index of a leading marker that Markdown would read as a list item, a horizontal rule or a
-  /// heading's underline; nil if there is none.
+  /// The index of a character that could make Markdown read the line as a list item, a horizontal
+  /// rule or a heading's underline.
+  ///
+  /// It is a leading `-`, `+` or `=`, or the `.` or `)` after a leading number; nil if there is
+  /// none.
   private var markdownBlockMarkerIndex: Index? {
     let scalars: UnicodeScalarView = unicodeScalars
     guard let index: Index = scalars.firstIndex(where: { !("0"..."9").contains($0) }) else {

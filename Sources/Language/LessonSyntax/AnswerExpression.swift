@@ -5,10 +5,10 @@ package import Simulation
 package enum AnswerExpression: Hashable, Sendable {
   /// `whether R1 prepared 1`: whether the condition holds.
   case whether(Condition)
-  /// `who prepared 1 A`: the replicas at which the condition holds.
+  /// `who prepared 1 A`: the replicas that satisfy the condition.
   ///
-  /// The condition is stored as a condition on R0, and each replica is substituted for R0 when it
-  /// is evaluated.
+  /// The stored condition uses R0 as a placeholder. Evaluation replaces R0 with each member in
+  /// turn.
   case who(Condition)
   /// `R1 view`, `R1 h` or `R1 phase 3`: any value of a replica that the `watch` command accepts.
   case watchExpression(WatchExpression)
@@ -31,8 +31,8 @@ package enum AnswerExpression: Hashable, Sendable {
   case size(ClusterSize)
   /// A literal answer, such as `36` or `yes`.
   ///
-  /// If a condition follows, as in `yes if R1 prepared 1`, the answer is valid only if that
-  /// condition holds.
+  /// The author may add a condition as a check, as in `yes if R1 prepared 1`. Evaluation throws an
+  /// error if that condition is false.
   case literal(AnswerValue, given: Condition?)
 
   /// The number of replicas, the number of tolerated faults, or the quorum size.

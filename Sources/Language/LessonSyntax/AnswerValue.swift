@@ -66,8 +66,8 @@ extension AnswerValue {
   package var text: String {
     switch self {
     case .truth(let isTrue): isTrue ? "yes" : "no"
-    // Format the number as a `View`, because it may encode a two-part value such as `1.2` (a Paxos
-    // ballot, or a view after a reconfiguration). Ordinary numbers print as usual.
+    // The number may encode a Paxos ballot or a view after a reconfiguration. `View` prints those
+    // in two parts, such as `1.2`, and prints ordinary numbers unchanged.
     case .number(let number): View(number).name
     case .replica(let replica): "\(replica)"
     case .replicas(let replicas):

@@ -2,7 +2,8 @@
 public enum Verdict: UInt8, Hashable, Sendable {
   /// The rule is satisfied, and the message counts.
   case accepted
-  /// The message is stored but does not count yet, because it is early or is for another digest.
+  /// The message is not rejected but does not count yet, for example because it is early or is for
+  /// another digest.
   case kept
   /// The rule rejects the message.
   case refused
@@ -50,7 +51,8 @@ public enum Quantity: UInt8, Hashable, Sendable {
   /// The first eight bytes of the digest that the replica already has (`held`) and of the digest
   /// just received (`offered`).
   case held, offered
-  /// The timestamp of an already queued request, and the view of an already stored VIEW-CHANGE.
+  /// Values from a message that the replica already has: the timestamp of a request
+  /// (`heldTimestamp`) or the view of a VIEW-CHANGE (`heldView`).
   case heldTimestamp, heldView
   /// A time in microseconds.
   case duration

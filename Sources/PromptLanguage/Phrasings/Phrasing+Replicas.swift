@@ -1,7 +1,6 @@
 internal import Language
 
-/// Informal wordings of the commands that crash or restart replicas, make them Byzantine, or start
-/// a view change.
+/// Other ways to type the commands that act on replicas, such as `kill R1` for `crash R1`.
 extension Phrasing {
   static let replicaPhrasings: [Phrasing] =
     crashPhrasings + byzantinePhrasings + viewChangePhrasings

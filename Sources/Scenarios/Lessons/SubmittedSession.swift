@@ -11,8 +11,9 @@ package struct SubmittedSession: Sendable {
     /// The simulation's step after this move.
     package let endStep: Int
 
-    /// Returns this move trimmed to the steps after `startStep` and up to `lastStep`; nil if it
-    /// lies outside that range.
+    /// Returns the part of this move that lies in a range of steps, or nil if no part does.
+    ///
+    /// The range excludes `startStep` and includes `lastStep`.
     package func trimmed(after startStep: Int, upTo lastStep: Int) -> Move? {
       guard case .steps(let count) = action else {
         return startStep < endStep && endStep <= lastStep ? self : nil
@@ -30,14 +31,16 @@ package struct SubmittedSession: Sendable {
   package private(set) var moves: [Move] = []
   /// The step at which the session was saved, which may be before the end of its branch.
   package private(set) var savedStep: Int = 0
-  /// An error if the session could not be read completely, or was saved on a branch where the task
-  /// has not started; otherwise nil.
+  /// What is wrong with the submission, if anything.
+  ///
+  /// Either a line could not be read, or the saved timeline does not include the start of the task.
   package private(set) var problem: LanguageError?
 
   /// The maximum size in bytes of the scenario text that precedes the `session` line.
   private static let maxScenarioSize: Int = 200_000
 
-  /// Parses a submitted session; nil if the text has no `session` line.
+  /// Parses a submitted session; nil if no `session` line starts within the first `maxScenarioSize`
+  /// bytes.
   ///
   /// Replica and client names are resolved against `configuration`, the original exercise's
   /// cluster.
@@ -103,8 +106,8 @@ package struct SubmittedSession: Sendable {
     else {
       return nil
     }
-    // If the exercise has no setup commands, the student may have started at step 0 without first
-    // advancing the lesson to the task.
+    // A student can skip the introduction of an exercise that has no setup commands. The task then
+    // starts at step 0.
     return tree.pausePositions[pauseIndex + 1]
       ?? (scenario.commands.isEmpty ? Moment(branch: 0, step: 0) : nil)
   }

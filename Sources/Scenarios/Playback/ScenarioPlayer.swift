@@ -13,28 +13,29 @@ package struct ScenarioPlayer: Sendable {
   package internal(set) var comparedSimulations: [MirroredSimulation] = []
   /// The result of each expectation checked so far.
   package internal(set) var outcomes: [Outcome] = []
-  /// The correct answer to each question, keyed by the index of its `reveal` line.
+  /// The correct answer to each of the lesson's questions, keyed by the index of the scenario line
+  /// that reveals the answer.
   package internal(set) var solutions: [Int: Solution] = [:]
-  /// The indices of the scenario lines that highlight something on screen and are not yet
-  /// validated.
+  /// The indices of the scenario lines that have highlighted something on screen since the lesson
+  /// last paused.
   ///
-  /// These `point` and `show message` lines are validated when the lesson next pauses.
+  /// At the next pause, the player checks that each highlighted item exists.
   var pendingHighlights: [Int] = []
-  /// Whether this is a control run: the same scenario with every rule enabled.
+  /// Whether the scenario is played without disabling any protocol rules, like the control in an
+  /// experiment.
   package let isControlRun: Bool
-  /// The commands that were rejected, and therefore skipped, in a run with every rule enabled (a
-  /// control run).
+  /// The commands that the simulation rejected and the player skipped; empty unless `isControlRun`
+  /// is true.
   package internal(set) var skippedCommands: [Outcome] = []
-  /// Whether the condition of an earlier `run until` never became true.
+  /// Whether an earlier `run until` command failed to reach its condition.
   var hasUnmetRunUntil = false
   /// The options for replaying the scenario's saved session, if it has one.
   let replayPlan: SessionReplay.Plan
   package internal(set) var report: ReplayReport = ReplayReport()
 
-  /// The result of checking one line of a scenario, or the reason why a command was rejected.
+  /// Whether one line of a scenario passed or failed, and why.
   ///
-  /// The checked lines include `expect`, `control` and `run until`, a lesson's answers and tasks,
-  /// and a saved session's hashes.
+  /// Examples are an expectation, a lesson's answer, a saved session's hash and a rejected command.
   package struct Outcome: Hashable, Sendable {
     /// The line number, counted from one.
     package let line: Int
@@ -54,12 +55,12 @@ package struct ScenarioPlayer: Sendable {
 
   /// Creates a player for a scenario.
   ///
-  /// A control run (`isControlRun`) keeps every protocol rule enabled, and enlarges a cluster with
-  /// too few replicas to four. It checks `control` lines instead of `expect` lines, and skips
-  /// rejected commands.
+  /// If `isControlRun` is true, the player shows how the unmodified protocol behaves. It disables
+  /// no rules, and uses four replicas if the scenario has too few. It checks the scenario's
+  /// `control` lines instead of its `expect` lines, and skips rejected commands.
   ///
-  /// If `keepsPast` is false and the scenario needs no history, memory use stays constant and the
-  /// step limit `limit` does not apply.
+  /// If `keepsPast` is false, the player discards past steps, unless the scenario needs them. That
+  /// saves memory, and the step limit `limit` then does not apply.
   package init(
     _ scenario: Scenario, isControlRun: Bool = false, limit: Int = History.defaultLimit,
     keepingPast keepsPast: Bool = true
@@ -88,14 +89,15 @@ package struct ScenarioPlayer: Sendable {
     }
   }
 
-  /// Whether every expectation so far was met.
+  /// Whether every checked line has passed so far, and any replayed session matches the saved run.
   package var passed: Bool { outcomes.allSatisfy(\.passed) && report.matchesSavedRun }
 
   /// Plays the whole scenario, passing each line and the events of each step to `onEvents`.
   ///
   /// If the scenario has a saved session, the session is replayed from the start instead.
-  /// - Throws: `LanguageError`, with the line, if the simulation rejects a command. An unmet
-  ///   expectation is recorded as an outcome and is not thrown.
+  /// - Throws: `LanguageError`, with the line, if the simulation rejects a command. If
+  ///   `isControlRun` is true or a `run until` has failed, the rejection is only recorded. An unmet
+  ///   expectation is never thrown.
   package mutating func play(
     onEvents: (Scenario.Line, [TraceEvent]) -> Void = { _, _ in }
   ) throws(LanguageError) {
@@ -141,10 +143,10 @@ package struct ScenarioPlayer: Sendable {
     history.world.formatter.whyNot(condition, in: history.world)
   }
 
-  /// Runs a command in a control run, which keeps every rule enabled.
+  /// Runs a command, and records it as skipped if the simulation rejects it.
   ///
-  /// A rejected command is skipped, because the event or message that it expects may never occur
-  /// with the rules enabled.
+  /// The scenario's disabled rules stay enabled in this run, so a command may refer to a message or
+  /// event that never occurs.
   private mutating func playInControlRun(
     _ command: Command, _ line: Scenario.Line, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) {
@@ -158,8 +160,8 @@ package struct ScenarioPlayer: Sendable {
 
   /// Records whether an expected condition holds.
   ///
-  /// If `isSkipped` is true, the method checks only that the condition is valid for this cluster.
-  /// In a run with every rule enabled (`isControlRun`), a skipped condition is ignored entirely.
+  /// If `isSkipped` is true, the condition is not evaluated. An invalid condition is then still
+  /// recorded as a failure, unless `isControlRun` is true.
   private mutating func check(
     _ condition: Condition, _ line: Scenario.Line, unless isSkipped: Bool
   ) {
@@ -181,10 +183,10 @@ package struct ScenarioPlayer: Sendable {
     }
   }
 
-  /// Checks an expectation in the simulation of another protocol that runs alongside for
-  /// comparison.
+  /// Records a failure if `condition` is false in `comparedSimulations[index]`, which runs another
+  /// protocol.
   ///
-  /// A condition that does not apply to that protocol's cluster is ignored.
+  /// A condition that is invalid for that simulation is ignored.
   private mutating func check(_ condition: Condition, _ line: Scenario.Line, in index: Int) {
     comparedSimulations[index].follow(history)
     let world = comparedSimulations[index].world

@@ -5,7 +5,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Builds the labels that every tab uses for a replica's name, role and faults.
+/// Builds the labels that the tabs use for a replica's name, role and faults.
 extension Scene {
   func isSelected(_ id: ReplicaID) -> Bool {
     replica == id && highlightsReplica
@@ -68,8 +68,8 @@ extension Scene {
     }
   }
 
-  /// Returns alternative texts for a replica's role or faults, from longest to shortest, so that
-  /// the caller can pick one that fits.
+  /// Returns alternative texts for a replica's role or faults, the most detailed first, so that the
+  /// caller can pick one that fits.
   private func statusWordings(_ id: ReplicaID) -> [String] {
     if world.isCrashed(id) { return ["CRASHED"] }
     let faultNames: [String] =

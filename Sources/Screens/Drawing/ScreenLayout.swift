@@ -40,7 +40,9 @@ enum ClickTarget: Hashable, Sendable {
   case phaseExplanation(ReplicaID, WhyCell)
 }
 
-/// The regions between the tab bar and the timeline; a part that is not shown has no rows.
+/// The layout of the screen between the tab bar and the timeline.
+///
+/// A hidden region has a height of zero.
 struct BodyLayout {
   /// The regions below the tab's content, from the bottom up: lesson text, next event, description
   /// of the last event, and watch expressions.
@@ -92,9 +94,9 @@ struct BodyLayout {
       scene.display.showsDetails || scene.tab == .ladder
       || scene.tab != .network
         && (scene.cursor.focus == .messages || !scene.highlightedMessageIDs.isEmpty)
-    // When a message is selected, show the list of messages in flight even in big mode or when
-    // zoomed. The Network tab and the zoomed Cluster tab need no list, because they already show
-    // the message.
+    // Zooming and big mode (the layout for projectors) hide the list of messages in flight, unless
+    // a message is selected. Even then, the Network tab and the zoomed Cluster tab need no list,
+    // because they already show that message.
     let showsSelectedMessage: Bool =
       scene.cursor.focus == .messages && scene.tab != .network
       && !(scene.tab == .cluster && scene.display.isZoomed)

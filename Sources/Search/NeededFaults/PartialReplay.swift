@@ -11,17 +11,23 @@ struct PartialReplay: Sendable {
   /// The recorded commands that were skipped because they are invalid in this replay.
   private(set) var skippedCommands: [Command] = []
   /// Whether the condition was met; nil until the replay is over.
+  ///
+  /// A replay without a condition ends with true.
   private(set) var wasConditionMet: Bool?
 
   private var world: World
   private let entries: [RecordedRun.Entry]
   private let omittedIndices: Set<Int>
   private let condition: Condition?
-  /// Whether the condition is checked only at the end of the run, because it already holds at the
-  /// start.
+  /// Whether to check the condition only when the replay ends, instead of after each step.
+  ///
+  /// This is true if the condition holds initially, as `not alice/1 accepted` does, or if there is
+  /// no condition.
   private let checksOnlyAtEnd: Bool
   /// The extra time to run after the last recorded command, because leaving out faults changes the
   /// timing.
+  ///
+  /// It is not used if `checksOnlyAtEnd` is true.
   private let gracePeriod: Duration
   private var entryIndex: Int = 0
   private var hasLeftOutFault: Bool = false

@@ -38,10 +38,11 @@ public protocol Node: Equatable, Fingerprintable, Sendable {
   /// The state of the replicated service.
   var state: Snapshot { get }
 
-  /// The replica's view status; nil if the protocol has no views.
+  /// The replica's current view and whether it is still changing to that view; nil if the protocol
+  /// has no views.
   var stand: ViewStatus? { get }
 
-  /// A summary of the replica for display.
+  /// The replica's role and log, summarised for display.
   var portrait: NodeSummary { get }
 }
 
@@ -98,7 +99,7 @@ public struct NodeSummary: Hashable, Sendable {
     case empty
     /// The number of votes received, and the number required.
     case tally(have: Int, need: Int)
-    /// The sequence number has reached the stage that the column shows.
+    /// The log entry has completed the protocol phase that this column stands for.
     case reached
   }
 }

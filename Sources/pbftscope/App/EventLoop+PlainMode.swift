@@ -13,13 +13,14 @@ extension EventLoop {
   /// report.
   private static let secondsBetweenReports: Double = 4
 
-  /// Reads and answers input lines one at a time, until the user quits or the input ends.
+  /// Reads and answers input lines one at a time, until the user quits, the input ends or printing
+  /// fails.
   ///
   /// This mode neither needs nor reconfigures a terminal, and shows a prompt only if stdin is a
   /// terminal. `problems` lists the errors in the settings file, which are printed first.
   mutating func runPlainMode(reporting problems: [String] = []) throws {
-    // The first model update may announce that an exercise is already solved, so the demo list and
-    // `isPlainMode` must be set before that update.
+    // The first update may announce that an exercise is already solved. That announcement depends
+    // on the list of demos and on `isPlainMode`, so set both first.
     loadDemoList()
     model.display.isPlainMode = true
     _ = model.update(.resize(Self.defaultScreenSize))
@@ -54,8 +55,8 @@ extension EventLoop {
     var responseLines: [String] = []
     let effect = model.handleLine(line) { responseLines.append($0) }
     finishSearch { responseLines.append($0) }
-    // Write the journal before printing, so that every answered command is saved however the
-    // program ends.
+    // Autosave before printing, so that a command is already saved by the time the user sees its
+    // response.
     writeJournal()
     // Ctrl-C normally stops the printing. But if the user pressed Ctrl-C to interrupt the command
     // itself, still print the whole response, provided that it has at most 100 lines.

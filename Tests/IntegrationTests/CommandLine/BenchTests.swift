@@ -53,7 +53,7 @@ import Testing
   {
     let runs = try benchmarkResults(Program.run("bench --only engine-ideal --requests 200").output)
     #expect(runs.count == 2)
-    // 29 messages for each request, and 12 for each of the two checkpoints.
+    // Each of the 200 requests takes 29 messages, and each of the two checkpoints takes 12.
     #expect(runs.allSatisfy { $0.executed == 200 && $0.deliveries == 5_824 })
   }
 
@@ -61,7 +61,9 @@ import Testing
     /// The name of the measurement, such as `start-up`.
     let figure: String
     let value: Double
+    /// The slowest time measured.
     let worst: Double?
+    /// The numbers of screen cells drawn, requests executed and messages delivered.
     let cells, executed, deliveries: Int?
   }
 

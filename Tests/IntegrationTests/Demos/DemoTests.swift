@@ -53,7 +53,7 @@ import Testing
     let end = history.step
     let lastStepTrace = Trace.lines(of: history.traceEvents(of: end))
     let replicas = history.world.replicas
-    // Rewind in large jumps to save time, because every backward move replays from the last
+    // Rewind in large jumps to save time, because a backward move may replay from the last
     // snapshot.
     while history.back() { history.seek(max(history.step - 15, 0)) }
     #expect(history.step == 0)

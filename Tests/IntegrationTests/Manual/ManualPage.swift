@@ -41,7 +41,7 @@ struct ManualPage: CustomStringConvertible, Sendable {
 
   var links: [String] { text.matches(of: #/\]\(([^):]+)\)/#).map { String($0.output.1) } }
 
-  /// The URL fragment that links to each heading.
+  /// The URL fragment that links to each heading below the page's title.
   var anchors: [String] {
     text.split(separator: "\n").filter { $0.hasPrefix("##") }.map { heading in
       String(heading.drop { $0 != " " }.dropFirst().lowercased().replacing(" ", with: "-"))

@@ -8,7 +8,7 @@ import Simulation
 import Testing
 
 @Suite struct `Rule coverage of the test scenarios` {
-  @Test func `every protocol rule's check passes in some scenario and fails in some scenario`() {
+  @Test func `the scenarios exercise both the passing and the failing case of every protocol rule`() {
     let coverage = ScenarioCorpus.combinedResults.coverage
     for rule in Rule.allCases {
       let (acceptedCount, heldBackCount) = coverage[rule]
@@ -17,7 +17,7 @@ import Testing
     }
   }
 
-  @Test func `each protocol rule reports exactly the quantities listed in its definition`() {
+  @Test func `each protocol rule reports the values that it declares, such as a view or vote count`() {
     var reportedQuantities = ScenarioCorpus.combinedResults.observedQuantities
     for seed in UInt64(1)...60 {
       var walk = RandomWalk(seed: seed, keepingTraceEvents: true)
@@ -38,7 +38,7 @@ import Testing
   }
 
   @Test
-  func `a rule check is explained by a specific sentence, not the rule's general description`() {
+  func `the explanation of a rule's verdict does not just repeat the rule's definition`() {
     let examples = ScenarioCorpus.combinedResults.examples
     for rule in Rule.allCases {
       let heldBackSentences = [Verdict.kept, .refused, .notYet, .nothingNew].compactMap {
@@ -48,7 +48,6 @@ import Testing
         Issue.record("\(rule.name) has never told that it holds something back")
       }
       for sentence in heldBackSentences + [examples[rule, .accepted]].compactMap(\.self) {
-        // The rule's generic description may appear only when the check reports no values.
         #expect(!sentence.contains(rule.sentence.dropLast()), "\(rule.name): \(sentence)")
         #expect(!sentence.contains("nil") && !sentence.contains("…"), "\(rule.name): \(sentence)")
       }
@@ -62,7 +61,7 @@ import Testing
     try expectGolden(page, at: name)
   }
 
-  @Test func `the scenarios cover every kind of reason why a request can be waiting`() {
+  @Test func `every kind of explanation for a stalled request appears in some scenario`() {
     for topic in Reason.Topic.allCases where ScenarioCorpus.combinedResults.examples[topic] == nil {
       Issue.record("nobody has waited for: \(topic.sentence)")
     }

@@ -42,9 +42,7 @@ import Testing
         && driver.text.containsWords("ran 2 pasted lines"))
   }
 
-  /// `sliceMilliseconds` limits how long the pasted commands run without a break.
-  ///
-  /// Nil means no limit.
+  /// The pasted commands run in time slices of `sliceMilliseconds`, or all at once if it is nil.
   @Test(arguments: [nil, 1, 2, 3, 5, 70])
   func `a paste stops at a failing line, keeps it for editing and skips the rest`(
     sliceMilliseconds: Int?

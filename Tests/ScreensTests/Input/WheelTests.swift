@@ -40,7 +40,7 @@ import Testing
       let screen = draw(driver.model, driver.model.display.size)
       #expect(screen[region.endX, region.y].glyph == "▲")
       #expect(screen[region.endX, region.endY - 1].glyph == "▼")
-      // Scrolling up passes through every available log line.
+      // Scroll to the top of the log. Each turn of the wheel should move it by one line.
       var wheelTurnCount = 1
       while driver.model.notice == nil, wheelTurnCount < 1_000 {
         driver.turnWheel(.wheelUp, region.origin)
@@ -122,8 +122,7 @@ import Testing
     #expect(
       driver.model.cursor.selectedMessageID == selectedMessage
         && driver.model.notice?.text.contains("Ladder") == true)
-    // The wheel does nothing over the status lines that describe the next event and what the
-    // cluster is waiting for.
+    // The wheel does nothing over the status line that describes the next event.
     driver.turnWheel(.wheelDown, bodyLayout.nextEvent.origin)
     #expect(driver.model.cursor.selectedMessageID == selectedMessage && driver.model.notice == nil)
     let step = driver.model.history.step
@@ -173,7 +172,7 @@ import Testing
   }
 
   @Test
-  func `after a rewind to before the selected message, the Up key selects the last one sent`()
+  func `if the selected message is not sent yet, the Up key selects the latest sent message`()
     throws
   {
     var driver = try GoldenState.request.driver()

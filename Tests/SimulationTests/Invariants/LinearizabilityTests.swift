@@ -44,9 +44,11 @@ import Testing
       calls[callIndex].acceptedResult?.result, for: RequestName(calls[callIndex].request))
   }
 
-  /// Returns whether any order of the calls explains their results.
+  /// Returns whether running the calls one at a time, in some order, would give their accepted
+  /// results.
   ///
-  /// Unanswered calls may be left out.
+  /// A call that finished before another was sent must come first. Unanswered calls may be left
+  /// out.
   private func hasLinearization(
     _ remainingCalls: [Call], from store: KeyValueStore = KeyValueStore()
   )
@@ -94,8 +96,8 @@ import Testing
             run.accept(
               pendingCalls.remove(at: randomInteger(below: pendingCalls.count)), falseResult) != nil
           isLinearizable = hasLinearization(run.calls)
-          // The checker may miss a violation only while it reports that it has postponed checking
-          // some results.
+          // While calls are pending, the checker may postpone some checks and so report a violation
+          // late. Otherwise it must agree with the brute-force search.
           if !isViolated, run.checker.backlog.uncheckedResultCount > 0, !pendingCalls.isEmpty {
             deferralCount += 1
           } else if isViolated == isLinearizable {
@@ -143,7 +145,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  mutating func `with little concurrency, unchecked results do not pile up during a long run`(
+  mutating func `the checker keeps up with a long run in which few operations overlap`(
     hasUnansweredCalls: Bool
   ) {
     let unansweredCalls =
@@ -163,7 +165,7 @@ import Testing
 
   @Test
   mutating func
-    `if one key has too many possible orderings, the checker still checks the other keys`()
+    `the checker gives up on a key with too many concurrent writes but checks other keys`()
   {
     for letter in "abcdefgh" { send(.append(key: "x", value: "\(letter)"), isFaulty: true) }
     #expect(accept(send(.get(key: "x")), "z") == nil)

@@ -4,10 +4,12 @@
 public struct Selection: Hashable, Sendable {
   /// The reason why a digest was chosen for a sequence number.
   public enum Reason: Hashable, Sendable {
-    /// The digest comes from the prepared certificate with the highest view; `from` lists the
-    /// replicas that reported that certificate.
+    /// The replicas in `from` reported the digest as prepared in the given view.
+    ///
+    /// Among signed VIEW-CHANGEs, the certificate with the highest view wins, unless the rule
+    /// `highest-view` is disabled.
     case proof(View, from: [ReplicaID])
-    /// No VIEW-CHANGE in V has a certificate for the sequence number, so it gets the null request.
+    /// No prepared request was chosen for the sequence number, so it gets the null request.
     case null
   }
 
@@ -20,11 +22,14 @@ public struct Selection: Hashable, Sendable {
 
   /// *min-s*: the latest stable checkpoint in V.
   public let minS: SequenceNumber
-  /// *max-s*: the highest sequence number with a prepared certificate in V.
+  /// *max-s*: the highest sequence number that the new view must re-propose, or min-s if there is
+  /// none.
   public let maxS: SequenceNumber
-  /// The proof of the checkpoint at min-s.
+  /// The proof that the checkpoint at min-s is stable.
   public let stableProof: StableProof
-  /// The chosen digest for each sequence number above min-s, up to max-s.
+  /// The digests chosen for the sequence numbers above min-s, up to max-s.
+  ///
+  /// Rows may be missing because of the `maxRows` limit, or because null requests are disabled.
   public let rows: [Row]
   /// How many sequence numbers up to max-s are left out of `rows` because of the `maxRows` limit.
   public let omittedRowCount: Int
@@ -120,15 +125,19 @@ extension Selection {
     return certificates
   }
 
-  /// Creates a selection from rows that ``ClaimDecision`` has already chosen, as in view changes
-  /// that use MACs instead of signatures.
+  /// Creates a selection from rows that have already been chosen.
+  ///
+  /// View changes with MACs use this initialiser, because they choose the rows by a different
+  /// procedure.
   init(minS: SequenceNumber, maxS: SequenceNumber, stableProof: StableProof, rows: [Row]) {
     (self.minS, self.maxS, self.stableProof, self.rows) = (minS, maxS, stableProof, rows)
     omittedRowCount = 0
   }
 
-  /// Returns rule results that explain each row of O: the chosen and superseded certificates, or
-  /// the use of a null request.
+  /// Explains how the digests in O were chosen, as a list of rule results.
+  ///
+  /// Each null request gets one result. If the rule `highest-view` is enabled, so does each chosen
+  /// certificate, and each lower view whose certificate it supersedes.
   static func ruleResults(
     on viewChanges: [ViewChange], _ selection: Selection, _ rulesOff: RuleSet
   ) -> [RuleResult] {
@@ -152,16 +161,19 @@ extension Selection {
 
 /// Decides whether enough VIEW-CHANGEs have arrived to choose the new view's re-proposals.
 extension Selection {
+  /// The outcome of trying to choose the re-proposals from the VIEW-CHANGEs received so far.
   public enum Choice: Hashable, Sendable {
     case decided(Selection)
     /// More VIEW-CHANGEs are needed.
     case waits(Shortage)
   }
 
-  /// The reason why the new view's proposals cannot be chosen yet.
+  /// A count that is still too low for the new primary to choose its re-proposals.
   ///
-  /// There are too few VIEW-CHANGEs, too few replicas that hold a checkpoint, or too few that
-  /// report a sequence number as unprepared.
+  /// It counts one of the following:
+  /// - The VIEW-CHANGEs received.
+  /// - The replicas that hold a checkpoint from which the view could start.
+  /// - The replicas that prepared nothing at `sequence`.
   public struct Shortage: Hashable, Sendable {
     /// The undecided sequence number, or nil if no starting checkpoint has been chosen yet.
     public let sequence: SequenceNumber?

@@ -12,13 +12,13 @@ enum Lookup: Sendable {
 ///
 /// The history is scanned in small chunks of steps, so that key presses are not delayed.
 package struct Lookups: Sendable {
-  /// The number of chunks (blocks of history steps) that a scan reads after each key press or timer
-  /// tick.
+  /// How many chunks of the history a scan reads after each key press or timer tick.
   ///
-  /// Reading two chunks takes about half the time of one screen frame.
+  /// A chunk is the steps between two snapshots. Reading two chunks takes about half the time of
+  /// one screen frame.
   static let chunksPerInput: Int = 2
 
-  /// The simulation one step earlier; nil at the first step.
+  /// The simulation one step earlier; nil at the first step or when it is not cached.
   @CopyOnWrite package internal(set) var previousWorld: World?
   /// The step that the slowest background scan of the history has reached; nil when all scans are
   /// complete.
@@ -31,8 +31,9 @@ package struct Lookups: Sendable {
   /// The past values of the expressions listed in the Values window.
   private(set) var valuesWindowHistory: WatchHistory = WatchHistory()
 
-  /// Scans up to `chunkLimit` further blocks of history steps, or the rest of the history if
-  /// `chunkLimit` is nil.
+  /// Scans up to `chunkLimit` more chunks of the history, or all the rest if `chunkLimit` is nil.
+  ///
+  /// The limit does not apply to `.messages`.
   mutating func continueScan(
     _ lookup: Lookup, in history: History, atMost chunkLimit: Int? = chunksPerInput
   ) {

@@ -3,7 +3,7 @@ internal import Language
 internal import PBFT
 
 extension StatusGroup {
-  /// Alternative summaries of this group of STATUS events, giving the message counts and senders.
+  /// Alternative one-line summaries of the group, such as `3 STATUS from R1 R2` and `3 STATUS`.
   ///
   /// They run from longest to shortest, so that the caller can pick one that fits.
   var summaryTexts: [String] {

@@ -4,7 +4,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// One option in the Ladder tab's filter window.
+/// One option in the window that filters the Ladder tab's message sequence diagram.
 enum LadderFilterLine: Hashable {
   case everything
   case sequence
@@ -21,7 +21,7 @@ enum LadderFilterLine: Hashable {
   }
 }
 
-/// The window in which the user chooses which rows the Ladder tab shows.
+/// The window that filters the rows of the message sequence diagram on the Ladder tab.
 struct LadderFilterWindow: ListWindow {
   var choice: Int = 0
   private var filter: LadderFilter = LadderFilter()
@@ -66,7 +66,7 @@ struct LadderFilterWindow: ListWindow {
   /// Changes a filter option.
   ///
   /// A positive `distance` increases a number or ticks a checkbox, and a negative one does the
-  /// opposite. Nil toggles the option.
+  /// opposite. Nil toggles the option. The option `everything` always clears the filter.
   private func change(_ line: LadderFilterLine, by distance: Int?, _ context: inout ActionContext) {
     let world: World = context.world
     var filter: LadderFilter = filter
@@ -81,8 +81,8 @@ struct LadderFilterWindow: ListWindow {
         "no sequence number has been assigned", &context)
       if let newValue { filter.sequence = newValue.value.map { SequenceNumber($0) } }
     case .view:
-      // A Multi-Paxos ballot is a pair (round, replica). Map views and ballots to consecutive
-      // indices, so that the user can step through them.
+      // A view is a pair (epoch, number), and a Multi-Paxos ballot is a pair (round, replica).
+      // Flatten each pair to one index, so that the user can step through them.
       let viewsPerRound: Int =
         world.settings.protocol.hasBallots ? world.machines.count : View(0, in: 1).number
       func index(_ view: View) -> Int { view.epoch * viewsPerRound + view.numberInEpoch }
@@ -104,7 +104,9 @@ struct LadderFilterWindow: ListWindow {
     if isOn { values.insert(value) } else { values.remove(value) }
   }
 
-  /// Returns a numeric option's value after moving by `distance`; at the end of the range, shows an
+  /// Adds `distance` to a numeric filter, or toggles the filter if `distance` is nil.
+  ///
+  /// The values run from "any" through `minimum` to `maximum`. Moving past either end shows an
   /// error and returns nil.
   private func steppedValue(
     _ current: Int?, _ distance: Int?, _ minimum: Int, _ maximum: Int, _ valuePrefix: String,

@@ -10,7 +10,9 @@ internal import Simulation
 struct MessageTab: TabDefinition {
   /// The tab from which this one was opened; Esc returns to it.
   var previousTab: Tab = .cluster
-  /// The ID of the selected recipient's copy of the message; nil while no message has been sent.
+  /// The ID of the selected message, or nil if none is selected.
+  ///
+  /// A multicast has a separate ID for each recipient.
   var messageID: Int?
   /// Whether the arrow keys scroll the details pane rather than select a recipient.
   var isDetailsFocused = false
@@ -35,7 +37,7 @@ struct MessageTab: TabDefinition {
     let branchEndStep: Int
   }
 
-  /// The selected recipient's copy of the message.
+  /// The selected message as sent to one recipient; a multicast has one such copy per recipient.
   var selectedCopy: SentCopy? { messageID.flatMap { sentMessage?.copy($0) } }
 
   static let title = "Message"

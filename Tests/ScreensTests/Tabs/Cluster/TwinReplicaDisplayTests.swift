@@ -15,7 +15,7 @@ import Testing
   ]
 
   @Test(arguments: 0..<3)
-  func `the Quorums tab has a column for the second copy of a replica that runs twice`(_ index: Int)
+  func `when a replica runs as two copies, the Quorums tab has a column for each`(_ index: Int)
     throws
   {
     var driver = try ScreenDriver()
@@ -48,7 +48,7 @@ import Testing
   }
 
   @Test
-  func `the status line reports a request known only to the second copy of a cloned replica`()
+  func `when a replica runs as two copies, the status line says if only the second has a request`()
     throws
   {
     var mentionCount = 0
@@ -90,7 +90,7 @@ import Testing
   }
 
   @Test
-  func `the Quorums tab explains why only one copy of a cloned replica receives a vote`() throws {
+  func `when a replica runs as two copies, the Quorums tab explains why one misses a vote`() throws {
     var driver = try ScreenDriver()
     for line in ["twin R3 R1 alice | R0 R2 bob", "run 400ms"] { driver.command(line) }
     var reasonsSeen: Set<String> = []
@@ -119,7 +119,7 @@ import Testing
   private static var twinName: Regex<Substring> { #/R3'[ :]/# }
 
   @Test(arguments: [(80, 24), (120, 36)])
-  func `a cloned replica's second copy is shown only while that copy is running`(
+  func `when a replica stops running as two copies, the second copy disappears from the tabs`(
     _ columns: Int, _ rows: Int
   ) throws {
     var driver = try ScreenDriver()

@@ -3,7 +3,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `Measuring a request's latency when its replies are lost` {
-  @Test func `a request's latency in network hops includes lost replies and the retransmission`()
+  @Test func `a request takes seven message delays if lost replies force the client to retry`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver("", "cut *>alice", "run 700ms", "heal", "run 1s")
@@ -11,7 +11,7 @@ import Testing
     driver.expect("7 message delays")
   }
 
-  @Test func `a client's retry that arrives after execution does not add to the counted latency`()
+  @Test func `a request still takes five message delays if the client retried before it executed`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver(

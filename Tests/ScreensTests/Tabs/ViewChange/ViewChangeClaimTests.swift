@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test(arguments: [(80, 24), (120, 36)])
-  func `the tab shows what each VIEW-CHANGE reports for an undecided sequence number`(
+  func `the tab shows the VIEW-CHANGEs while the new primary cannot yet choose what to propose`(
     _ columns: Int, _ rows: Int
   )
     throws
@@ -42,7 +42,7 @@ import Testing
     #expect(text.containsWords(expectedText), "\(text)")
   }
 
-  @Test func `a NEW-VIEW that a backup accepts only after a wait is shown as verified`() throws {
+  @Test func `a NEW-VIEW is shown as verified once the backup gets the missing VIEW-CHANGE-ACKs`() throws {
     var driver = try driver("unconfirmed")
     driver.command("heal")
     driver.command("run until R2 view 1")

@@ -81,8 +81,8 @@ extension ViewChangeTabTests {
     }
     for _ in 0..<300 where driver.model.viewChangeTable.completedStageCount < 4 {
       driver.keys("0 down")
-      // The table has no cells for VIEW-CHANGE-ACKs, so step forward when no in-flight message is
-      // selected.
+      // Deliver the selected message with `g`. If none is selected, step forward instead, because
+      // VIEW-CHANGE-ACKs cannot be selected in the table.
       driver.keys(driver.model.selectedEnvelopes.isEmpty ? "right" : "g")
     }
     #expect(
@@ -92,7 +92,7 @@ extension ViewChangeTabTests {
   }
 
   @Test
-  func `the View change tab draws at every size and responds to a presentation remote`() throws {
+  func `the View change tab renders at terminal sizes from 60x18 to 300x100`() throws {
     for replicaCount in [4, 7, 13] {
       var driver = try ScreenDriver(replicas: replicaCount)
       driver.press(.step, times: 15)
@@ -111,6 +111,8 @@ extension ViewChangeTabTests {
           }
         }
       }
+      // Page Up and Page Down, the keys of a presentation remote, move one step without leaving the
+      // tab.
       let step = driver.model.history.step
       driver.press(.pageUp)
       #expect(driver.model.history.step == step - 1 && driver.model.tab == .viewChange)
