@@ -7,11 +7,11 @@ package struct ZipArchive: Sendable {
   private var centralDirectory: [UInt8] = []
   private var entryCount: Int = 0
 
-  /// Version 2.0 of the format, which every reader supports.
+  /// Version 2.0 of the zip format, which is widely supported.
   private static let formatVersion: Int = 20
   /// The flag that says that names are in UTF-8.
   private static let utf8Flag: Int = 1 << 11
-  /// 1 January 1980, the earliest date of the format.
+  /// 1 January 1980, the earliest date that a zip file can store.
   private static let entryDate: Int = 1 << 5 | 1
   /// The "version made by" field, which names Unix as the creating system so that unzip tools apply
   /// `fileMode`.
@@ -62,7 +62,7 @@ package struct ZipArchive: Sendable {
     ~bytes.reduce(UInt32.max) { crcTable[Int(UInt8(truncatingIfNeeded: $0) ^ $1)] ^ ($0 >> 8) }
   }
 
-  /// The remainder of each byte under the reflected CRC-32 polynomial.
+  /// The CRC-32 lookup table, with one entry for each byte value.
   private static let crcTable: [UInt32] = (0..<256).map { (byte: UInt32) -> UInt32 in
     var remainder: UInt32 = byte
     for _ in 0..<8 { remainder = (remainder >> 1) ^ (remainder & 1 == 1 ? 0xedb8_8320 : 0) }

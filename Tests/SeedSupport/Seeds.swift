@@ -3,7 +3,7 @@ internal import Testing
 
 /// The seeds for randomised tests.
 ///
-/// Setting `PBFT_SEED` restricts the tests to that one seed.
+/// Setting `PBFT_SEED` replaces these seeds with that one seed.
 public enum Seeds {
   /// The seed in the `PBFT_SEED` environment variable, or nil if there is none.
   public static let fromEnvironment = ProcessInfo.processInfo.environment["PBFT_SEED"].flatMap {
@@ -11,6 +11,8 @@ public enum Seeds {
   }
 
   /// Splits the seeds `1...count` into `parts` groups for parallel tests, and returns group `part`.
+  ///
+  /// If `PBFT_SEED` is set, group 0 holds only that seed and the other groups are empty.
   public static func part(_ part: Int, of parts: Int, outOf count: Int) -> [UInt64] {
     if let fromEnvironment { return part == 0 ? [fromEnvironment] : [] }
     return stride(from: part, to: count, by: parts).map { UInt64($0) + 1 }

@@ -55,8 +55,8 @@ extension PaxosReplica {
 
   /// Becomes leader once a majority, including this replica, has promised.
   ///
-  /// The new leader re-proposes every value that may have been chosen, then proposes the waiting
-  /// requests.
+  /// The new leader re-proposes the unexecuted values that may have been chosen, then proposes the
+  /// waiting requests.
   private mutating func becomeLeaderIfElected(_ effects: inout [Effect]) {
     guard promiseTally.verdict == .accepted else { return }
     role = .leader
@@ -70,8 +70,8 @@ extension PaxosReplica {
     let highestAccepted = promises.flatMap(\.acceptedEntries).map(\.sequence).max() ?? executed
     nextSequence = max(highestAccepted, logEnd, executed).next
     execute(&effects)
-    // Executed entries are not re-proposed. Announce the highest chosen sequence number again, for
-    // the replicas that lack those entries.
+    // Other replicas may lack entries that this leader has executed and will not re-propose.
+    // Resetting this value makes the leader announce again that those entries are chosen.
     lastAnnouncedCommit = .zero
     var n = executed
     while n.next < nextSequence {
@@ -81,8 +81,9 @@ extension PaxosReplica {
     proposeWaitingRequests(&effects)
   }
 
-  /// Re-proposes the value with the highest ballot in the PROMISEs, or a no-op if they report none
-  /// (Paxos Made Simple §2.2, §3).
+  /// Re-proposes the value that may have been chosen at `n` (Paxos Made Simple §2.2, §3).
+  ///
+  /// If there is none, it proposes a no-op, unless the rule `no-op-fills` is disabled.
   private mutating func repropose(_ n: SequenceNumber, _ effects: inout [Effect]) {
     if let selectedEntry = entryToRepropose(at: n) {
       reportRule(
@@ -122,8 +123,9 @@ extension PaxosReplica {
     return .accepted(.nackTells, viewValues(message))
   }
 
-  /// Records the round of a higher ballot and steps down, without promising that ballot (Paxos Made
-  /// Simple §2.2).
+  /// Steps down on seeing a higher ballot, without promising that ballot (Paxos Made Simple §2.2).
+  ///
+  /// The replica remembers the ballot's round number, so that its own next ballot is higher.
   mutating func observeHigherBallot(_ ballot: View, _ effects: inout [Effect]) {
     highestRound = max(highestRound, ballot.epoch)
     stepDown(supersededBy: ballot, &effects)

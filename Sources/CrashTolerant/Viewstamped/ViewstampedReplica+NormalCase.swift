@@ -14,8 +14,8 @@ extension ViewstampedReplica {
   /// Returns whether the unexecuted part of the log holds this request, or a later request from the
   /// same client.
   ///
-  /// Searching the log itself ensures that a request can be proposed again if a view change drops
-  /// it from the log.
+  /// If a view change drops the request from the log, the result becomes false, so the request can
+  /// be proposed again.
   func isOrdered(_ request: Request) -> Bool {
     entries.dropFirst(executed.number).contains { $0.containsOrSupersedes(request) }
   }
@@ -48,8 +48,10 @@ extension ViewstampedReplica {
 
   // MARK: Backups
 
-  /// Handles a PREPARE: appends and acknowledges the batch, or buffers it if earlier entries are
-  /// missing.
+  /// Handles a PREPARE.
+  ///
+  /// A backup in the message's view appends and acknowledges the batch. If earlier entries are
+  /// missing, it requests them instead, and buffers the batch if there is room.
   mutating func handlePrepare(
     _ batch: Batch, at n: SequenceNumber, _ committed: SequenceNumber,
     _ message: CrashTolerantMessage,
@@ -185,7 +187,7 @@ extension ViewstampedReplica {
     let backupCount = acknowledgementCount(for: n)
     let values = Values(.have, backupCount, .need, requiredAcknowledgements, .n, n.number)
     guard n > executed else {
-      // A backup that repeats an acknowledgement has missed the commit, so send it a COMMIT.
+      // A backup that repeats an acknowledgement may have missed the commit, so send it a COMMIT.
       if n <= previouslyAcknowledged { send(.commit(executed), to: message.replica, &effects) }
       return .nothingNew(.prepareOkCounts, values)
     }

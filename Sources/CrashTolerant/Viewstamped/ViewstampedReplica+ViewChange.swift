@@ -24,10 +24,10 @@ extension ViewstampedReplica {
     submitLogIfReady(&effects)
   }
 
-  /// Submits this replica's DO-VIEW-CHANGE once a quorum has entered the view.
+  /// Submits this replica's DO-VIEW-CHANGE once a quorum has joined the view change.
   ///
-  /// Waiting for a quorum ensures that the view is not forgotten in a crash (VR Revisited §4.2,
-  /// §8.2).
+  /// Waiting ensures that other replicas still know of the new view if this one crashes (VR
+  /// Revisited §4.2, §8.2). With the rule `two-exchanges` disabled, the replica does not wait.
   mutating func submitLogIfReady(_ effects: inout [Effect]) {
     guard status == .viewChange, !hasIssuedDoViewChange else { return }
     let tally = startViewChangeTally
@@ -43,7 +43,7 @@ extension ViewstampedReplica {
     }
   }
 
-  /// The result of checking whether enough other replicas have entered this view to form a quorum.
+  /// The result of checking whether a quorum, counting this replica, has joined the view change.
   private var startViewChangeTally: RuleResult {
     .tally(
       .twoExchanges, have: viewChangeSenders.count, need: settings.voteThresholds.quorum - 1,
@@ -92,7 +92,7 @@ extension ViewstampedReplica {
     return tally
   }
 
-  /// Handles a DO-VIEW-CHANGE, which also shows that its sender has entered the view.
+  /// Handles a DO-VIEW-CHANGE, and counts its sender as having joined the view change.
   mutating func handleDoViewChange(
     _ doViewChange: DoViewChange, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -148,10 +148,10 @@ extension ViewstampedReplica {
     proposeWaitingRequests(&effects)
   }
 
-  /// The DO-VIEW-CHANGE whose log the new primary adopts: the one whose sender was in normal
-  /// operation in the highest view.
+  /// The DO-VIEW-CHANGE with the most recent log, which the new primary adopts.
   ///
-  /// Ties go to the longer log, and then to the lower replica ID.
+  /// Logs are ranked by the last view in which their sender operated normally, unless the rule
+  /// `latest-normal-view` is disabled. Ties go to the longer log, and then to the lower replica ID.
   public var bestDoViewChange: DoViewChange? {
     doViewChanges.min { lhs, rhs in
       if lhs.lastNormalView != rhs.lastNormalView, !isOff(.latestNormalView) {
@@ -162,7 +162,8 @@ extension ViewstampedReplica {
     }
   }
 
-  /// Handles a START-VIEW: adopts the new primary's log and returns to normal status.
+  /// Handles a START-VIEW: adopts the new primary's log and returns to normal status, unless the
+  /// message is outdated or a duplicate.
   mutating func handleStartView(
     _ log: ViewLog, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {

@@ -20,8 +20,10 @@ package enum MissingVoteCause: Hashable, Sendable {
 }
 
 extension QuorumTable {
-  /// Returns why the replica in `column` lacks a vote; `isSent` says whether the sender has already
-  /// sent that vote.
+  /// Returns why a vote has not reached its recipient.
+  ///
+  /// `column` is the recipient's column in the table. `isSent` says whether the sender has already
+  /// sent the vote.
   package func missingVoteCause(
     of voteStatus: VoteStatus, isSent: Bool, in column: QuorumColumn, _ world: World
   ) -> MissingVoteCause {
@@ -58,8 +60,9 @@ extension QuorumTable {
 }
 
 extension QuorumColumn {
-  /// Whether the vote is for a view that this column's replica has not entered, and the replica has
-  /// not buffered the vote.
+  /// Returns whether the replica cannot use a vote because the vote is for a later view.
+  ///
+  /// The result is false for a vote that the replica has buffered, and for a CHECKPOINT.
   package func isLeftBehind(by voteStatus: VoteStatus) -> Bool {
     guard let view = voteStatus.view, view > self.view else { return false }
     return voteStatus.state != .later && voteStatus.kind != .checkpoint

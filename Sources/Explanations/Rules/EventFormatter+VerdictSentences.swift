@@ -3,7 +3,7 @@ internal import PBFT
 internal import Simulation
 
 extension EventFormatter {
-  /// Returns a sentence for each possible outcome of `rule`, such as acceptance or rejection,
+  /// Returns the sentences that explain the outcomes of `rule`, such as acceptance or rejection,
   /// filled in with the values in `facts`.
   func sentences(of rule: Rule, _ facts: RuleValueFormatter) -> VerdictSentences {
     switch rule {
@@ -1033,11 +1033,10 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the sentences for the rule that chooses a new view's starting checkpoint.
+  /// Returns the sentences that explain whether a new view can start from a checkpoint.
   ///
-  /// The rule has two conditions: f + 1 replicas hold the checkpoint, and a quorum of replicas have
-  /// no later stable checkpoint. If a condition fails, `facts` holds the number of replicas that
-  /// meet it.
+  /// First, f + 1 replicas must hold the checkpoint. Second, a quorum of replicas must have no
+  /// later stable checkpoint. If either count is too low, `facts` holds that count.
   private func checkpointChoiceSentences(_ facts: RuleValueFormatter) -> VerdictSentences {
     let checkpointPhrase: String = "the checkpoint at \(facts.sequenceText)"
     let holdersText: String =

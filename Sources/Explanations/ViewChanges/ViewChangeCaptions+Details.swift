@@ -14,6 +14,8 @@ extension ViewChangeCaptions {
   }
 
   /// Describes what a replica is waiting for, its timer, and the VIEW-CHANGEs that it sent.
+  ///
+  /// The result is empty for a non-member, and in protocols other than PBFT.
   package func details(of id: ReplicaID) -> [String] {
     guard let pbftFormatter, table.members.contains(id) else { return [] }
     return pbftFormatter.statusLines(of: id) + pbftFormatter.timerDetails(id)
@@ -32,7 +34,8 @@ extension ViewChangeCaptions {
     }
   }
 
-  /// Describes how the new view's proposal for sequence number `n` is chosen.
+  /// Describes how the new view's proposal for sequence number `n` is chosen; empty in protocols
+  /// other than PBFT.
   package func details(of n: SequenceNumber) -> [String] {
     table.derivations.flatMap { derivation in
       derivation.rows.filter { $0.sequence == n }.flatMap {

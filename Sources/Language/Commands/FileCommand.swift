@@ -2,7 +2,7 @@ package import Simulation
 
 /// A prompt command that reads or writes a file, or starts a new simulation.
 ///
-/// It cannot appear in a scenario.
+/// A scenario cannot run these commands; its own `world` line only gives its initial settings.
 package enum FileCommand: Hashable, Sendable {
   /// `save "FILE"`: writes the session to a file.
   case save(String)
@@ -119,8 +119,8 @@ extension Parser {
 }
 
 extension Completer {
-  /// Returns the completions for the arguments of a file command; nil if the line is not a file
-  /// command.
+  /// Returns the completions for the arguments of `open`, `save`, `export` or `load "FILE"`; nil
+  /// for any other command.
   func fileCommand(_ keyword: String, _ arguments: [String]) -> [Completion]? {
     let fileNameCompletion = Completion("\"", "a file name in quotation marks")
     switch (keyword, arguments.last?.lowercased()) {

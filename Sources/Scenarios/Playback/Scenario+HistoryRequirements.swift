@@ -6,14 +6,14 @@ internal import Simulation
 extension Scenario {
   /// Whether earlier steps must be kept while the scenario plays.
   ///
-  /// They are needed to rewind, to replay a saved session, to check a task set for the student, and
-  /// to run other protocols for comparison.
+  /// They are needed to rewind, to replay a saved session, to check an exercise, and to run other
+  /// protocols for comparison.
   package var needsHistory: Bool {
     session != nil || !otherProtocols.isEmpty
       || statements.contains { statement in
         switch statement {
         case .time(let command): command.needsPast
-        // A task for the student is checked by running its solution on a copy of the history.
+        // An exercise needs the history, because its solution is checked on a copy of that history.
         case .lesson(.freePlay), .lesson(.task): true
         default: false
         }
@@ -22,9 +22,9 @@ extension Scenario {
 
   /// Whether the simulation must keep its records of old sequence numbers.
   ///
-  /// The records are needed if the scenario queries them, or injects faults whose effects are
-  /// checked against them. If all replicas are correct and all rules are enabled, no replica acts
-  /// on a sequence number below every low watermark, so those records can be discarded.
+  /// The records are needed if the scenario queries them or could violate safety, for example with
+  /// a Byzantine fault or a disabled rule. Otherwise no replica acts on a sequence number once all
+  /// low watermarks have passed it, so its record can be discarded.
   var needsPastRecords: Bool {
     let settings = configuration.settings
     return !settings.rulesOff.isEmpty || !settings.cluster.hasEnoughReplicas
@@ -67,7 +67,8 @@ extension Command {
 }
 
 extension Condition {
-  /// Whether the condition asks about a specific sequence number, digest, request or sent message.
+  /// Whether evaluating the condition may require the records of old sequence numbers, requests or
+  /// sent messages.
   fileprivate var needsPastRecords: Bool {
     switch self {
     case .phase, .accepted, .sent, .contains(_, _, .some, _), .executed(_, .some, _): true

@@ -5,7 +5,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Builds the labels that every tab uses for phases, votes, timers and watermarks.
+/// Builds the labels that the tabs share for phases, votes, timers and watermarks.
 extension Scene {
   /// The sequence numbers that the lesson currently highlights.
   var lessonHighlightedSequences: [SequenceNumber] {
@@ -16,9 +16,11 @@ extension Scene {
 
   /// The sequence number that the tabs focus on.
   ///
-  /// A sequence number highlighted by the lesson takes priority. The fallbacks are, in order: the
-  /// number in the last event's message, a number with conflicting requests, and the number in
-  /// progress.
+  /// It is the first of these that exists:
+  ///  - the one that the lesson highlights
+  ///  - the one proposed or voted on in the last step
+  ///  - one with conflicting requests
+  ///  - the one in progress
   var focusedSequence: SequenceNumber {
     lessonHighlightedSequence ?? lastEventSequence ?? world.sequenceInConflict
       ?? world.sequenceInProgress
@@ -108,7 +110,8 @@ extension Scene {
 
   /// Returns a label for the phase of `n` in an equivocating primary's own log.
   ///
-  /// The result is nil if the replica sent no conflicting proposals for `n`.
+  /// The result is nil unless the replica is still equivocating and has sent conflicting proposals
+  /// for `n` in its current view.
   func equivocatorPhase(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span? {
     guard !equivocatedRequests(at: n, by: id).isEmpty else { return nil }
     let phaseName: String = formatter.phaseWord(world.progress(of: n, at: id))
@@ -125,22 +128,24 @@ extension Scene {
       votes.need > 5
       ? "\(votes.have)/\(votes.need)"
       : bar(votes.have, of: votes.need, glyphs.received, glyphs.incomplete)
-    // The short name for VIEW-CHANGE votes is "new view" rather than "votes". The label appears
-    // below a request, so "votes" would seem to mean votes for that request.
+    // Below a request, "votes" would read as votes for that request, so VIEW-CHANGEs are labelled
+    // "new view".
     let shortName: String = votes.kind == .viewChange ? "new view" : "votes"
     return Span(
       firstFitting(width, ["\(name) \(countText)", "\(shortName) \(countText)", countText]))
   }
 
-  /// Returns the vote count for the next phase or, if there is none, a remark on the request's
-  /// progress.
+  /// Returns a label with the votes collected for the request's next phase.
+  ///
+  /// If no votes are being collected, the label is a remark on the request's progress, or nil if
+  /// there is no remark.
   func detailLabel(_ progress: SequenceProgress, width: Int) -> Span? {
     progress.votes.map { voteLabel($0, width: width) }
       ?? formatter.remarkText(progress).map { Span($0, .muted) }
   }
 
-  /// Returns the vote count for a replica's next checkpoint, or a note that its checkpoint is
-  /// stable (§4.3).
+  /// Returns the vote count for a replica's next checkpoint, or a note that its checkpoint has just
+  /// become stable (§4.3); nil if neither applies.
   func checkpointLabel(_ id: ReplicaID, width: Int) -> Span? {
     guard let state = world.pbft(id) else { return nil }
     guard let nextCheckpoint = world.nextCheckpointTally(at: state) else {
@@ -164,7 +169,8 @@ extension Scene {
 
   /// Returns a one-line status for a replica, usually the votes that it is collecting.
   ///
-  /// A primary that sent conflicting proposals shows the phase in its own log instead.
+  /// For a primary that sent conflicting proposals, the status is the phase that `n` has reached in
+  /// its log. For a crashed replica, it is empty.
   func quorumLabel(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span {
     guard !world.isCrashed(id) else { return Span("") }
     if let phase = equivocatorPhase(n, at: id, width: width) { return phase }
@@ -207,7 +213,8 @@ extension Scene {
     return tenths < 100 ? "\(tenths / 10).\(tenths % 10)s" : "\(tenths / 10)s"
   }
 
-  /// Returns a label with a replica's low and high watermarks (§4.3).
+  /// Returns a label with a replica's low and high watermarks (§4.3); empty if the protocol has
+  /// none.
   ///
   /// If there is space, a bar shows where the last executed sequence number lies between them.
   func watermarkLine(_ id: ReplicaID, width: Int) -> [Span] {

@@ -14,7 +14,9 @@ struct TimelineBar: Hashable {
     self.columns = max(columns, 1)
   }
 
-  /// Returns the cell that shows a step; only the last step maps to the last cell.
+  /// Returns the cell that shows a step.
+  ///
+  /// In a bar with several cells, no step before the last one maps to the last cell.
   func cell(of step: Int) -> Int {
     guard lastStep > firstStep else { return 0 }
     return (min(max(step, firstStep), lastStep) - firstStep) * (columns - 1)
@@ -41,11 +43,10 @@ struct TimelineBar: Hashable {
   }
 }
 
-/// A symbol on the timeline bar; the cases are in order of increasing priority.
+/// A symbol on the timeline bar.
 ///
-/// If several symbols fall in one cell, the one with the highest priority is shown. The current
-/// step and violations rank highest, then the user's faults and notes, then new views. Events that
-/// the user can find in other ways rank lowest.
+/// If several symbols fall in one cell, the one declared last here is shown. Events that the user
+/// can find in other ways therefore come first.
 enum TimelineMark: Hashable {
   case checkpoint, viewChange, fork
   /// A new view began; the value is the last view entered during the steps that the bar's cell

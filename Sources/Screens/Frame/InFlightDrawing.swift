@@ -31,7 +31,7 @@ struct InFlightDrawing: Drawing {
   private func drawInFlight(_ buffer: inout CellBuffer, _ region: Region) {
     guard region.rows > 0 else { return }
     let isFocused = scene.cursor.focus == .messages
-    // Choose a heading that leaves a space before the list.
+    // Shorten the heading if necessary, so that it does not touch the list to its right.
     let count = scene.inFlight.count
     let heading = firstFitting(
       Self.listIndent - 2, ["in flight \(count)", "\(count) msgs", "\(count)"])

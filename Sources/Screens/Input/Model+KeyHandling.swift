@@ -9,8 +9,8 @@ extension Model {
   package mutating func update(_ input: Input) -> UpdateEffect {
     let stateBeforeInput = stateSnapshot
     defer { refreshDerivedState(stateBeforeInput) }
-    // Any input other than a timer tick ends the animation, so that animations never delay a key
-    // press.
+    // Any input other than a timer tick ends the animation of a manual step, so that it never
+    // delays a key press.
     if input != .tick { playback.stepAnimation = nil }
     if isWorking, let response = handleWhileWorking(input) { return response }
     switch input {
@@ -205,10 +205,10 @@ extension Model {
     return .none
   }
 
-  /// Handles the Escape key by closing or cancelling one thing.
+  /// Handles the Escape key.
   ///
-  /// The order of priority is: a window, a quiz, the zoom, the introductory tour, a search, a
-  /// selection, the tab.
+  /// It dismisses the first of these that is active: a window, a quiz, the zoom, the introductory
+  /// tour, a search or a selection. If none is active, it returns to the Cluster tab.
   private mutating func handleEscape() {
     if overlay != nil {
       overlay = nil

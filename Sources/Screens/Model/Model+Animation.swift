@@ -1,17 +1,19 @@
 internal import PBFT
 internal import Simulation
 
-/// The animation that playback shows while simulated time passes between two significant events.
+/// The animation that shows simulated time passing between events during playback.
 struct PlaybackAnimation: Hashable, Sendable {
   /// The duration of one frame, at 30 frames per second.
   static let frameDuration: Duration = .milliseconds(33)
 
   let firstStep: Int
   let start: Instant
-  /// The simulated time of each event that this animation spans; all but the last are routine, such
-  /// as STATUS messages.
+  /// The simulated time of each event that this animation spans.
+  ///
+  /// All events but the last are background activity, such as periodic STATUS messages.
   let eventTimes: [Instant]
-  /// Whether the last event delivers a message; otherwise the cluster is idle until a timer fires.
+  /// Whether the last event concerns a message, usually its delivery, rather than a timer or a
+  /// command.
   let endsWithDelivery: Bool
   /// The step that playback has reached; the animation is stale if the history is at any other
   /// step.
@@ -25,8 +27,9 @@ struct PlaybackAnimation: Hashable, Sendable {
 
   /// Returns the animation's length in microseconds of real time.
   ///
-  /// Every 20 ms of simulated time is shown for one `speed.interval`. An animation lasts from 1 to
-  /// 4 intervals, or up to 10 if it ends with a delivery, so that a slow message still looks slow.
+  /// The animation takes one `speed.interval` per 20 ms of simulated time, but at least 1 interval
+  /// and at most 4. If it ends with a delivery, the maximum is 10, so that a slow message still
+  /// looks slow.
   func lengthInMicroseconds(at speed: Speed) -> Double {
     let intervalCount: Double = Double(end.microseconds - start.microseconds) / 20_000
     return min(max(intervalCount, 1), endsWithDelivery ? 10 : 4)
@@ -122,8 +125,7 @@ extension Model {
 }
 
 extension SharedState {
-  /// The simulated time that an animation is showing between two events; nil if the screen shows
-  /// the last event.
+  /// The simulated time that the current animation frame shows; nil if no animation is visible.
   var shownInstant: Instant? {
     if let stepAnimation = playback.stepAnimation {
       return stepAnimation.start.interpolated(

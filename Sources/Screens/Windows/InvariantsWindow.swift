@@ -6,8 +6,10 @@ internal import Simulation
 
 /// The window that lists the invariants and whether each one holds.
 struct InvariantsWindow: ListWindow {
+  /// The index of the selected invariant.
   var choice: Int = 0
 
+  /// Returns the kinds of data that this window needs from a scan of the history.
   func lookups(in scene: Scene) -> [Lookup] { [.violations] }
   mutating func click(line: Int, _ context: inout ActionContext) { choice = line }
 
@@ -23,6 +25,7 @@ struct InvariantsWindow: ListWindow {
     return true
   }
 
+  /// Returns the window's content: the list of invariants and the details of the selected one.
   func chooser(in scene: Scene) -> Chooser {
     let invariants = scene.world.invariants
     let selectedInvariant = invariants[min(max(choice, 0), invariants.count - 1)]

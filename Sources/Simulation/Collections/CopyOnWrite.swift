@@ -1,7 +1,7 @@
 /// Stores a large value on the heap, where copies share it until one of them changes it.
 ///
-/// A struct is copied field by field, and an unoptimised build repeats the copying code in every
-/// file that uses the struct. Wrapping large fields therefore speeds up both copying and compiling.
+/// Wrapping a struct's large fields makes the struct cheaper to copy. It also speeds up unoptimised
+/// builds, which generate field-by-field copying code in every file that uses the struct.
 @propertyWrapper
 package struct CopyOnWrite<Value: Sendable>: Sendable {
   /// An array that holds just the value, so that `Array`'s own copy-on-write shares it between

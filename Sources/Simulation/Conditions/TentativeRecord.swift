@@ -16,7 +16,9 @@ struct TentativeRecord: SequenceRecord {
 }
 
 extension World {
-  /// Records a tentative execution or its rollback.
+  /// Records a tentative execution or its rollback, if the simulation keeps such records.
+  ///
+  /// Events at the second copy (the twin) of a Byzantine replica are not recorded.
   @inline(never)
   mutating func recordTentative(
     _ execution: TentativeExecution, isRollback: Bool, at owner: Principal
@@ -29,7 +31,10 @@ extension World {
         replica: replica, digest: execution.batch.digest, isRollback: isRollback))
   }
 
-  /// Whether a replica has ever executed a sequence number tentatively, or rolled it back.
+  /// Returns whether a tentative execution of `n` at the replica is on record.
+  ///
+  /// With `isRollback`, it looks for a rollback instead. If `name` is given, the batch must have
+  /// that digest.
   func hasTentativeEntry(
     _ n: SequenceNumber, _ name: DigestName?, isRollback: Bool, at replica: ReplicaID
   ) -> Bool {

@@ -7,13 +7,13 @@ internal import PBFT
 struct InFlightMessages: Sendable {
   /// The contents of one slot: a message and its ticket (its serial number in the event queue).
   private struct Entry: Sendable {
-    /// The message's serial number, if positive.
+    /// The message's serial number in the event queue, starting at 1.
     ///
-    /// In a free slot, this is the bitwise complement of the next free slot's index.
+    /// A free slot reuses this field to link the free list: it stores `~next`, where `next` is the
+    /// next free slot.
     var ticket: Int
     var envelope: Envelope?
-    /// The cached hash of this message, which is part of the hash that identifies a state during a
-    /// search; zero until first computed.
+    /// The message's hash, cached for `orderIndependentHash()`; zero until first computed.
     var cachedMessageHash = UInt64(0)
   }
 

@@ -5,7 +5,8 @@ public import PBFT
 protocol ViewChangeElement {
   var entryID: ViewChangeSet.Entry { get }
   var digest: Digest { get }
-  /// Returns a copy with one field changed, signed again with `key`.
+  /// Returns a copy with the change applied, if there is one; any signatures are made again with
+  /// `key`.
   func altered(_ change: Message.Change?, by key: Signer) -> Self
 }
 
@@ -44,7 +45,9 @@ extension Message {
     }
   }
 
-  /// Returns the sequence numbers or senders that identify the elements of a set.
+  /// Returns an identifier for each element of the message's set C, P, V or O.
+  ///
+  /// The identifier is the sender in C and V, and the sequence number in P and O.
   public func entries(of set: ViewChangeSet) -> [ViewChangeSet.Entry] {
     elements(of: set).map(\.entryID)
   }

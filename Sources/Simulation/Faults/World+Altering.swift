@@ -110,7 +110,8 @@ extension World {
       .withAuthenticator(envelope.message.authenticator)
   }
 
-  /// Returns the field change that an alteration describes, or nil if it changes no field.
+  /// Returns the field change that an alteration describes; nil for other alterations, including
+  /// those of a set's element.
   func fieldChange(_ alteration: Alteration) -> Message.Change? {
     switch alteration {
     case .view(let view): return .view(view)
@@ -136,8 +137,10 @@ extension World {
       &traceEvents)
   }
 
-  /// Returns the latest earlier message of the same kind, on the same link, that has different
-  /// contents.
+  /// Returns an older message that can be replayed in place of this one.
+  ///
+  /// It has the same kind, sender and recipient, but different contents. The newest match among the
+  /// in-flight and recently delivered messages is chosen.
   private func earlierMessage(than envelope: Envelope) -> Message? {
     var latestMatch: Envelope?
     for candidate in recentDeliveries.envelopes + inFlight
@@ -197,9 +200,8 @@ extension World {
     _ entryAlteration: Alteration, by key: Signer
   ) -> Message {
     let change = fieldChange(entryAlteration)
-    /// Returns `elements` with `entry` altered or removed.
-    ///
-    /// Returns them unchanged if `containingSet` is not the set being altered.
+    /// Returns one of the message's sets (C, P, V or O), with the selected element altered or
+    /// removed if it belongs to that set.
     func altered<Element: ViewChangeElement>(
       _ elements: [Element], in containingSet: ViewChangeSet
     ) -> [Element] {

@@ -9,8 +9,10 @@ public struct Comparison: Hashable, Sendable {
   /// The last step that both branches have in common.
   public let lastCommonStep: Int
   public let summaries: Pair<BranchSummary>
-  /// For each side of the comparison, the request digests in the order of their display letters (A,
-  /// B, …).
+  /// The digests of each side's requests.
+  ///
+  /// A digest's position gives the letter that labels it on screen: the first is A, the second B,
+  /// and so on.
   public let requestLabels: Pair<DigestList>
   /// The state of each replica on both sides of the comparison, by replica index.
   public let replicas: [Pair<ReplicaFacts>]
@@ -43,10 +45,10 @@ public struct Comparison: Hashable, Sendable {
     }
   }
 
-  /// Returns one position on each of two branches, the given number of steps after the point where
-  /// they fork.
+  /// Returns the two points at which to compare two branches: `steps` steps after their fork.
   ///
-  /// A branch's end is used instead if the branch is too short or `steps` is nil.
+  /// For example, with a fork at step 40 and `steps` of 5, both points are at step 45. A branch's
+  /// last step is used if the branch is too short or `steps` is nil.
   public static func moments(
     _ history: History, branches left: Int, _ right: Int, after steps: Int?
   ) -> (left: Moment, right: Moment) {
@@ -77,13 +79,15 @@ public struct ReplicaFacts: Hashable, Sendable {
   /// Whether the replica is active in `view`, rather than still changing to it.
   public let isActive: Bool
   public let lastExecuted: SequenceNumber
-  /// The watermarks and the stable checkpoint; zero in a protocol without checkpoints.
+  /// The low watermark; both watermarks are zero in a protocol without checkpoints.
   public let lowWatermark: SequenceNumber
   public let highWatermark: SequenceNumber
+  /// The sequence number of the stable checkpoint, or zero if there is none.
   public let stableSequence: SequenceNumber
-  /// The log slots that hold a proposal, in order; only the last 200 if the protocol never
-  /// truncates its log.
+  /// The log slots that hold a proposal, in order; at most the last 200 in protocols other than
+  /// PBFT.
   public let slots: [LogSlot]
+  /// The contents of the replica's key-value store.
   public let storeEntries: [Entry]
   /// The digest of the replica's service state.
   public let stateDigest: Digest

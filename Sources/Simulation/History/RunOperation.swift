@@ -1,15 +1,17 @@
 internal import PBFT
 
-/// Runs the simulation until a given time or until a condition holds.
+/// Runs the simulation until a given time, until a condition holds, or until a breakpoint is hit.
 ///
-/// Steps that the history has already recorded are replayed before new ones are simulated.
+/// By default, steps that the history has already recorded are replayed before new ones are
+/// simulated.
 struct RunOperation: Sendable {
   let endTime: Instant
   /// The condition of a `run until`, with its time limit.
   private let condition: (Condition, limit: Duration?)?
   private let maxStep: Int
-  /// Whether the run forks a new branch instead of replaying the commands that are recorded after
-  /// the current step.
+  /// Whether the run skips the commands that the history has recorded for later steps.
+  ///
+  /// Skipping a command starts a new branch of the history.
   private let ignoresRecordedCommands: Bool
   private var monitor: ConditionMonitor
   private var sentCounts = SentMessageCounts()
@@ -66,12 +68,12 @@ struct RunOperation: Sendable {
     return true
   }
 
-  /// Advances the clock to the end of the run, once no more events are due before then.
+  /// Advances the clock to the end of the run, unless the run is replaying recorded steps.
   private mutating func advanceClockToEnd(
     in history: inout History, _ onEvents: ([TraceEvent]) -> Void
   ) throws(CommandError) {
-    // The next recorded step comes after the end of this run, so recording a clock advance here
-    // would needlessly fork the history.
+    // During a replay, leave the clock alone: recording a wait in the middle of the history would
+    // create a needless branch.
     if history.step < history.end, !ignoresRecordedCommands { return }
     if history.world.now < endTime {
       onEvents(try history.performAndRecord(.wait(from: history.world.now, to: endTime)))

@@ -19,11 +19,10 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   /// both optimisations are off.
   var uncommittedResults: UncommittedResults?
 
-  /// Whether a request is genuine only if it carries its client's signature.
+  /// Whether the checker treats a request without its client's signature as forged.
   ///
-  /// It is false in crash-tolerant protocols, which trust a request's client ID. It is also false
-  /// if requests use MACs, because a replica accepts a request with an invalid MAC when other
-  /// replicas vouch for it.
+  /// This is false in two cases. Crash-tolerant protocols trust a request's client ID. With MACs, a
+  /// replica accepts a request whose MAC is invalid if other replicas vouch for it.
   let needsSignatures: Bool
 
   init(settings: Settings, clients: Int, discardsOldRecords: Bool) {
@@ -109,8 +108,8 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     @inline(__always) get { uncommittedResults?.acceptedEntries.isEmpty == false }
   }
 
-  /// Records a replica's checkpoint, and checks that it equals those of the other correct replicas
-  /// (§4.3).
+  /// Records a correct replica's checkpoint, and checks that it equals those of the other correct
+  /// replicas (§4.3).
   mutating func recordCheckpoint(
     _ n: SequenceNumber, _ digest: Digest, _ replica: ReplicaID
   ) -> [Violation] {
@@ -144,7 +143,8 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     newViolations.append(violation)
   }
 
-  /// Labels a reported violation with the view in which it was detected, and returns the violation.
+  /// Sets the view of a recorded violation to the view in which it was detected, and returns the
+  /// updated violation.
   ///
   /// A violation that already concerns a specific view is returned unchanged.
   mutating func assignView(to violation: Violation, detectedIn view: View) -> Violation {
@@ -211,9 +211,9 @@ extension ServiceInvariantChecker {
     return newViolations
   }
 
-  /// Whether the client sent a request with this digest, regardless of its authenticator.
+  /// Returns whether the client is faulty or sent a request with this digest.
   ///
-  /// A faulty client may have sent anything.
+  /// The request's authenticator is not compared.
   private func mayHaveBeenSent(_ request: Request, _ clientIndex: Int) -> Bool {
     isFaulty(request.client)
       || requestLogs[clientIndex].positions(of: request.timestamp).contains { position in
@@ -240,7 +240,7 @@ extension ServiceInvariantChecker {
     func witness(_ replica: ReplicaID, _ entry: ClientRequestLog.Entry) -> Violation.Witness {
       .init(replica, entry.request.digest, result: entry.result, at: entry.sequence)
     }
-    // A request whose timestamp has been executed is not executed again (§4.1).
+    // A replica must not execute the same request twice (§4.1).
     if earlierEntry.replicaMask & replicaBit != 0,
       earlierEntry.sequence != currentEntry.sequence
         || earlierEntry.indexInBatch != currentEntry.indexInBatch
@@ -272,7 +272,8 @@ extension ServiceInvariantChecker {
       request: RequestName(request))
   }
 
-  /// Checks that a correct replica computed the result that a client has accepted (§4.1).
+  /// Checks a result that a correct client has accepted: at least one correct replica must have
+  /// computed it (§4.1).
   ///
   /// The result may come from a tentative execution or a read-only request (§5.1).
   mutating func recordAcceptedResult(

@@ -47,8 +47,9 @@ import Testing
     return history
   }
 
+  // The forks lie at or next to the steps at which the history takes a snapshot.
   @Test(arguments: [1_023, 1_024, 1_025, 2_048])
-  func `searching backwards for a time finds the right step near snapshots and branch points`(
+  func `a backward search finds the first step at which the clock reached a given time`(
     forkStep: Int
   )
     throws
@@ -107,7 +108,7 @@ struct RandomHistoryWalk {
 
   mutating func performRandomCommands(count: Int) {
     for _ in 0..<count {
-      // Move back in time often, because only a command issued in the past creates a branch.
+      // Move back in time often, because a branch is created only by acting at an earlier step.
       switch randomSource.integerBelow(15) {
       case 0...4: attempt(randomCommand)
       case 5: attempt(.step)
@@ -281,7 +282,8 @@ struct RandomHistoryWalk {
     }
   }
 
-  /// Checks which branch owns each step, and the last common step of each pair of branches.
+  /// Compares the branch tree with the reference: which branch stores each step, where each pair of
+  /// branches forks, and the total number of steps.
   private func checkTree() {
     for branch in reference.nodeIndicesByBranch.indices {
       for (step, node) in reference.nodeIndicesByBranch[branch].enumerated()

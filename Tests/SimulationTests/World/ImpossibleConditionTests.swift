@@ -78,7 +78,7 @@ import Testing
     #expect(rejectedCount > 100 && trueCount > 100)
   }
 
-  @Test func `the attack search can break linearizability even with all optimisations off`()
+  @Test func `a linearizability violation is a valid search goal even in unoptimised PBFT`()
     throws
   {
     let world = World(Configuration(settings: Settings(rulesOff: [.replyQuorum]), scheme: .ideal))

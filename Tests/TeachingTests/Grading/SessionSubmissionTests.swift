@@ -67,7 +67,7 @@ import Testing
   }
 
   @Test
-  func `a session saved in another exercise scores zero, and the feedback names that exercise`()
+  func `a session submitted for the wrong exercise scores zero`()
     throws
   {
     let text = try sessionText(
@@ -84,7 +84,7 @@ import Testing
   }
 
   @Test(arguments: 2...5 as ClosedRange<UInt64>)
-  func `a session whose commands name message IDs keeps its points under another random seed`(
+  func `a solution that delivers messages by ID still passes when graded with another seed`(
     seed: UInt64
   ) throws {
     let scenarioText = """

@@ -1,4 +1,6 @@
-/// The checks that reconfiguration adds to the paper's handlers. Each returns nil if the message passes.
+/// The extra checks on incoming messages that are needed when the cluster's membership can change.
+///
+/// Each check returns nil if the message passes.
 extension Replica {
   func checkMembership(ofSenderOf message: Message) -> RuleResult? {
     guard case .replica(let sender) = message.author, !isAllowed(message, by: sender) else {
@@ -53,15 +55,17 @@ extension Replica {
     return v > view ? buffer(message, for: v, from: sender) : .epochMismatch(v, ownView: view)
   }
 
-  /// Rejects a CHECKPOINT unless it comes from the epoch to which its sequence number belongs.
+  /// Rejects a CHECKPOINT that is not from the epoch of its sequence number, unless the rule
+  /// `old-votes-void` is disabled.
   @inline(__always)
   func checkEpoch(of checkpoint: Checkpoint) -> RuleResult? {
     satisfies(.oldVotesVoid, checkpoint.epoch == members(at: checkpoint.sequence).epoch)
       ? nil : .epochMismatch(View(0, in: checkpoint.epoch), ownView: view)
   }
 
-  /// Rejects a sequence number above this epoch's last checkpoint, which only the next epoch's
-  /// members may order.
+  /// Rejects a sequence number beyond the end of the current epoch.
+  ///
+  /// Only the next epoch's members may order requests after this epoch's last checkpoint.
   @inline(__always)
   func checkEndOfEpoch(_ n: SequenceNumber) -> RuleResult? {
     n <= epochEnd ? nil : .refused(.oldVotesVoid, Values(.n, n.number, .high, epochEnd.number))

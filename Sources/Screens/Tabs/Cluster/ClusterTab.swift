@@ -33,6 +33,7 @@ struct ClusterTab: TabDefinition {
     ClusterDrawing(scene: scene).legend
   }
 
+  /// Returns the kinds of data that this tab needs from a scan of the history.
   func lookups(on display: Display) -> [Lookup] {
     let showsDiagram: Bool =
       display.fitsNetworkAndDiagram || display.fitsNetworkOrDiagram && display.prefersDiagram
@@ -134,7 +135,8 @@ extension ClusterDrawing {
       }
   }
 
-  /// One line per replica, giving its phase for the sequence number that the screen focuses on.
+  /// One line per replica, giving its progress on the sequence number that the screen focuses on;
+  /// empty before the first proposal.
   private var phaseLines: [String] {
     guard world.lastSequence > .zero else { return [] }
     let n: SequenceNumber = scene.focusedSequence
@@ -154,6 +156,8 @@ extension ClusterDrawing {
 extension TraceEvent.Kind {
   /// The replica or client at which the event happened; for an event in the network, the message's
   /// sender.
+  ///
+  /// It is nil for commands, faults, violations and events wrapped in `ofTwin`.
   fileprivate var location: Principal? {
     switch self {
     case .send(_, _, let from, _, _), .hold(_, _, let from, _), .release(_, _, let from, _, _),

@@ -40,7 +40,8 @@ import Testing
                 #expect(
                   world.inFlight.first { $0.id == deliveryRecord.id }?.isHeld == true, context)
               case .judged(let result) where result.verdict == .refused:
-                // A rejected VIEW-CHANGE stays rejected, however often it is resent.
+                // The VIEW-CHANGE may have been resent, so look for the rejection among all its
+                // deliveries.
                 let results = fuzzer.results(for: viewChange.content, at: replica.id)
                 #expect(result.verdict == .refused && results.contains(result), context)
                 comparisonCounts.refused += 1
@@ -67,10 +68,13 @@ import Testing
       "\(comparisonCounts)")
   }
 
-  /// Checks that the replica stores the same VIEW-CHANGEs that `record` counts towards its quorum.
+  /// Checks that `record` agrees with the replica about which VIEW-CHANGEs it has collected.
   ///
-  /// A counted VIEW-CHANGE may be absent if the replica stores another from the same sender.
-  /// Returns the number of stored VIEW-CHANGEs from other replicas.
+  /// The check applies only while the replica is changing to the record's view. It allows for a
+  /// VIEW-CHANGE being replaced by another from the same sender.
+  ///
+  /// Returns the number of stored VIEW-CHANGEs from other replicas, or 0 if the check does not
+  /// apply.
   private func checkStoredViewChanges(
     _ record: ViewChangeRecord, _ replica: Replica, _ comment: Comment
   ) -> Int {
@@ -118,7 +122,8 @@ import Testing
           #expect(derivation.isCorrect == (sentO == expectedO), context)
           #expect(derivation.rows.contains(where: \.isWrong) == (sentO != expectedO), context)
           if derivation.isCorrect { correctCount += 1 } else { wrongCount += 1 }
-          // Every replica that entered the view must have used the derived set O.
+          // If there was only one NEW-VIEW, the replicas that entered the view must have used the
+          // derived set O.
           for entry in record.viewEntries.compactMap({ $0?.selection })
           where record.newViews.count == 1 {
             #expect(entry == derivation.selection, context)
@@ -132,10 +137,11 @@ import Testing
       "\(correctCount) right, \(wrongCount) wrong, \(previewCount) previews")
   }
 
-  /// Checks the VIEW-CHANGEs that the tab lists for the new primary one step before the NEW-VIEW.
+  /// Checks that the tab shows the new primary one VIEW-CHANGE short of a quorum just before it
+  /// sends the NEW-VIEW.
   ///
-  /// They must be one short of a quorum, and all must appear in V. Returns 1 if the check applied,
-  /// and 0 otherwise.
+  /// The NEW-VIEW must include all the VIEW-CHANGEs shown. Returns 1, or 0 if the check is skipped
+  /// because the primary is faulty or in another view.
   private func checkStepBeforeNewView(
     _ fuzzer: ViewChangeFuzzer, _ record: ViewChangeRecord, _ newView: TrackedMessage<NewView>,
     _ comment: Comment
@@ -168,7 +174,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `the record of when each replica requested and entered a view matches the trace`(
+  func `the times at which each replica starts and completes a view change match the trace`(
     _ replicaCount: Int
   ) throws {
     var (joinCount, timeoutCount) = (0, 0)
