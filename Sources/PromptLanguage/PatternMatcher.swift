@@ -1,7 +1,6 @@
 internal import Language
 
-/// Matches an informally typed command against the patterns of a ``Phrasing``, which lists the
-/// accepted wordings of one command.
+/// Matches a line that the user typed against the accepted wordings of a command.
 struct PatternMatcher {
   /// The values that a pattern element matched, and the index in `terms` just after the match.
   typealias Match = (values: [String], end: Int)
@@ -13,6 +12,7 @@ struct PatternMatcher {
   }
 
   let line: String
+  /// The words, numbers and punctuation marks of `line` that are to be matched.
   let terms: [Term]
   let context: PromptContext
   /// Filler words, such as `the` and `please`, that the matcher may skip.
@@ -25,7 +25,8 @@ struct PatternMatcher {
 
   /// Finds the first pattern of `phrasing` that matches the whole line.
   ///
-  /// Returns that pattern's meaning and the values matched by its placeholders.
+  /// Returns the action that the pattern stands for, and the values of its placeholders. A match
+  /// that expands to no commands is skipped.
   func firstMatch(of phrasing: Phrasing) -> (meaning: Meaning, slots: [[String]])? {
     let argumentMatchers: [PatternMatcher] = removingVerb(of: phrasing)
     for form in phrasing.patterns where !argumentMatchers.isEmpty {
@@ -41,10 +42,10 @@ struct PatternMatcher {
     return nil
   }
 
-  /// Returns one matcher for each occurrence of the command's verbs in the line, up to
-  /// `maxVerbOccurrences`.
+  /// Finds the command's verb in the line, and returns a matcher for the remaining words.
   ///
-  /// Each matcher holds the rest of the line, without that verb.
+  /// If the verb or its synonyms occur several times, there is one matcher per occurrence, up to
+  /// `maxVerbOccurrences`. A command without a verb gets one matcher for the whole line.
   private func removingVerb(of phrasing: Phrasing) -> [PatternMatcher] {
     func matcher(_ terms: [Term]) -> PatternMatcher {
       PatternMatcher(
@@ -65,12 +66,12 @@ struct PatternMatcher {
     return Array(argumentMatchers.prefix(Self.maxVerbOccurrences))
   }
 
-  /// The maximum number of verb occurrences to try in one line.
+  /// How many words of one line are tried, at most, as the command's verb.
   private static let maxVerbOccurrences: Int = 4
 
   /// Matches `word` at `start`, and returns the index after the match, or nil if there is none.
   ///
-  /// The word may be split over several terms, so `view change` matches `viewchange`.
+  /// The user may type the word in several parts, so `view change` matches `viewchange`.
   private func end(of word: String, at start: Int) -> Int? {
     guard word.utf8.first == terms[start].text.utf8.first else { return nil }
     var rest: Substring.UTF8View = word[...].utf8
@@ -105,10 +106,9 @@ struct PatternMatcher {
     return partialMatches
   }
 
-  /// Returns the ways in which `choice`, a literal word or a placeholder such as `REPLICA`, matches
-  /// at `start`.
+  /// Returns the possible matches of `choice` at index `start`, at most one per end index.
   ///
-  /// No two of the matches end at the same position.
+  /// `choice` is a literal word, or a placeholder such as `REPLICA`.
   func matches(of choice: String, at start: Int) -> [Match] {
     guard CommandPattern.isPlaceholder(choice) else {
       return matchSkippingFillers(from: start) { end(of: choice, at: $0).map { ([""], $0) } }

@@ -63,8 +63,8 @@ struct InputDecoder {
   /// Whether any decoded inputs are queued.
   var hasInputs: Bool { !inputs.isEmpty }
 
-  /// How long to wait for the next byte before an unfinished sequence counts as complete; nil if
-  /// none is unfinished.
+  /// How long to wait for the next byte of an escape sequence or a paste; nil if neither is in
+  /// progress.
   var sequenceTimeout: Duration? {
     // Use a long timeout during a paste, so that pasted text that arrives late is not mistaken for
     // key presses.
@@ -76,7 +76,7 @@ struct InputDecoder {
     return awaitsReply ? .seconds(3) : .milliseconds(500)
   }
 
-  /// Ends any unfinished sequence or paste, after no byte has arrived for `sequenceTimeout`.
+  /// Ends any unfinished sequence or paste, after no byte has arrived for `nextByteTimeout`.
   mutating func handleTimeout() {
     if mayBeEscapeKey { queueKey(.escape) }
     state = .text

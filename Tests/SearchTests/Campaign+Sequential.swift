@@ -3,7 +3,7 @@ import PBFT
 @testable import Search
 
 extension Campaign {
-  /// Performs one random run per seed, sequentially.
+  /// Performs one random run per seed, sequentially, until `shouldStop` returns true.
   ///
   /// Tests compare the result with that of the `search` method, which runs the seeds in parallel.
   mutating func run(

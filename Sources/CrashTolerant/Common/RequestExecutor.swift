@@ -7,10 +7,10 @@ struct RequestExecutor: Hashable, Sendable {
   var settings: Settings
   var signer: Signer
   let reporting: ReportingOptions
-  /// *k*, the last executed sequence number.
+  /// The last executed sequence number.
   private(set) var lastExecuted = SequenceNumber.zero
   private(set) var state = Snapshot()
-  /// The newest unexecuted request of each client, in order of receipt.
+  /// The newest unexecuted request that `forward` has queued for each client, in order of receipt.
   private(set) var waitingRequests: [Request] = []
 
   func isOff(_ rule: Rule) -> Bool { settings.rulesOff.contains(rule) }
@@ -19,7 +19,8 @@ struct RequestExecutor: Hashable, Sendable {
     .benign(CrashTolerantMessage(content, in: view, from: id, by: signer))
   }
 
-  /// Returns a rejection if the message's sender is unknown or not authentic, otherwise nil.
+  /// Returns a rejection if the message's sender is unknown, or if its signature is invalid and the
+  /// rule `authentic` is enabled; otherwise nil.
   func rejection(of message: CrashTolerantMessage) -> RuleResult? {
     guard message.replica.index < settings.cluster.replicaCount else {
       return .refused(.knownSender, Values(.replica, message.replica.index))
@@ -32,8 +33,11 @@ struct RequestExecutor: Hashable, Sendable {
 
   // MARK: Requests
 
-  /// Handles a forged or already executed request and returns the result, or returns nil for a new
-  /// request.
+  /// Handles a request that must not be ordered, because it is forged or not newer than its
+  /// client's last executed request.
+  ///
+  /// Returns nil for any other request. A forgery is detected only if the rule `authentic` is
+  /// enabled.
   ///
   /// In VR Revisited §4.1, only the leader replies. Here, every replica replies to a repeated
   /// request, because the leader may have crashed unnoticed.
@@ -53,7 +57,8 @@ struct RequestExecutor: Hashable, Sendable {
     return .accepted(.requestFresh, values)
   }
 
-  /// Queues a request at a non-leader, and forwards it to the leader if one is known.
+  /// Queues a request at a non-leader, and forwards it if it came directly from a client and the
+  /// leader is known.
   ///
   /// In VR Revisited §4.1, backups ignore clients. Here, a backup keeps each client's newest
   /// request, so that it notices if that request is never executed.

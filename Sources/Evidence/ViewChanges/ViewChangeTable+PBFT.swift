@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// The rows of a PBFT view change (§4.4).
+/// Builds the table's rows for PBFT: the replicas' VIEW-CHANGEs and the resulting NEW-VIEW (§4.4).
 extension ViewChangeTable {
   mutating func fillForPBFT(in world: World) {
     deliveryColumns = recipients(in: world).map { Column(kind: .viewChange, recipient: $0) }
@@ -85,10 +85,10 @@ extension ViewChangeTable {
 }
 
 extension NewViewDerivation {
-  /// Returns the table cell with the proposal that the NEW-VIEW makes, or would make, for a
-  /// sequence number.
+  /// Returns the table cell that shows the NEW-VIEW's proposal for the row's sequence number.
   ///
-  /// The result is nil if no proposal is needed and none is made.
+  /// Until a NEW-VIEW is sent, the cell shows the expected proposal or is `.undecided`. The result
+  /// is nil if the sequence number neither has nor needs a proposal.
   package func entry(for row: NewViewRow) -> ViewChangeTable.Entry? {
     if row.isWrong { return .wrongProposal(row.proposedDigest) }
     if newView != nil { return row.proposedDigest.map { .proposed($0) } }

@@ -43,7 +43,8 @@ extension EventFormatter {
     "{\(entries.map { "\(label($0.sequence)) \(name(of: $0.batch.digest))" }.joined(separator: ", "))}"
   }
 
-  /// Returns the message's fields, named as in its protocol's paper.
+  /// Returns the message's fields for display, with the symbols of the protocol's paper where they
+  /// exist.
   func fields(_ message: CrashTolerantMessage) -> [MessageField] {
     [MessageField(`protocol`.hasBallots ? .ballot : .view, message.view.name)]
       + fields(message.content)

@@ -5,7 +5,7 @@ package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
   /// A single web page that steps through the run.
   case html
   case mermaid
-  /// The Mermaid diagram in a fenced block, as wikis expect it.
+  /// A Markdown file that contains the Mermaid diagram in a fenced code block, for use in wikis.
   case markdown
   case plantuml
   /// A recording of the screen in asciicast v2.
@@ -26,8 +26,8 @@ package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Whether the export replays a whole lesson step by step, across all branches of the history
-  /// that the lesson visits.
+  /// Whether this format can replay a whole lesson, even one that switches between branches of the
+  /// history.
   ///
   /// The other formats show a single branch.
   package var followsLesson: Bool { self == .html || self == .cast || self == .animation }

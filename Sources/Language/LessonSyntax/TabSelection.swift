@@ -3,7 +3,7 @@ package import Simulation
 
 /// The tab that a lesson shows, and what is selected in it.
 package enum TabSelection: Hashable, Sendable {
-  /// The tabs that take no argument.
+  /// The tabs that a lesson shows by name alone, as in `show network`.
   case cluster, network, diagram, ladder, timeline, compare
   /// `quorums 2`: the Quorums tab, showing the votes for this sequence number.
   case quorums(SequenceNumber?)
@@ -46,7 +46,8 @@ extension TabSelection {
 package enum HighlightTarget: Hashable, Sendable {
   /// A replica, written as `R1`.
   case replica(ReplicaID)
-  /// A phase of a sequence number at a replica, written as `R1 prepared 1`.
+  /// A stage, such as prepared or executed, that a sequence number reaches at a replica, written as
+  /// `R1 prepared 1`.
   case milestone(ReplicaID, Milestone, SequenceNumber)
   /// A timer, written as `R1 timer view-change`.
   case timer(Principal, TimerName)

@@ -123,8 +123,8 @@ extension Scenario.Statement {
     }
   }
 
-  /// Whether the statement adds to the lesson's preceding pause; for example, a `hint` line adds to
-  /// the task above it.
+  /// Whether the statement is a detail of the question, task or other pause above it, such as a
+  /// task's `hint` line.
   package var belongsToPreviousStop: Bool {
     if case .lesson(let line) = self { line.belongsToPreviousStop } else { false }
   }

@@ -1,14 +1,15 @@
-/// Turns the bytes of any file or pipe into lines of UTF-8, without line endings or a byte order mark.
+/// Turns the bytes of a text file or pipe into lines of UTF-8, without line endings or a byte order
+/// mark.
 ///
-/// It reads UTF-8, UTF-16 and Windows-1252. Call ``append(_:)`` whenever ``nextLine()`` returns nil, and
-/// ``finish()`` at the end of the input. ``DecodedText`` does this for a whole file.
+/// It reads UTF-8, UTF-16 and Windows-1252. Call ``append(_:)`` whenever ``nextLine()`` returns
+/// nil, and ``finish()`` at the end of the input. ``DecodedText`` does this for a whole file.
 package struct TextReader: Sendable {
   /// The number of the line that was returned last, counted from one.
   package private(set) var lineNumber: Int = 0
   package private(set) var isFinished: Bool = false
   /// Whether the last line that was returned had a line ending.
   private(set) var hadLineEnding: Bool = true
-  /// Whether all input so far was valid UTF-8.
+  /// Whether the input is valid UTF-8, judging by the lines returned so far.
   private(set) var isUTF8: Bool = true
 
   private let maxLineLength: Int

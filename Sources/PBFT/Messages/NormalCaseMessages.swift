@@ -115,8 +115,8 @@ public struct Checkpoint: Signed {
 }
 
 extension Checkpoint {
-  /// Returns whether the CHECKPOINT belongs to the epoch of this membership and names one of its
-  /// replicas as the sender.
+  /// Returns whether the claimed sender is one of `members`, and the CHECKPOINT has the same epoch
+  /// as `members`.
   package func isVote(of members: Membership) -> Bool {
     epoch == members.epoch && members.contains(replica)
   }

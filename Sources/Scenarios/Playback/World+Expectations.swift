@@ -2,20 +2,20 @@ internal import Explanations
 internal import PBFT
 package import Simulation
 
-/// The rules whose verdict on a duplicate or late message was "rejected" in release 0.1, but is
-/// "ignored" in later releases.
+/// The rules for which ignoring a duplicate or late message also satisfies `expect refused RULE`.
+///
+/// Scenarios written for release 0.1 rely on this.
 private let legacyRejectingRules: RuleSet = [
   .checkpointNew, .dataWanted, .newViewCurrent, .onePrePrepare, .oneVote, .requestFresh,
   .requestNewest, .viewChangeCurrent, .viewChangeOnce, .withinWatermarks,
 ]
 
 extension World {
-  /// Returns whether a scenario's assertion (an `expect` or `control` line) with this condition
-  /// passes.
+  /// Returns whether a scenario's assertion of this condition passes.
   ///
-  /// For compatibility with release 0.1, `refused RULE` can also pass if the rule merely ignored a
-  /// duplicate or late message. For compatibility with release 0.2, `not refused RULE` counts only
-  /// real rejections.
+  /// An assertion passes if its condition holds. For some PBFT rules, `refused RULE` also passes if
+  /// the rule only ignored a message, as scenarios from release 0.1 expect. This exception does not
+  /// apply inside `not`, as scenarios from release 0.2 expect.
   package func meets(expectation condition: Condition) -> Bool {
     if holds(condition) { return true }
     guard settings.protocol == .pbft else { return false }

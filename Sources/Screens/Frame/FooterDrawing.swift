@@ -49,7 +49,10 @@ struct FooterDrawing: ClickableDrawing {
     return placedHints
   }
 
-  /// Returns the key hint for answering the open question, or for getting the next one.
+  /// Returns the key hint for answering the open question.
+  ///
+  /// Once the answer is revealed, the hint offers the next question in a quiz, and is empty outside
+  /// a quiz.
   private func hint(_ activeQuestion: ActiveQuestion) -> [Span] {
     if activeQuestion.isRevealed {
       return scene.teachingAids.quizSession == nil
@@ -103,8 +106,7 @@ struct FooterDrawing: ClickableDrawing {
       case .stepToSignificantEvent(1): (priority, hintText) = (-30, "step")
       case .stepToSignificantEvent: hintText = "back"
       default:
-        // Show the hints for tab-specific keys to the right of the hints for keys that act on the
-        // selected item.
+        // Place the current tab's own keys after the keys that act on the selected item.
         if binding.group.tab != nil || scene.cursor.focus == .messages && binding.action == .down {
           (priority, order) = (rank - 20, 21)
         }

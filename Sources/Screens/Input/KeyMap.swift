@@ -41,7 +41,8 @@ package struct KeyMap: Sendable {
   /// Returns the first binding for an action.
   func binding(_ action: Action) -> KeyBinding? { table.first { $0.action == action } }
 
-  /// Returns the default key that has the same action as a key that the user has rebound.
+  /// Translates a key that the user has bound into the default key for the same action, and returns
+  /// any other key unchanged.
   ///
   /// Pop-up windows need this translation because they recognise only the default keys.
   func defaultKey(_ key: Key) -> Key { defaultKeys[key] ?? key }
@@ -58,8 +59,8 @@ extension KeyMap {
 
   /// Binds `key` to the action with this name.
   ///
-  /// The key then behaves like that action's first default key on every tab. If the action belongs
-  /// to one tab, only that tab is affected.
+  /// `key` becomes an alias of the action's first default key. The alias applies on all tabs,
+  /// unless the action belongs to a single tab.
   mutating func bind(_ key: Key, to name: String) {
     guard let binding = KeyTable.table.first(where: { $0.name == name }),
       let originalKey = binding.keys.first,
@@ -81,9 +82,10 @@ extension KeyMap {
     rebuildLookupTables()
   }
 
-  /// Returns the bindings that lost their last key when the user rebound `key`.
+  /// Returns the bindings that have no key left because the user gave their default key, `key`, to
+  /// another action.
   ///
-  /// Bindings that are allowed to have no key are left out.
+  /// Bindings that do not need a key are left out.
   func bindingsLeftWithoutKey(of key: Key) -> [KeyBinding] {
     zip(KeyTable.table, table).filter {
       !$0.mayBeUnbound && $0.keys.contains(key) && $1.keys.isEmpty
@@ -103,11 +105,11 @@ extension KeyMap {
 }
 
 extension KeyBinding {
-  /// The binding's name in the settings file.
+  /// The name by which the settings file refers to this binding, such as `next-pane`.
   ///
-  /// The name is usually `hint` in lower case, with hyphens for spaces. A binding that belongs to
-  /// one tab has the tab's name as a prefix. The name is nil for the digits and for a tab's list
-  /// navigation keys, which cannot be rebound separately.
+  /// Most names are derived from `hint`. A tab's own bindings start with the tab's name. The name
+  /// is nil for keys that cannot be rebound separately: the digits, and the keys that move through
+  /// a tab's list.
   package var name: String? {
     if let explicitSettingsName { return explicitSettingsName }
     let hyphenatedHint = hint.lowercased().replacing("/", with: " ").split(separator: " ")
@@ -188,7 +190,7 @@ extension KeyMap {
   /// The words that precede the name of a key in a sentence.
   private static let wordsBeforeKey = ["Press", "press", "(press", "then", "Then"]
 
-  /// A map from a default key's name to its replacement's name, for each action that the user has
+  /// Maps a default key's name to its replacement's name, for the global actions that the user has
   /// moved to another key.
   private var replacementLabels: [String: String] {
     guard !isStandard else { return [:] }

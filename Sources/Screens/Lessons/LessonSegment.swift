@@ -5,9 +5,9 @@ internal import Simulation
 
 /// The state of a lesson while it plays from one pause to the next.
 ///
-/// If a user's breakpoint interrupted a `run` command, the scenario's later commands would run too
-/// early. The scenario is therefore played all the way to the pause, and then rewound to the step
-/// that hit the breakpoint.
+/// The lesson first plays to the pause, ignoring the user's breakpoints. It then rewinds to the
+/// first step that hit one, if any. Stopping at the breakpoint directly would cut a `run` command
+/// short, and the scenario's later commands would run too early.
 struct LessonSegment: Sendable {
   /// The point in the history from which the lesson began playing towards its next pause.
   fileprivate let start: Moment
@@ -46,7 +46,7 @@ extension Model {
 
   /// Runs scenario lines up to the lesson's next pause or the next command.
   ///
-  /// A command is queued as pending work instead of being run here, because it may take long.
+  /// A command may take a long time, so it is stored in `pending.work` to be run later.
   mutating func continueSegment(_ segment: LessonSegment) {
     guard let lesson else { return }
     var segment = segment
@@ -92,10 +92,10 @@ extension Model {
       "line \(lesson.scenario.lines[segment.nextLineIndex - 1].number): \(text)"
   }
 
-  /// The last step on the current branch that the lesson's script produced.
+  /// The step at which the lesson's own part of the current branch ends.
   ///
-  /// If the script has run no step since its previous pause, steps that the user added after that
-  /// pause do not count.
+  /// This is usually the end of the branch. If the lesson is still at the step of its previous
+  /// pause, any steps that the user has added since then are excluded.
   private var lastLessonStep: Int {
     guard let lastStop = lesson?.reachedStops.last else {
       return history.step == 0 ? 0 : history.end
@@ -128,8 +128,8 @@ extension Model {
 
   /// Records that the lesson has reached its next pause.
   ///
-  /// The history is then rewound if the steps since the previous pause must be animated or checked
-  /// against the user's breakpoints.
+  /// The method may then rewind to the previous pause, to animate the new steps or to search them
+  /// for the user's breakpoints. If the user is jumping to a later pause, it plays on instead.
   private mutating func finishSegment(_ segment: LessonSegment) {
     if let firstProblem = segment.firstProblem { showError(firstProblem) }
     let end = lastLessonStep
@@ -138,7 +138,7 @@ extension Model {
         step: history.step, branch: history.branch, branchEnd: end,
         narration: segment.narrationParts.joined(separator: " ")), before: segment.nextLineIndex)
     showLessonTab()
-    // Restore the user's breakpoints, which the scenario may have cleared along with its own.
+    // Restore the user's breakpoints, in case a scenario line cleared all breakpoints.
     for condition in segment.userBreakpoints { _ = try? history.perform(.breakAt(condition)) }
     if let targetStop = lesson?.targetStopIndex {
       if let lesson, lesson.reachedStops.count <= targetStop, !lesson.isOver, notice == nil {
@@ -154,8 +154,8 @@ extension Model {
       }
       return
     }
-    // Rewind to look for a user's breakpoint. Do not rewind while an error is shown, since the
-    // error refers to the current step.
+    // Replay the new steps to check whether any of them hits one of the user's breakpoints. Skip
+    // this while a notice, such as an error, is shown, because it refers to the current step.
     guard !segment.userBreakpoints.isEmpty, notice == nil, stopStep > segment.start.step,
       moment(segment.start.step) == segment.start
     else { return reportLessonBranch() }

@@ -1,9 +1,9 @@
 internal import PBFT
 
-/// Sending the messages of faulty clients.
 extension World {
-  /// Sends the messages that a faulty client's fault produces in place of a correct REQUEST or
-  /// READ.
+  /// Sends a REQUEST or READ on behalf of a faulty client.
+  ///
+  /// Depending on `fault`, the message may be altered, redirected, delayed or withheld.
   mutating func sendFromFaultyClient(
     _ message: Message, _ fault: ClientFault, from id: ClientID, to: Principal, isBroadcast: Bool,
     _ traceEvents: inout [TraceEvent]
@@ -17,7 +17,8 @@ extension World {
     guard case .replica(let replica) = to else { return }
     let client: Client = clients[id.index]
     // A client normally broadcasts only when it retries. With the optimisations of §5.1, it also
-    // broadcasts the first transmission of a read-only request or of a request for full replies.
+    // broadcasts on the first attempt if the request is read-only or asks every replica for the
+    // full result.
     let original: ClientFault.OriginalRequest = ClientFault.OriginalRequest(
       request: request, to: replica,
       isBroadcast: client.retryCount > 0 || (isBroadcast && settings.hasOptimisations),

@@ -9,16 +9,18 @@ extension World {
   /// Whether a replica runs as two copies.
   public func hasTwin(_ replica: ReplicaID) -> Bool { twins[replica.index] != nil }
 
-  /// Returns whether a participant is connected to one instance of a replica that runs twice;
-  /// `isTwin` selects the second instance.
+  /// Returns whether a participant is connected to a replica, ignoring network faults.
   ///
-  /// Returns true for any other replica. Network faults are not considered.
+  /// The result can be false only for a Byzantine replica that runs as two instances, each with its
+  /// own peers. Pass true for `isTwin` to ask about the second instance.
   public func isConnected(_ participant: Principal, to replica: ReplicaID, isTwin: Bool) -> Bool {
     twins[replica.index]?.connects(participant, toSecondCopy: isTwin) ?? true
   }
 
-  /// Returns the replica's second copy (its twin) if the participant is connected only to that
-  /// copy, and otherwise the original replica.
+  /// Returns the instance of a PBFT replica that the participant is connected to.
+  ///
+  /// A Byzantine replica can run as two instances. If the participant is connected to both, the
+  /// result is the original instance.
   public func copy(of replica: ReplicaID, connectedTo participant: Principal) -> Replica {
     let original = replicas[replica.index]
     return isConnected(participant, to: replica, isTwin: false)
@@ -61,8 +63,9 @@ extension World {
 
   /// Starts a second instance of the replica (its twin) with the same state and timers.
   ///
-  /// `groups` lists the peers of each instance. Messages already in flight reach only the original.
-  /// If the twin already exists, only its groups are updated.
+  /// `groups` lists the peers of each instance; a participant in neither group is connected to
+  /// both. Messages already in flight reach only the original. If the twin already exists, only its
+  /// groups are updated.
   mutating func makeTwin(_ replica: ReplicaID, _ groups: [[Principal]]) {
     if twins[replica.index] != nil {
       twins[replica.index]?.groups = groups
@@ -96,9 +99,8 @@ extension World {
     hasTwins = twins.contains { $0 != nil }
   }
 
-  /// Returns the event-queue slot for a timer of the replica's second instance (its twin).
-  ///
-  /// These slots come after the slot of the timer that generates periodic requests.
+  /// Returns the index in `eventQueue` that is reserved for a timer of the replica's second
+  /// instance (its twin).
   @inline(__always)
   func twinTimerSlot(_ replica: ReplicaID, _ name: TimerName) -> Int {
     loadTimerSlot + 1 + replica.index * TimerName.count + Int(name.rawValue)
@@ -110,9 +112,10 @@ extension World {
     actsAsTwin ? twins[replica.index]?.replica ?? replicas[replica.index] : replicas[replica.index]
   }
 
-  /// Returns whether the sender's currently active instance is connected to the recipient.
+  /// Returns whether the sender is connected to the recipient, ignoring network faults.
   ///
-  /// This is always true unless the sender is a replica that runs as two instances.
+  /// The result can be false only if the sender is a replica that runs as two instances. It then
+  /// applies to the instance that is handling the current event.
   func activeCopyCanSend(from: Principal, to: Principal) -> Bool {
     guard case .replica(let replica) = from, let twin = twins[replica.index] else { return true }
     return twin.connects(to, toSecondCopy: actsAsTwin)
@@ -152,6 +155,9 @@ extension World {
   }
 
   /// Applies new settings to the replica's second instance (its twin), if it has one.
+  ///
+  /// Does nothing when the simulation reproduces an older release, in which twins ignored such
+  /// changes.
   mutating func updateTwin(
     of replica: ReplicaID, to newSettings: Settings, _ traceEvents: inout [TraceEvent]
   ) {

@@ -3,8 +3,8 @@ public import PBFT
 
 /// Support for clusters that run a protocol other than PBFT.
 ///
-/// They share the links, timers, clients, disks, clock and service invariant checker with PBFT.
-/// Commands that are specific to PBFT are rejected.
+/// Such clusters use the same simulated links, timers, clients, disks and clock as PBFT, and the
+/// same checks of protocol-independent invariants. Commands that are specific to PBFT are rejected.
 extension World {
   /// Whether the replicas run a protocol other than PBFT; ``replicas`` is then empty.
   public var usesOtherProtocol: Bool { !nodes.isEmpty }
@@ -24,7 +24,9 @@ extension World {
     "this feature is available only for PBFT, and this cluster runs \(protocolName)"
   }
 
-  /// Returns the display summary of a replica that runs a protocol other than PBFT.
+  /// Returns a summary of a replica's state for display.
+  ///
+  /// The cluster must run a protocol other than PBFT.
   public func nodeSummary(of replica: ReplicaID) -> NodeSummary {
     nodes[replica.index].node.portrait
   }
@@ -57,7 +59,8 @@ extension World {
     node(replica) as? PaxosReplica
   }
 
-  /// Returns a replica's current view-change timeout, including back-off.
+  /// Returns a replica's current view-change timeout, including back-off, or the configured timeout
+  /// if the replica reports none.
   public func currentTimeout(of replica: ReplicaID) -> Duration {
     allReplicas.currentTimeout(of: replica) ?? settings.viewChangeTimeout
   }

@@ -1,11 +1,12 @@
 internal import PBFT
 
-/// Long runs under a closed-loop workload, for benchmarks and searches; no trace events are kept.
+/// Long runs under a closed-loop workload, for benchmarks; no trace events are kept.
 extension World {
   /// Runs a closed-loop workload, in which each client sends a request as soon as its previous one
   /// is answered.
   ///
-  /// The run ends when `requests` requests have been answered and only timers are pending.
+  /// The run ends at the first timer after all `requests` requests have been answered, or when no
+  /// events remain.
   ///
   /// - Returns: The number of messages delivered.
   public mutating func runLoad(requests: Int) -> Int {

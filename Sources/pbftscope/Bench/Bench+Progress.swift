@@ -4,8 +4,8 @@ internal import Simulation
 
 /// A benchmark of the diagnostics that explain why a request is not making progress.
 extension Bench {
-  /// Measures the milliseconds per step needed to explain why each request and each sequence number
-  /// is waiting.
+  /// Measures how long it takes, after each step, to diagnose all stalled requests and sequence
+  /// numbers.
   ///
   /// The cluster is under load, with a crashed primary and 33% message loss.
   func measureWaitExplanations(_ name: String) throws {

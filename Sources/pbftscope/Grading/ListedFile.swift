@@ -2,7 +2,10 @@ internal import Cells
 internal import Language
 internal import Platform
 
-/// A file or folder among the submissions, whose path is kept as bytes because it may not be UTF-8.
+/// A file or folder that a student submitted for grading, or that was found next to such a
+/// submission.
+///
+/// Its path is kept as bytes, because the path may not be valid UTF-8.
 struct ListedFile: Sendable {
   enum Kind: Sendable {
     case file, folder, link, other
@@ -42,10 +45,11 @@ struct ListedFile: Sendable {
     (stem, fileExtension) = kind == .folder ? (name, "") : Self.split(name)
   }
 
-  /// Returns the files that a command-line argument refers to.
+  /// Returns the existing files that a command-line argument names.
   ///
-  /// There can be several, because different arguments that are not valid UTF-8 can decode to the
-  /// same string.
+  /// Swift replaces invalid UTF-8 in arguments, so the string may differ from the real path. If no
+  /// file has this path, the method tries the raw bytes of every argument that decodes to the same
+  /// string.
   static func named(by argument: String) -> [ListedFile] {
     let file: ListedFile = ListedFile(Array(argument.utf8), followingLink: true)
     guard file.identity == nil else { return [file] }
@@ -54,7 +58,7 @@ struct ListedFile: Sendable {
       .map { ListedFile(Self.bytes(of: $0), followingLink: true) }.filter { $0.identity != nil }
   }
 
-  /// The path of the containing folder.
+  /// The path of the containing folder, without a leading slash.
   var parentPathBytes: [UInt8] { Array(pathComponents.dropLast().joined(separator: [Self.slash])) }
 
   var hasUTF8Name: Bool { String(validUTF8: Array(pathComponents.last ?? [])) != nil }
@@ -104,8 +108,7 @@ struct ListedFile: Sendable {
     Array(UnsafeRawBufferPointer(start: string, count: strlen(string)))
   }
 
-  /// Decodes a file name as UTF-8 or, failing that, as Latin-1, which keeps different names
-  /// distinct.
+  /// Decodes a file name as UTF-8 or, failing that, as Latin-1, so that no byte is lost.
   private static func decodeName(_ name: ArraySlice<UInt8>) -> String {
     String(validUTF8: Array(name))
       ?? String(String.UnicodeScalarView(name.map { Unicode.Scalar($0) }))
@@ -181,7 +184,8 @@ extension ListedFile {
     return name.firstRange(of: "_assignsubmission_").map { String(name[..<$0.lowerBound]) }
   }
 
-  /// The student and upload number in a Canvas file name.
+  /// The student and the upload number, parsed from the name of a file that the learning platform
+  /// Canvas exported.
   ///
   /// For `meieranna_LATE_123_456_answer.txt` they are `meieranna_123` and `456`.
   var canvasUpload: (student: String, number: Substring)? {

@@ -25,8 +25,8 @@ final class JournalFile {
   init(appendingTo path: String) throws(FileError) {
     self.path = path
     length = 0
-    // Do not follow a symbolic link, whose target may have changed; callers resolve user-supplied
-    // paths first.
+    // Refuse a symbolic link, because it may have been redirected to another file. If the user
+    // supplied the path, the caller has already resolved its links.
     descriptor = open(path, O_RDWR | O_APPEND | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK)
     guard descriptor >= 0 else { throw FileError("\(path) cannot be opened: \(lastSystemError)") }
     try lock()
@@ -70,7 +70,7 @@ final class JournalFile {
     }
   }
 
-  /// Appends text in one write; if the write fails, any partly written text is removed.
+  /// Appends text; if writing fails, any partly written text is removed.
   func append(_ text: String) throws(FileError) {
     let bytes = Array(((lacksLineBreak ? "\n" : "") + text).utf8)
     guard length + bytes.count <= TextLimits.maxFileSize else {

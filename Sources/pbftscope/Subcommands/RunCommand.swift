@@ -101,8 +101,8 @@ struct Run: ParsableCommand {
         }
       }
     }
-    // A scenario with an error gets no trace. A failure to write the trace is thrown only after the
-    // results are printed.
+    // Finish the trace only if the scenario ran without an error. If writing fails, keep that error
+    // and throw it after the scenario's results have been printed.
     let traceResult = Result {
       guard let traceFile, case .success = result else { return }
       if !tracesWhileRunning {
@@ -165,8 +165,11 @@ struct Run: ParsableCommand {
     return chosenProtocol
   }
 
-  /// Reruns the commands of `mainHistory` under `tracedProtocol`, at the same simulated times, and
-  /// returns the resulting history.
+  /// Returns the history of `tracedProtocol`, which is `mainHistory` if that already uses this
+  /// protocol.
+  ///
+  /// Otherwise, the commands of `mainHistory` are rerun under `tracedProtocol` at the same
+  /// simulated times.
   private func history(of tracedProtocol: ReplicationProtocol, beside mainHistory: History) throws
     -> History
   {
@@ -189,10 +192,10 @@ struct Run: ParsableCommand {
     return mirroredSimulation.history
   }
 
-  /// Returns the comment that the `--plain` option prints for a statement, if any.
+  /// Returns the text that `--plain` prints as a `#` comment line for a statement, if any.
   ///
-  /// The comment is the text of a narration, question, answer or assignment. For a history command
-  /// such as `back`, it is the command itself.
+  /// Narration, questions, answers and tasks print their text. Commands that navigate the history,
+  /// such as `back`, are echoed.
   private static func comment(_ statement: Scenario.Statement) -> String? {
     switch statement {
     case .say(let text): text

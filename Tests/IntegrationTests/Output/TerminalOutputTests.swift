@@ -8,8 +8,8 @@ import Testing
 
   init() throws { scratch = try ScratchDirectory() }
 
-  /// The control characters that a terminal would interpret, and the characters that reorder or
-  /// break a line.
+  /// The control characters other than NUL and tab, and the characters that reorder or break a
+  /// line.
   private static let unsafeScalars: [Unicode.Scalar] =
     ([0x01...0x1f, 0x7f...0x9f, 0x2028...0x202e, 0x2066...0x2069] as [ClosedRange<UInt32>])
     .flatMap { $0 }.filter { $0 != 0x09 }.compactMap(Unicode.Scalar.init)
@@ -19,8 +19,9 @@ import Testing
   /// The unsafe characters, written as the `\u{…}` escapes of the scenario language.
   private static let escapedUnsafeText = escape(unsafeScalars[...])
 
-  /// Requests that together contain all the unsafe characters, split among clients because a
-  /// request must be short.
+  /// Scenario lines that send all the unsafe characters in client requests.
+  ///
+  /// A request's length is limited, so each client sends at most 15 of the characters.
   private static let requests = ["alice", "bob", "carol", "dave", "erin", "frank"].enumerated()
     .map { index, client in
       let chunk = unsafeScalars[min(index * 15, unsafeScalars.count)...].prefix(15)
@@ -35,7 +36,7 @@ import Testing
     text.unicodeScalars.filter { $0 != "\n" && unsafeScalars.contains($0) }
   }
 
-  /// Writes a scenario whose texts contain all the unsafe characters, and returns its path.
+  /// Writes a scenario whose strings contain all the unsafe characters, and returns its path.
   private func writeUnsafeScenario() throws -> String {
     let text = "\"\(Self.escapedUnsafeText)\""
     return try scratch.file(
@@ -58,7 +59,7 @@ import Testing
     #expect(result.output.contains(words), "\(line): \(result.output)")
   }
 
-  @Test func `control characters in a scenario's texts are escaped by every command`() throws {
+  @Test func `subcommands escape control characters in a scenario's title, narration and requests`() throws {
     let program = "'\(Program.path)'"
     let scenarioPath = try writeUnsafeScenario()
     let failingPath = try scratch.file(
@@ -122,7 +123,7 @@ import Testing
     #expect(result.output.hasPrefix("# a\\n\(fakeOutputLine)\n"), "\(result.output)")
   }
 
-  @Test func `a word of nearly a million letters gives a short error message`() throws {
+  @Test func `the error message stays short when a scenario contains a 999,000-letter word`() throws {
     let word = String(repeating: "a", count: 999_000)
     for text in [word, "request \(word)", "say \"\(word)\"", "world without=\(word)"] {
       let result = try Program.run("run \(try scratch.file(text + "\n"))")

@@ -3,7 +3,8 @@ import PBFT
 import Simulation
 import Testing
 
-/// Parser limits that allow every replica and client name that the random generator produces.
+/// The replica and client names that the parser must accept, because the random generator can
+/// produce them.
 private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
 @Suite struct `Printing and reparsing commands and conditions` {
@@ -119,7 +120,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
       parsed == .or(.idle, .and(.not(.crashed(ReplicaID(0))), .violated(nil))))
   }
 
-  @Test func `the letters that label digests (A, B, AA) never clash with keywords`() {
+  @Test func `digest labels such as A or AA can be parsed, but keywords are not read as labels`() {
     for index in 0..<20_000 {
       #expect(DigestLetters.index(of: DigestLetters.name(of: index)) == index)
     }

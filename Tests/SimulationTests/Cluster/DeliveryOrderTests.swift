@@ -3,9 +3,9 @@ import Testing
 
 /// Explores every order of message delivery in a small cluster without timers.
 ///
-/// The cluster's state depends only on which messages have been delivered, except for the order of
-/// votes in a log. The explorer therefore visits each set of delivered messages once, and checks
-/// that every order of delivering that set gives the same phases.
+/// Delivering the same messages in another order should change only the order of the votes in a
+/// log. The explorer therefore continues from each set of delivered messages only once. When it
+/// reaches a set again, it checks that the replicas are in the same phases as before.
 private struct DeliveryOrderExplorer {
   let faultyReplicas: Set<ReplicaID>
   private(set) var deliveries: [(message: Message, to: ReplicaID)] = []
@@ -25,9 +25,11 @@ private struct DeliveryOrderExplorer {
     var deliveredMask: UInt64 = 0
   }
 
-  /// Marks a message as in flight.
+  /// Marks a PRE-PREPARE, PREPARE or COMMIT to a correct replica as in flight, and ignores any
+  /// other message.
   ///
-  /// The same message to the same replica has the same index in every delivery order.
+  /// Each pair of message and recipient gets a fixed index in `deliveries`, and is delivered only
+  /// once.
   mutating func send(_ message: Message, to replica: ReplicaID, in state: inout State) {
     guard !faultyReplicas.contains(replica), message.isThreePhaseMessage else { return }
     let deliveryKey =
@@ -176,8 +178,8 @@ extension Message {
     }
     explorer.explore(state)
 
-    // Only the messages of the other replicas are simulated, not their logs, so ignore the
-    // invariant that a committed request is prepared at f + 1 replicas.
+    // Only R3 is simulated, so ignore the invariant that a committed request is prepared at f + 1
+    // correct replicas.
     #expect(explorer.problems.subtracting(["committed-means-prepared"]).isEmpty)
     #expect(explorer.finalSummaries == [["R3 committed x1 a"]])
     #expect(explorer.stateCount == 64)

@@ -81,7 +81,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `a replica is listed as correct exactly when it is not counted as faulty`(part: Int) throws {
+  func `the list of correct replicas contains exactly the replicas that have no fault`(part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 8) {
       var history = try lossyHistory(seed)
       try history.perform(.silence(ReplicaID(Int(seed % 4))))

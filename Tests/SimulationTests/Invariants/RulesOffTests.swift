@@ -7,7 +7,7 @@ import Testing
     World(Configuration(settings: settings, seed: seed, clientCount: 3, scheme: .ideal))
   }
 
-  /// Every pair of a protocol and a rule that can be disabled in that protocol.
+  /// Each protocol paired with each of its rules that is enabled by default and can be disabled.
   private static let protocolRulePairs = ReplicationProtocol.allCases.flatMap {
     replicationProtocol in
     Rule.allCases.filter {
@@ -54,7 +54,7 @@ import Testing
     }
   }
 
-  @Test func `disabling a mandatory rule, or setting a rule to its current state, is rejected`()
+  @Test func `the simulator refuses to disable a mandatory rule or to make a redundant rule change`()
     throws
   {
     var world = world(Settings())
@@ -97,7 +97,7 @@ import Testing
       traceEvents += try world.perform(.run(.seconds(8)))
       return traceEvents
     }
-    /// Summarises the events as text.
+    /// Summarises sent messages, executions and view changes as text.
     ///
     /// The results of rule checks are omitted, because they include the high watermark, which
     /// depends on the log size.
@@ -119,7 +119,7 @@ import Testing
     #expect(try summaries(of: run(2)) == summariesWithLargeLog, "seed \(seed)")
   }
 
-  @Test func `the set O of a NEW-VIEW is truncated when it would span a million sequence numbers`()
+  @Test func `a view change caps its proposals when a faulty primary used sequence number 1,000,000`()
     throws
   {
     var world = world(Settings(rulesOff: [.withinWatermarks]))
@@ -149,7 +149,7 @@ import Testing
     #expect(selection.omittedRowCount == 1_000_000 - Selection.maxRows)
   }
 
-  @Test func `an idle primary advances checkpoints by proposing null requests`() throws {
+  @Test func `an idle primary proposes null requests, so new checkpoints keep becoming stable`() throws {
     var world = world(
       Settings(checkpointInterval: 2, logSize: 4, assignAhead: 4, idleInterval: .seconds(1)))
     _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
@@ -162,7 +162,7 @@ import Testing
   }
 
   @Test(arguments: [PrimaryRotation.inTurn, .permuted(seed: 3)])
-  func `an idle primary advances checkpoints even before any client request`(
+  func `null requests produce stable checkpoints even if no client ever sends a request`(
     primaries: PrimaryRotation
   ) throws {
     var world = world(

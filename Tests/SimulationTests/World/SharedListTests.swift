@@ -33,12 +33,13 @@ import Testing
     }
   }
 
-  @Test func `a DigestList ignores duplicates and keeps insertion order, as do its earlier copies`()
+  @Test func `a DigestList ignores duplicates and keeps insertion order`()
   {
     let digests = (0..<3_000).map { Digest(of: [UInt8($0 & 255), UInt8($0 >> 8)]) }
     for seed in Seeds.part(0, of: 1, outOf: 4) {
       var random = SplitMix64(seed)
       var (list, reference) = (DigestList(), [Digest]())
+      // A copy taken during the run must not be affected by later insertions.
       var earlierCopy = (list, reference)
       for iteration in 0..<4_000 {
         if iteration == 1_000 { earlierCopy = (list, reference) }

@@ -3,8 +3,9 @@ internal import PBFT
 
 /// The state of playback, stepping and scrubbing through the history.
 package struct Playback: Sendable {
-  /// The position in the history at which the simulation was opened: a branch ID (not an index) and
-  /// a step.
+  /// The branch and step that were current when the user opened the simulation.
+  ///
+  /// `branch` is the branch's ID, not its index.
   let openedAt: (branch: Int, step: Int)
   /// The direction of playback; nil while paused.
   package internal(set) var direction: PlaybackDirection?
@@ -21,7 +22,7 @@ package struct Playback: Sendable {
   var skippedText: String { "\(pluralised(skippedEventCount, "routine event")) skipped" }
 }
 
-/// The direction in which the simulation plays by itself.
+/// The direction of automatic playback.
 package enum PlaybackDirection: Hashable, Sendable {
   case forwards
   /// Plays in reverse until it reaches a breakpoint, an invariant violation or the first step.
@@ -32,7 +33,7 @@ package enum PlaybackDirection: Hashable, Sendable {
 package enum Speed: Int, Hashable, Sendable, CaseIterable {
   case slowest, slow, normal, fast, faster, fastest
 
-  /// The minimum real time between two events.
+  /// The minimum real time between two playback ticks, each of which runs `stepsPerTick` events.
   var interval: Duration {
     switch self {
     case .slowest: .milliseconds(1_500)

@@ -26,6 +26,8 @@ extension QuorumsDrawing {
 
   /// Returns the title lines, which show the sequence number, the view, and the requests for each
   /// digest.
+  ///
+  /// If every replica has discarded the sequence number, the title says so instead.
   func titleLines(_ content: QuorumsContent, width: Int, atMost rows: Int) -> [[Span]] {
     let n = shownSequence
     let table = content.table
@@ -101,7 +103,8 @@ extension QuorumsDrawing {
     QuorumFormatter(content.table, in: world, formatter)
   }
 
-  /// Describes the status of the selected vote; nil if none is selected.
+  /// Describes the status of the selected vote; nil if none is selected or the table has no status
+  /// for it.
   func voteStatusText(_ content: QuorumsContent) -> [Span]? {
     guard let row = tab.selectedVoteRow,
       let voteStatus = content.table.voteStatus(row, at: scene.replica)
@@ -116,6 +119,8 @@ extension QuorumsDrawing {
 
   /// Describes which votes the selected replica is missing for the displayed sequence number, and
   /// why.
+  ///
+  /// A summary of the client's replies may follow.
   func missingVotesText(_ content: QuorumsContent) -> [Span] {
     let formatter: QuorumFormatter = quorumFormatter(content)
     let rows: [ReplyRow] = content.table.replies
@@ -133,7 +138,8 @@ extension QuorumsDrawing {
 
 /// Describes how many messages were sent to process a request.
 extension QuorumsDrawing {
-  /// Describes how many messages were sent to process each request at this sequence number.
+  /// Describes how many messages were sent to process each request at this sequence number, or the
+  /// normal-case cost if there is no request.
   ///
   /// Returns alternative texts, from longest to shortest, so that the caller can pick one that
   /// fits.

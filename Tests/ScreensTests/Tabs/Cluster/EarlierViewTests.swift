@@ -40,7 +40,7 @@ import Testing
   }
 
   @Test(arguments: [("vr", "logged", "in view 0"), ("paxos", "accepted", "in ballot 0")])
-  func `VR and Multi-Paxos name the earlier view or ballot in which a phase was reached`(
+  func `a VR or Multi-Paxos replica's pane labels an old phase with its view or ballot`(
     _ protocolName: String, _ phase: String, _ expectedViewText: String
   ) throws {
     let driver = try ScreenDriver(
