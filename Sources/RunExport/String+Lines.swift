@@ -4,7 +4,8 @@ internal import Language
 extension String {
   /// Splits the text at its line feeds, and wraps each line between words to fit `columns`.
   ///
-  /// Other control characters are replaced by visible escapes.
+  /// Empty lines are dropped. Control characters other than line feeds are replaced by visible
+  /// escapes.
   func lines(ofAtMost columns: Int) -> [String] {
     unicodeScalars.split(separator: "\n").flatMap { paragraph in
       [Span(String(paragraph).escapingControls)].wrapped(width: Swift.max(columns, 2)).map(\.text)

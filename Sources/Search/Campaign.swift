@@ -4,9 +4,9 @@ package import PBFT
 /// results.
 package struct Campaign: SearchTotals {
   package let rulesOff: RuleSet
-  /// Whether the random runs repeatedly reconfigure the cluster.
+  /// Whether the random runs repeatedly reconfigure the cluster (PBFT only).
   package let changesMembers: Bool
-  /// Whether the random runs combine optional protocol features, as `soak --mixed` does.
+  /// Whether the random runs combine optional PBFT features, as `soak --mixed` does.
   package let mixesFeatures: Bool
   /// The protocol that the replicas run.
   package let `protocol`: ReplicationProtocol

@@ -132,7 +132,7 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
     #expect(replica == replicaBefore)
   }
 
-  @Test func `a VIEW-CHANGE with valid certificates is counted`() {
+  @Test func `a VIEW-CHANGE with valid certificates counts towards the quorum for the new view`() {
     var replica = fixture.replica(1)
     let viewChange = fixture.viewChange(
       2, from: 2,

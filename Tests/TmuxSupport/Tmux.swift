@@ -2,8 +2,8 @@ internal import Foundation
 
 /// A real terminal, provided by tmux and running a shell, that a test can type into and read.
 ///
-/// tmux handles the same control sequences as other terminals. The methods that wait poll for an
-/// expected state instead of sleeping for a fixed time.
+/// tmux handles the same control sequences as other terminals. Methods such as `waitForText` poll
+/// the terminal instead of sleeping for a fixed time.
 public final class Tmux: Sendable {
   /// The longest time to wait for an expected state, generous enough for a busy machine.
   ///
@@ -116,7 +116,7 @@ public final class Tmux: Sendable {
     try await eventually("the screen shows “\(text)”", { try self.screen() }) { $0.contains(text) }
   }
 
-  /// Polls `value` until it satisfies `isExpected`, and returns it.
+  /// Polls `value` until it satisfies `isExpected`, and returns it; throws after ``timeout``.
   @discardableResult
   public func eventually<Value>(
     _ expectation: String, _ value: () throws -> Value, until isExpected: (Value) -> Bool

@@ -11,8 +11,9 @@ package protocol MessageBuilder {
   /// A follower's acknowledgement of a sequence number.
   static func vote(for n: SequenceNumber) -> CrashTolerantMessage.Content
 
-  /// Returns the message with which a replica starts a change to `view`, and the view or ballot
-  /// that the message must carry.
+  /// Returns the message with which `replica` starts a view change.
+  ///
+  /// The returned view is `view` itself in VR, and a ballot owned by `replica` in Multi-Paxos.
   static func viewChange(
     to view: View, by replica: ReplicaID, executed: SequenceNumber
   ) -> (content: CrashTolerantMessage.Content, view: View)

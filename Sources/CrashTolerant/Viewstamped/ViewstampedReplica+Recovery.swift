@@ -52,7 +52,8 @@ extension ViewstampedReplica {
 
   /// Handles a NEW-STATE.
   ///
-  /// Unlike in the paper, the log is truncated only once the replacement entries have arrived.
+  /// Unlike in the paper, the log is truncated only once the replacement entries have arrived,
+  /// unless the rule `transferKeepsLog` is disabled.
   mutating func handleNewState(
     _ log: ViewLog, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -90,7 +91,7 @@ extension ViewstampedReplica {
       .broadcast(executor.message(.recovery(nonce: recovery.nonce), in: recovery.minimumView)))
   }
 
-  /// Answers a RECOVERY if this replica's status is normal.
+  /// Answers a RECOVERY if this replica's status is normal and its view is not behind the sender's.
   ///
   /// Only the primary includes its log in the response.
   mutating func answerRecovery(
@@ -98,9 +99,9 @@ extension ViewstampedReplica {
   ) -> RuleResult {
     guard status == .normal else { return .refused(.stateFromNormal, viewValues(message)) }
     guard message.view <= view else {
-      // The recovering replica had reached a later view, so start a change to that view to let the
-      // replica rejoin. If the recovering replica would be that view's primary, change to the
-      // following view instead (not in the paper).
+      // The sender was in a later view before it lost its state. Change to that view so that the
+      // sender can rejoin. If the sender is that view's primary, go one view further (not in the
+      // paper).
       let senderIsPrimary = settings.primary(of: message.view) == message.replica
       startViewChange(to: senderIsPrimary ? message.view.next : message.view, &effects)
       return .kept(.viewSurvives, viewValues(message))

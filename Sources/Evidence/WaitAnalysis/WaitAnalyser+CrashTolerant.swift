@@ -1,8 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// Explains waits in VR and Multi-Paxos, where only the leader counts votes and then informs the
-/// followers.
+/// Explains why a client or replica is waiting in VR or Multi-Paxos.
+///
+/// In these protocols, only the leader counts votes; it then informs the followers.
 extension WaitAnalyser {
   /// Explains why a client has received no reply to `request`.
   mutating func whyUnanswered(_ request: Request) -> Reason {
@@ -122,7 +123,8 @@ extension WaitAnalyser {
           faults + (timerReason(to, .resend).map { [$0] } ?? []))
       }
       if world.logRow(at: n, of: follower)?.digest == logRow.digest {
-        // If the vote is neither in flight nor blocked by a link fault, it has been counted.
+        // If the vote is neither in flight nor blocked by a link fault, assume that it has been
+        // counted.
         return inFlight.first {
           $0.from == to && $0.to == from && $0.message.kind == voteKind
             && $0.message.sequence ?? .zero >= n
@@ -139,7 +141,10 @@ extension WaitAnalyser {
       Reason(.votes(voteKind, n, at: leader, have: voteCount, need: requiredVoteCount), causes))
   }
 
-  /// Returns the first message kind that has `role` in the cluster's protocol.
+  /// Returns the kind of message that the cluster's protocol uses for a purpose such as proposing
+  /// or voting.
+  ///
+  /// If several kinds serve that purpose, returns the first.
   func kind(_ role: Message.Kind.Role) -> Message.Kind? {
     let replicationProtocol = world.settings.protocol
     return Message.Kind.all(in: replicationProtocol).first {

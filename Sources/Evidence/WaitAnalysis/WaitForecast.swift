@@ -3,15 +3,16 @@ package import Simulation
 
 /// A prediction of what happens to a waiting replica or client if the user does nothing.
 ///
-/// The prediction comes from running a copy of the simulation. A ``Reason`` lists the pending
-/// messages and timers, but only a run shows which of them will have an effect.
+/// The prediction comes from running a copy of the simulation, because the current state alone does
+/// not show which pending messages and timers will have an effect.
 package struct WaitForecast: Sendable {
   /// The first event that makes progress towards the awaited condition.
   package private(set) var firstProgressEvent: PendingEvent?
-  /// The event that ends the wait by making the waiting replica leave its view; nil if that does
-  /// not happen.
+  /// The event that makes the replica leave its view while it is still waiting; nil if no such
+  /// event is predicted.
   package private(set) var viewExitEvent: PendingEvent?
-  /// Whether the awaited condition becomes true within ``eventLimit(in:)`` events.
+  /// Whether the awaited condition becomes true within ``eventLimit(in:)`` events; false if it is
+  /// true already.
   package private(set) var isCompleted: Bool = false
 
   /// Returns the maximum number of events to simulate; the limit keeps the screen responsive when

@@ -10,14 +10,14 @@ private let predicateWords =
     "stable", "holds", "accepted", "refused", "nothing", "sent", "disk", "tentative", "rolled-back",
   ] + ViewChangeSet.allCases.map(\.rawValue)
 
-/// The words that may follow a replica's name.
+/// The keywords that may follow a replica's name, for suggestions.
 private let wordsAfterReplica = predicateWords + ["crashed", "faulty", "timer"]
 
-/// The words with which a condition may begin.
+/// The keywords that may begin a condition, for suggestions.
 private let conditionWords = predicateWords + ["violated", "idle", "time", "not", "in"]
 
-/// The phases that a condition can name, except `accepted`, whose keyword is ambiguous and is
-/// parsed separately.
+/// All phases except `accepted`, which is parsed separately because the same word also starts the
+/// condition `accepted RULE`.
 private let phases = Phase.allCases.filter { $0 != .accepted }
 
 private let ruleNames = Rule.allCases.map(\.name)
@@ -25,7 +25,8 @@ private let ruleNames = Rule.allCases.map(\.name)
 private let expectedConditionText = "a condition such as R2 prepared 1, view 1 or alice/1 accepted"
 
 extension Parser {
-  /// The maximum number of operators and parentheses in one condition.
+  /// The maximum number of operators in one condition; a pair of parentheses counts as one
+  /// operator.
   static let maxOperators = 100
 
   /// Parses a condition such as `A or B`.
@@ -122,8 +123,8 @@ extension Parser {
     guard let token = next, token.kind != .punctuation,
       token.kind == .quoted || !conditionTerminators.contains(token.text.lowercased())
     else { return .accepted(request, result: nil) }
-    // The word `at` alone could be the expected result string. If another word follows, as in `at
-    // R1`, the user meant to name a replica, which is not allowed here.
+    // Reject `alice/1 accepted at R1`, because replicas do not accept results. Allow `alice/1
+    // accepted at`, where "at" is the expected result.
     if nextIs("at"), let scopeToken = secondToken, scopeToken.kind == .word,
       !conditionTerminators.contains(scopeToken.text.lowercased())
     {
@@ -185,13 +186,13 @@ extension Parser {
 
   /// Whether the next words are `not yet`.
   ///
-  /// These words name a protocol rule's verdict, so their `not` is not the negation operator.
+  /// They start the condition `not yet RULE`, so this `not` is not the negation operator.
   private var isAtNotYetVerdict: Bool { nextIs("not") && secondToken?.text.lowercased() == "yet" }
 
   /// Whether the next token is a sequence number.
   ///
-  /// This distinguishes `accepted 1`, which names a Multi-Paxos phase, from `accepted back-off`,
-  /// which names a rule.
+  /// This distinguishes two conditions: `accepted 1` tests the Multi-Paxos phase of sequence number
+  /// 1, whereas `accepted RULE` tests the outcome of a protocol rule.
   private var nextIsSequenceNumber: Bool {
     guard let next, next.kind == .word else { return false }
     let digits = next.text.first?.lowercased() == "n" ? next.text.dropFirst() : next.text[...]

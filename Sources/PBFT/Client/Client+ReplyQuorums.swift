@@ -17,7 +17,7 @@ extension Client {
           : VoteRequirement(.quorum, in: settings.members.cluster, now: requiredCount))
     }
     // A read-only request needs 2f + 1 matching replies (§5.1), so that at least one comes from a
-    // correct replica that executed the last accepted write.
+    // correct replica that has executed the latest completed write.
     if reply.kind == .read {
       return makeGroup(
         .readQuorum, matchingReplies.filter { $0.kind == .read && $0.version == reply.version })
@@ -99,7 +99,8 @@ extension Client {
     return nil
   }
 
-  /// Returns a group of matching digest replies that reaches its quorum, if there is one.
+  /// Returns a quorum of replies that match one of the digest replies, or nil if there is no such
+  /// quorum.
   private func digestQuorum(among receivedReplies: [Reply]) -> ReplyGroup? {
     receivedReplies.filter(\.isDigest).map { replyGroup(of: $0, among: receivedReplies) }.first(
       where: \.isEnough)
@@ -145,8 +146,8 @@ extension Client {
 extension Reply {
   /// Returns whether this reply replaces an earlier reply from the same replica.
   ///
-  /// A committed or later-view reply replaces a tentative reply, and a full result replaces a
-  /// digest.
+  /// A committed or later-view reply replaces a tentative reply. A full reply replaces a digest
+  /// reply of the same kind; if both are tentative, their views must match too.
   fileprivate func supersedes(_ earlier: Reply) -> Bool {
     if earlier.kind == .tentative, kind == .committed || view > earlier.view { return true }
     return earlier.isDigest && !isDigest && kind == earlier.kind

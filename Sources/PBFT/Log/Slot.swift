@@ -18,7 +18,9 @@ public struct Slot: Hashable, Sendable {
   /// The certificate is saved when the replica leaves that view, and kept until a stable checkpoint
   /// covers the slot (§4.4).
   public internal(set) var certificate: PreparedProof?
-  /// The last phase that the replica has acted on in this view.
+  /// The latest phase that the replica has handled in this view.
+  ///
+  /// For example, the replica handles the prepared phase by sending its COMMIT.
   var handledPhase = Phase.empty
   /// Whether the batch was executed out of order, which happens only with the rule
   /// `execute-in-order` disabled.
@@ -67,6 +69,9 @@ public struct Slot: Hashable, Sendable {
 
   /// Returns whether a PREPARE comes from a backup; the primary has already voted with its
   /// PRE-PREPARE (§4.2).
+  ///
+  /// The result is false until a PRE-PREPARE is accepted. With the rule `notFromPrimary` disabled,
+  /// the primary counts as a backup.
   @inline(__always)
   private func isFromBackup(_ vote: Vote, in settings: Settings) -> Bool {
     guard let view = prePrepare?.view else { return false }
@@ -76,6 +81,7 @@ public struct Slot: Hashable, Sendable {
   /// Returns whether a vote has the digest of the accepted PRE-PREPARE.
   ///
   /// The view and sequence number need no check, because they are the same for all votes in a slot.
+  /// With the rule `voteForOtherDigest` disabled, any digest matches.
   @inline(__always)
   private func hasAcceptedDigest(_ vote: Vote, in settings: Settings) -> Bool {
     guard let prePrepare else { return false }
@@ -97,7 +103,7 @@ public struct Slot: Hashable, Sendable {
     return matchingCommits() >= settings.voteThresholds.quorum ? .committed : .prepared
   }
 
-  /// The first phase that the slot has reached and the replica has not acted on.
+  /// Returns the phase after `handledPhase`, or nil if the slot has not reached it yet.
   @inline(__always)
   func unhandledPhase(in settings: Settings) -> Phase? {
     handledPhase < phase(in: settings) ? Phase(rawValue: handledPhase.rawValue + 1) : nil
@@ -119,7 +125,8 @@ public struct Slot: Hashable, Sendable {
     preparedProof(in: settings).map { .prepared($0, batch) }
   }
 
-  /// Returns the disk record of the PRE-PREPARE, its matching COMMITs and its batch.
+  /// Returns the disk record of the PRE-PREPARE, its matching COMMITs and its batch; nil if the
+  /// PRE-PREPARE or the batch is missing.
   func committedRecord(in settings: Settings) -> StableRecord? {
     guard let prePrepare, let batch else { return nil }
     let matchingVotes = commitVotes.filter { hasAcceptedDigest($0, in: settings) }
@@ -185,8 +192,10 @@ public struct Slot: Hashable, Sendable {
   @inline(__always)
   func matchingVoteCount(in round: Round) -> Int { round == .prepare ? prepareTally : commitTally }
 
-  /// Removes a replica's votes and resets the phase, so that the replica can accept another
-  /// PRE-PREPARE.
+  /// Removes the PREPARE and COMMIT sent by `replica`, and resets `handledPhase`.
+  ///
+  /// A replica uses this to withdraw its own votes before it accepts a conflicting PRE-PREPARE,
+  /// which requires the rule `onePrePrepare` to be disabled.
   mutating func removeVotes(of replica: ReplicaID) {
     prepareVotes.remove(replica)
     commitVotes.remove(replica)

@@ -55,7 +55,7 @@ public struct NewView: Signed {
   public let view: View
   /// *V*: the 2f + 1 VIEW-CHANGEs that the new primary has collected, including its own.
   public let viewChanges: [ViewChange]
-  /// *O*: a PRE-PREPARE for each n between min-s and max-s.
+  /// *O*: a PRE-PREPARE for each sequence number above min-s, up to and including max-s.
   public let prePrepares: [PrePrepare]
   public let replica: ReplicaID
   public let signature: Signature

@@ -2,8 +2,9 @@
 public enum Operation: Hashable, Sendable, CustomStringConvertible {
   /// Sets a key; the result is the former value.
   case put(key: String, value: String)
-  /// Adds `amount` to a key's value, which counts as 0 if it is missing or not an integer; the
-  /// result is the sum.
+  /// Adds `amount` to a key's value; the result is the sum.
+  ///
+  /// A missing or non-integer value counts as 0. A sum that overflows becomes 0.
   case add(key: String, amount: Int)
   /// Appends text to a key's value; the result is the new value, which reveals the order of
   /// execution.
@@ -44,7 +45,7 @@ public enum Operation: Hashable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// The longest key or value, in UTF-8 bytes.
+  /// The maximum length of a key or value given in one operation, in UTF-8 bytes.
   public static let maxTextLength = 64
 }
 
@@ -130,11 +131,9 @@ public struct ReplyTable: Hashable, Sendable {
     /// skipped.
     public let timestamp: Timestamp
     public let result: String
-    /// The replies to the client's recently executed requests, other than the request at
-    /// `timestamp`.
+    /// The replies to the client's other recent requests, in addition to `result`.
     ///
-    /// They are kept because a client with several outstanding requests may still retransmit those
-    /// requests.
+    /// They are kept because a client with several outstanding requests may retransmit any of them.
     public internal(set) var otherReplies: [StoredReply] = []
 
     public init(timestamp: Timestamp, result: String) {
@@ -158,13 +157,16 @@ public struct ReplyTable: Hashable, Sendable {
     }
   }
 
-  /// The timestamp of a client's entry, without copying the entry.
+  /// Returns the timestamp in a client's entry, or nil if the client has no entry.
+  ///
+  /// This is cheaper than the subscript, which copies the entry.
   package func lastTimestamp(of client: ClientID) -> Timestamp? {
     client.index < entries.count ? entries[client.index]?.timestamp : nil
   }
 
-  /// Returns whether a request has been executed or permanently skipped, without copying its
-  /// client's entry.
+  /// Returns whether a request has been executed or permanently skipped.
+  ///
+  /// This is cheaper than using the subscript, which copies the client's entry.
   package func hasExecuted(_ request: Request) -> Bool {
     guard let lastExecutedTimestamp = lastTimestamp(of: request.client) else { return false }
     if request.timestamp <= lastExecutedTimestamp { return true }
@@ -183,7 +185,8 @@ public struct ReplyTable: Hashable, Sendable {
   }
 }
 
-/// The contents of a checkpoint: the service's state (§4.3) and the last-reply table.
+/// The contents of a checkpoint: the service's state (§4.3), the last-reply table and the
+/// membership history.
 public struct Snapshot: Hashable, Sendable {
   public var store = KeyValueStore()
   public var replies = ReplyTable()

@@ -69,7 +69,8 @@ extension RunExporter {
 
   /// Returns HTML templates for one cluster's legend and space-time diagrams.
   ///
-  /// A diagram's template draws each message arrow in all of its delivery states.
+  /// A diagram's template has a separate arrow for each state that a message passes through, such
+  /// as in flight and then delivered.
   private static func diagramTemplates(ofCluster index: Int, _ parts: [RecordedCluster]) -> [String]
   {
     let writer: SVGWriter = SVGWriter(isForWebPage: true)

@@ -4,11 +4,12 @@ internal import Simulation
 
 /// Highlights for selections and changes.
 ///
-/// Anything that the last step changed is underlined, which needs no colour and does not shift the
-/// layout.
+/// Changes made by the last step are marked by underlining, which needs no colour and does not
+/// shift the layout.
 extension Scene {
-  /// Returns whether the last step changed the value that the closure reads from the simulation;
-  /// always false at step 0.
+  /// Returns whether the last step changed the value that the closure reads from the simulation.
+  ///
+  /// The result is false if the previous state is not available, as at step 0.
   func hasChanged<Value: Equatable>(_ value: (World) -> Value) -> Bool {
     value(previousWorld) != value(world)
   }
@@ -24,7 +25,7 @@ extension Scene {
 }
 
 extension Style {
-  /// Returns this style with the emphasis for recent changes added if `isChanged` is true.
+  /// Returns this style, marked as recently changed (underlined) if `isChanged` is true.
   func changed(if isChanged: Bool) -> Style { isChanged ? adding(.recentlyChanged) : self }
 
   var isRecentlyChanged: Bool { emphasis.contains(.recentlyChanged) }

@@ -7,14 +7,14 @@ internal import Simulation
 
 /// Plain mode, the line-based interface, which reads one line and prints lines in reply.
 ///
-/// It shares the model and the command handling of the full-screen interface, so both offer the
-/// same features. Advancing the simulation prints one sentence per step or, after the `full`
-/// command, one line per event. Rewinding prints the new position.
+/// It shares the model and the command handling of the full-screen interface. Advancing the
+/// simulation prints one sentence per step or, after the `full` command, one line per event.
+/// Rewinding prints the new position.
 extension Model {
   /// Handles one input line of `--plain` mode and prints the result, without escape codes or
   /// control characters.
   ///
-  /// Returns any file operation that the caller must still carry out.
+  /// Returns any action that the caller must carry out, such as saving a file or quitting.
   package mutating func handleLine(_ line: String, output: (String) -> Void) -> UpdateEffect {
     func printLine(_ text: String) { output(text.escapingControls) }
     (overlay, notice, display.isPlainMode) = (nil, nil, true)
@@ -41,8 +41,8 @@ extension Model {
   mutating func respond(to line: String, _ printLine: (String) -> Void) -> UpdateEffect {
     let words: [String] = line.split(separator: " ").map { $0.lowercased() }
     let arguments: [String] = line.split(separator: " ").dropFirst().map(String.init)
-    // If the argument is not a tab name, as in `tab 2` or `tab next`, let the prompt interpret the
-    // line.
+    // Commands such as `tab 2` and `tab next` do not name a tab, so translate them into standard
+    // commands first.
     if PlainModeCommand(words) == .tab, let name = arguments.first, Tab(stableName: name) == nil,
       let commands = interpretation(of: line)
     {
@@ -71,10 +71,11 @@ extension Model {
     return "valid names are R0 to R\(machineCount - 1), \(clients)"
   }
 
-  /// Returns whether the line answers the open question without the `answer` keyword.
+  /// Returns whether the line is a bare answer to the current quiz question, such as `3` instead of
+  /// `answer 3`.
   ///
-  /// A question that expects a word or a digest needs the keyword, because such an answer could be
-  /// a command.
+  /// If the question expects a word or a digest, only an integer counts as a bare answer, because
+  /// other text could be a command.
   func isAnswerWithoutKeyword(_ line: String) -> Bool {
     guard let activeQuestion, !activeQuestion.isRevealed, !line.isEmpty else { return false }
     if Int(line) != nil { return true }
@@ -88,7 +89,7 @@ extension Model {
   /// The maximum length of an input line in UTF-8 bytes, about twice the longest file path.
   static let maxLineLength = 10_000
 
-  /// Prints and clears the pending status or error message, if there is one.
+  /// Prints and clears any pending status or error message, and any open multi-line report.
   package mutating func printNotice(_ output: (String) -> Void) {
     if let notice { output(notice.text.escapingControls) }
     notice = nil
@@ -125,8 +126,8 @@ extension Model {
 
   /// Returns the lines that answer a query.
   ///
-  /// VR and Multi-Paxos replicas keep no certificates, so the history is used to explain why they
-  /// reached a phase.
+  /// In PBFT, a replica's certificate shows why it reached a phase. VR and Multi-Paxos keep no
+  /// certificates, so for them the answer adds reasons taken from the run's history.
   func answer(_ query: Query) -> [String] {
     let lines = plainFormatter.answer(query, in: world)
     guard !world.supports(.certificates),
@@ -141,8 +142,9 @@ extension Model {
 
   // MARK: Reporting steps
 
-  /// Runs `body`, then prints the simulation steps that it advanced through or, if it rewound, the
-  /// new position.
+  /// Runs `body`, then prints each step by which the simulation advanced.
+  ///
+  /// If `body` only rewound the simulation, or deleted a branch, prints the new position instead.
   mutating func printingSteps(
     _ printLine: (String) -> Void, _ body: (inout Model) -> UpdateEffect
   ) -> UpdateEffect {
@@ -173,8 +175,8 @@ extension Model {
         printLine("steps \(nextStep) to \(steps.upperBound) were not printed")
         return
       }
-      // Print the steps in groups that end at the history's snapshots, so that no step is replayed
-      // twice.
+      // The history rebuilds past steps by replaying from a snapshot. Print one snapshot interval
+      // at a time, so that no step is replayed twice.
       let lastStep = min(
         steps.upperBound, (nextStep / History.snapshotInterval + 1) * History.snapshotInterval)
       history.visit(nextStep...lastStep) { events in
@@ -190,15 +192,16 @@ extension Model {
     }
   }
 
-  /// Executes a navigation command and prints only the new position.
+  /// Executes a navigation command and, if it succeeds, prints the new position instead of each
+  /// step.
   mutating func jump(_ line: String, _ printLine: (String) -> Void) -> UpdateEffect {
     let effect = submitToPrompt(line, printLine)
     if notice?.isError != true { printLine(positionText) }
     return effect
   }
 
-  /// Returns the last step that the current position and `earlier` have in common in their
-  /// histories.
+  /// Returns the step of the latest common ancestor of `earlier` and the current position in the
+  /// history tree.
   private func lastCommonStep(with earlier: Moment) -> Int {
     var step = min(earlier.step, history.step)
     while step > 0 {

@@ -4,12 +4,15 @@ internal import Search
 
 /// The window in which the user picks an injected fault to undo.
 ///
-/// It lists the faults of the current history branch, newest first.
+/// It lists the faults of the current history branch, newest first. Typing filters the list and
+/// ranks the matches.
 struct RetractionWindow: ListWindow {
   let faults: [PastFault]
+  /// The index of the selected fault in `matchingFaults`.
   var choice: Int = 0
   var filter: TypedFilter = TypedFilter()
 
+  /// The search text that the user has typed.
   var search: TypedFilter? { filter }
 
   private var matchingFaults: [PastFault] {
@@ -30,6 +33,8 @@ struct RetractionWindow: ListWindow {
     return true
   }
 
+  /// Returns the window's contents: the list of faults, and the command that undoes the selected
+  /// one.
   func chooser(in scene: Scene) -> Chooser {
     let matchingFaults: [PastFault] = matchingFaults
     let width: Int = "step \(faults[0].step)  ".columns

@@ -8,10 +8,13 @@ internal import Simulation
 ///
 /// The user can pick a variable to track its changes.
 struct ValuesWindow: ListWindow {
+  /// The index of the selected row.
   var choice: Int
 
-  /// Returns a replica's watchable values: its status, view, progress, watermarks, phases and
-  /// stored keys.
+  /// Returns the values of a replica that the user can watch.
+  ///
+  /// These are its status, view and last executed sequence number, any watermarks, the phases of up
+  /// to 20 sequence numbers, and up to 20 stored keys.
   static func expressions(of replica: ReplicaID, in world: World) -> [WatchExpression] {
     let summary = world.summary(of: replica)
     let phases = world.queryableSequences(at: replica).suffix(20).map {
@@ -26,6 +29,8 @@ struct ValuesWindow: ListWindow {
     }
   }
 
+  /// Returns the data that this window needs from the history: the past values of each listed
+  /// variable.
   func lookups(in scene: Scene) -> [Lookup] {
     [.values(Self.expressions(of: scene.replica, in: scene.world))]
   }
@@ -55,6 +60,8 @@ struct ValuesWindow: ListWindow {
     return true
   }
 
+  /// Returns the window's contents: one row per variable, and the past changes of the selected
+  /// variable.
   func chooser(in scene: Scene) -> Chooser {
     let watchHistory = scene.lookups.valuesWindowHistory
     let selectedIndex = min(choice, max(watchHistory.watchExpressions.count - 1, 0))

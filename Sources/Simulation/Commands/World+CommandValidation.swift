@@ -71,10 +71,10 @@ extension World {
     }
   }
 
-  /// Validates a command restricted to certain protocols.
+  /// Validates a command that applies only to some protocols, such as `in vr crash R0`.
   ///
-  /// Such a command must not advance time, because simulations of different protocols that run side
-  /// by side must keep the same clock time.
+  /// Such a command must not advance time. Otherwise, the clocks of protocols that are compared
+  /// side by side would drift apart.
   private func check(
     _ restrictedCommand: Command, among protocols: [ReplicationProtocol]
   ) throws(CommandError) {
@@ -118,8 +118,8 @@ extension World {
           "\(client) has no outstanding request", help: "send a request to start its timer")
       }
     }
-    // With a user-defined protocol, only a running timer may be fired, because the protocol may not
-    // handle a timer that it never set.
+    // `protocol` is nil for a user-defined protocol. Its code might not handle a timer that it
+    // never set, so allow only a running timer to fire.
     guard
       `protocol` != nil || pendingTimers.contains(where: { $0.owner == owner && $0.name == name })
     else {
@@ -174,8 +174,7 @@ extension World {
 
 /// Validating a command without performing it.
 extension World {
-  /// Returns the error that validation of the command would currently throw, or nil if the command
-  /// is valid.
+  /// Returns why the command is invalid in the current state, or nil if it is valid.
   public func validationError(for command: Command) -> CommandError? {
     do throws(CommandError) {
       try check(command)

@@ -47,7 +47,8 @@ public indirect enum TimeCommand: Hashable, Sendable {
 }
 
 extension TimeCommand {
-  /// The maximum number of steps that a forward search takes before it gives up.
+  /// The maximum number of steps that a command such as `next view` simulates while it searches for
+  /// its target.
   public static let forwardSearchLimit = 3_000
 
   /// Whether the command needs a history that records earlier steps.

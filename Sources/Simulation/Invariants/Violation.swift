@@ -18,10 +18,11 @@ public struct Violation: Hashable, Sendable {
   public let acceptedResult: String?
   /// The replica's watermarks, if the violation is a sequence number outside them.
   public let window: Window?
-  /// The kind of message in which a restarted replica contradicted what it sent before the restart.
+  /// The kind of message with which a restarted replica contradicted a message sent before its
+  /// restart.
   ///
-  /// It is nil for other invariants and for a vote. For a VIEW-CHANGE, it is set only if the set Q
-  /// omits an entry.
+  /// Only violations of ``Invariant/restartConsistent`` set this. They do so for a NEW-VIEW, a
+  /// CHECKPOINT, a REPLY, or a VIEW-CHANGE that omits an earlier entry of its set Q.
   public let contradictingMessageKind: Message.Kind?
   /// The operation whose accepted result is not linearizable.
   public private(set) var operation: Operation?
@@ -30,10 +31,9 @@ public struct Violation: Hashable, Sendable {
   /// It is the last operation on the same key to complete before ``operation`` was sent.
   public private(set) var predecessor: Call?
 
-  /// Whether `view` is simply the view in which the violation was detected.
+  /// Whether this violation is not tied to a view, as with executions, results and checkpoints.
   ///
-  /// This is true for violations about executions, results and checkpoints, which are not tied to a
-  /// view.
+  /// If so, `view` only records the view in which the violation was detected.
   var isLabelledWithDetectionView: Bool {
     switch invariant {
     case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .checkpointsEqual, .stableHeld,
@@ -51,7 +51,7 @@ public struct Violation: Hashable, Sendable {
     public let result: String?
     /// The sequence number at which this replica executed the request.
     public let sequence: SequenceNumber?
-    /// Whether the replica executed the request only tentatively (section 5.1).
+    /// Whether the replica executed the request only tentatively (§5.1).
     public private(set) var isTentative: Bool = false
 
     public init(

@@ -1,14 +1,17 @@
 internal import PBFT
 
-/// The revision of the simulation's observable behaviour, which saved sessions record.
+/// The version number of the simulation's observable behaviour.
 ///
-/// Increment it whenever the same commands lead to different messages, executions or views.
+/// Each saved session stores this number. Increment it whenever a code change makes the same
+/// commands lead to different messages, executions or views.
 package let engineRevision: Int = 3
 
-/// A running hash of the observable events of a run: messages, executions and views.
+/// A running hash of the observable events of a run: messages, executions, views and the results
+/// that clients accept.
 ///
-/// The hashed fields are part of session format 2, so each is listed explicitly. Internal state,
-/// verdicts, timers and disk writes are not hashed.
+/// Version 2 of the session file format depends on exactly which fields are hashed, so each is
+/// listed explicitly. Internal state, the outcomes of protocol checks, timers and disk writes are
+/// not hashed.
 struct EventHash {
   private var fingerprint: Fingerprint = Fingerprint()
 

@@ -3,27 +3,30 @@ internal import PBFT
 /// The facts that a simulation records about its run, for evaluating conditions and checking
 /// invariants.
 ///
-/// The record never influences later events. Little of it changes in a step, so copies of a
+/// Replicas and clients never read the record. Little of it changes in a step, so copies of a
 /// simulation share it by copy-on-write.
 struct RunRecord: Equatable, Sendable {
   var invariantChecker: InvariantChecker
-  /// The proposed digests, in the order in which they were first proposed.
+  /// The digests of the proposed batches, other than the null request, in order of first proposal.
   ///
-  /// They are labelled A, B and so on in this order.
+  /// The user interface labels the first digest A, the second B, and so on.
   var requestLabels = DigestList()
-  /// The requests that each client has sent, in timestamp order.
+  /// The requests that each client has sent, in timestamp order; filled only if the recording
+  /// option `.memory` is on.
   var requests: [ChunkedList<Request>]
   var acceptedResults: [ChunkedList<String?>]
   /// For each replica, the protocol rules that have caused it to refuse a message at least once.
   var refusedRules: [RuleSet]
-  /// How often each protocol rule has given each verdict: one entry per replica, then one for all
-  /// other events.
+  /// Counts of the outcomes of each protocol rule, such as accepting or refusing a message.
+  ///
+  /// There is one entry per replica. A final entry covers the remaining nodes, such as clients.
   var coverages: [Coverage]
   /// The log of sent messages, filled only if the recording option `.memory` is on.
   var sentMessages = SentMessageLog()
   /// The last VIEW-CHANGE that each replica produced, before any Byzantine fault altered it.
   var lastViewChanges: [ViewChange?]
-  /// The tentative executions and rollbacks of each sequence number.
+  /// The tentative executions and rollbacks of each sequence number; filled only if the recording
+  /// option `.memory` is on.
   var tentativeRecords: SequenceTable<TentativeRecord> = SequenceTable()
 
   init(_ configuration: Configuration, observing records: World.Records) {
@@ -51,8 +54,8 @@ extension World {
     @inline(__always) _modify { yield &sharedRunRecord.wrappedValue.invariantChecker }
   }
 
-  /// The proposed digests, in the order in which they were first proposed.
+  /// The digests of the proposed batches, other than the null request, in order of first proposal.
   ///
-  /// They are labelled A, B and so on in this order.
+  /// The user interface labels the first digest A, the second B, and so on.
   public var requestLabels: DigestList { runRecord.requestLabels }
 }

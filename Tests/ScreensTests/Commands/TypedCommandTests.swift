@@ -12,7 +12,7 @@ import Testing
     ("crash 1 and 2", "crash R1; crash R2"), ("set theme=light", "theme light"),
     ("send 3 requests", "request alice append x a (3 times)"), ("tab ladder", "show ladder"),
   ])
-  func `a command typed in other words is shown and run in its standard form`(
+  func `a synonym such as "kill primary" is echoed and run as the standard command`(
     line: String, expectedEcho: String
   ) throws {
     var (driver, canonicalDriver) = (try ScreenDriver(), try ScreenDriver())
@@ -32,7 +32,7 @@ import Testing
   }
 
   @Test(arguments: [("status", "`where`"), ("view change", "`force view change`")])
-  func `typing an ambiguous command also suggests its other meaning`(
+  func `when a command has two possible meanings, the screen suggests the alternative`(
     line: String, alternative: String
   ) throws {
     var driver = try ScreenDriver()
@@ -73,7 +73,7 @@ import Testing
     #expect(!driver.model.world.isCrashed(ReplicaID(1)))
   }
 
-  @Test func `undo and redo move by whole commands rather than single steps`() throws {
+  @Test func `undo and redo cover a whole command, however many events it simulated`() throws {
     var driver = try ScreenDriver()
     var steps = [driver.model.history.step]
     for line in ["run 300ms", "force view change", "step 4"] {
@@ -139,7 +139,7 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `the save-and-quit command quits only if the session is autosaved`(
+  func `the ":wq" command quits if autosave is on, and refuses to quit if it is off`(
     isAutosaved: Bool
   ) throws {
     var driver = try ScreenDriver()

@@ -41,7 +41,7 @@ import Testing
         tabDriver.press(.character(tab.shortcutKey))
         #expect(tabDriver.model.tab == tab)
       }
-      // Keys that start a long search behave the same on every tab, so the search runs to
+      // Some keys start a slow operation that is the same on every tab. To save time, run it to
       // completion only on the Cluster tab.
       tabDriver.model.pending.runsWorkInSlices = tab != .cluster
       let screenBefore = tabDriver.render(120, 40)
@@ -50,7 +50,7 @@ import Testing
         for key in entry.keys where key != .escape {
           var driver = tabDriver
           let response = driver.press(key)
-          // Any key clears the previous notice; that alone does not count as a response.
+          // An effect, a notice, an open window or a change on the screen counts as a response.
           let isScreenUnchanged = driver.render(120, 40) == screenBefore
           #expect(
             response != .none || driver.model.notice != nil || !isScreenUnchanged
@@ -62,7 +62,7 @@ import Testing
   }
 
   @Test(arguments: 0..<7)
-  func `the keys sent by a presentation remote never quit the program or discard history`(
+  func `the keys of a slide clicker, such as Page Down, never quit or discard history`(
     _ index: Int
   ) throws {
     let state = Self.states[index]

@@ -47,7 +47,7 @@ import Testing
     #expect(driver.click(quitPosition) == .quit)
   }
 
-  @Test func `clicking above the timeline bar never changes the step or quits the program`()
+  @Test func `clicking above the timeline never advances or rewinds the simulation, or quits`()
     throws
   {
     for (columns, rows) in PictureTests.sizes + [(10, 5), (59, 30), (60, 18)] {

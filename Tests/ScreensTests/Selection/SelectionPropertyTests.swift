@@ -51,7 +51,8 @@ import Testing
 
   /// Returns a driver after random key presses.
   ///
-  /// The run ends during a view change if the seed is even, and otherwise during a request.
+  /// The last keys force timeouts to start a view change if the seed is even, and otherwise send a
+  /// request.
   private func randomRun(_ settings: String, _ seed: UInt64) throws -> ScreenDriver {
     var random = SplitMix64(seed)
     var driver = try ScreenDriver("seed=\(seed) " + settings)
@@ -63,8 +64,9 @@ import Testing
     return driver
   }
 
-  /// Tries many key presses and clicks, and returns one driver for each distinct item that they
-  /// select.
+  /// Finds the selectable items on the current tab by trying many key presses and clicks.
+  ///
+  /// For each item found, returns a copy of the driver with that item selected.
   private func driversForEachSelection(from start: ScreenDriver) -> [ScreenDriver] {
     var driversBySelection: [SelectedItem: ScreenDriver] = [start.model.selection: start]
     var discoveryOrder = [start.model.selection]
@@ -93,8 +95,10 @@ import Testing
     return discoveryOrder.compactMap { driversBySelection[$0] }
   }
 
-  /// Checks that the selection is highlighted, and that clicking the highlight opens the actions
-  /// for the same item.
+  /// Checks that the selected replica, link or message is highlighted.
+  ///
+  /// For a link or message, clicking the highlight must keep the selection and either open the
+  /// actions menu or show a notice.
   private func expectHighlight(_ driver: ScreenDriver, _ context: Comment) {
     let (selection, screen) = (driver.model.selection, driver.render(80, 24))
     let highlightedPositions = (2..<19).flatMap { y in (0..<80).map { Position(x: $0, y: y) } }
@@ -136,8 +140,8 @@ import Testing
       context)
   }
 
-  /// Presses a key and checks that it either issues a command for the selected item or is rejected
-  /// with a notice.
+  /// Presses a key and checks that it issues a command for the selected item, shows an error or is
+  /// typed into a filter.
   ///
   /// Returns whether a command was issued.
   private func expectCommands(for key: Key, _ originalDriver: ScreenDriver, _ context: Comment)

@@ -11,6 +11,7 @@ extension Model {
   /// A textual dump of the open window, which tests compare to detect a change.
   var windowStateDump: String { String(describing: overlay) }
 
+  /// The rows of the Ladder tab, which shows a message sequence diagram.
   var ladder: LadderRows { tabs[LadderTab.self].rows }
   var messageTab: MessageTab { tabs[MessageTab.self] }
   var ladderDrawing: LadderDrawing { LadderDrawing(scene: Scene(self), tab: tabs[LadderTab.self]) }

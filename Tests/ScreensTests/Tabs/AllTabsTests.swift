@@ -32,7 +32,7 @@ import Testing
   }
 
   @Test(arguments: Tab.allCases)
-  func `switching the colour theme keeps every cell's character and semantic style`(_ tab: Tab)
+  func `switching the colour theme does not change the content or layout of a tab`(_ tab: Tab)
     throws
   {
     var driver = try GoldenState.changing.driver()
@@ -74,9 +74,10 @@ extension CellBuffer {
     .joined(separator: "\n")
   }
 
-  /// Returns the letter for a style's emphasis.
+  /// Returns the letter that represents a style's text attributes in a golden file.
   ///
-  /// Combinations are capitals: B for bold and reverse, U for any other.
+  /// The letters are `b` (bold), `r` (reverse), `u` (underline), `B` (bold and reverse) and `U`
+  /// (any other combination). Plain text is a space.
   private static func letter(_ theme: Theme, _ style: Style) -> Character {
     let emphasis = theme.attributes(for: style, depth: .none).emphasis
     switch emphasis {

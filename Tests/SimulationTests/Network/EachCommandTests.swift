@@ -14,7 +14,7 @@ import Testing
   @Test(
     arguments: ["drop", "hold", "deliver"],
     ["COMMIT", "COMMIT *>R2", "COMMIT R1>* v0 n1", "COMMIT n1"])
-  func `a bulk command has the same effect as one command for each matching message`(
+  func `a command such as "drop each COMMIT" equals one command per matching message`(
     verb: String, pattern: String
   )
     throws
@@ -47,7 +47,7 @@ import Testing
     )
   }
 
-  @Test func `delivering all matching messages skips new messages that those deliveries cause`()
+  @Test func `the "deliver each" command delivers only messages that were already in flight`()
     throws
   {
     var harness = try ScenarioHarness()
@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test(arguments: ["drop", "hold", "deliver", "release"])
-  func `a bulk command that matches no message is an error unless it is marked optional`(
+  func `a command such as "drop each" fails if nothing matches, unless it ends in "if any"`(
     verb: String
   )
     throws

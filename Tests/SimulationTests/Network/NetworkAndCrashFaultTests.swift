@@ -15,8 +15,8 @@ import Testing
     try testCluster.perform(.lose(links(nil, nil), percent: percent))
     for text in ["a", "b", "c"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .accepted(alice, 3), within: 600)
-    // The network never heals, so retransmissions are lost too. Keep sending requests to produce
-    // checkpoints: a replica that started a view change alone can catch up only at a checkpoint.
+    // The network stays lossy, so a replica may time out and start a view change alone. Such a
+    // replica can catch up only from a checkpoint, so keep sending requests to produce checkpoints.
     try testCluster.perform(.load(every: .seconds(1)))
     try testCluster.run(until: .executed(3), within: 600)
     #expect(testCluster.replica(r3).state.store["x"] == "abc")
@@ -94,7 +94,8 @@ import Testing
       else { return nil }
       return [.prePrepare, .prepare, .commit].contains(message.kind) ? id : nil
     }
-    // In view 0, R3 is sent one PRE-PREPARE, two PREPAREs and three COMMITs.
+    // In view 0, R3 receives up to six such messages: one PRE-PREPARE, two PREPAREs and three
+    // COMMITs.
     #expect(oldMessageIDs.count == 5 || oldMessageIDs.count == 6)
     let rejectionCountBefore = testCluster.discardCount(.sameView, by: r3)
     for id in oldMessageIDs { try testCluster.perform(.duplicate(.number(id))) }
@@ -153,7 +154,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `views keep changing until the doubled timeout exceeds a long network delay`()
+  @Test func `on a slow network, each view change doubles the timeout until a request can commit`()
     throws
   {
     var testCluster = TestCluster(clientTimeout: .seconds(60))
@@ -173,7 +174,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `without back-off, nothing executes when the delay exceeds the timeout`() throws {
+  @Test func `without back-off, nothing executes when the network delay equals the timeout`() throws {
     var testCluster = TestCluster(clientTimeout: .seconds(60), rulesOff: [.backOff])
     let timeout = testCluster.world.settings.viewChangeTimeout
     try testCluster.perform(
@@ -186,7 +187,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `requests stall until a view change if one backup has timed out and another crashes`()
+  @Test func `if one backup has left the view and another crashes, requests wait for a new view`()
     throws
   {
     var testCluster = TestCluster()

@@ -5,11 +5,13 @@ internal import Simulation
 /// changed since the save.
 ///
 /// Every saved step becomes at least one replayed step. If a saved command is rejected, or a saved
-/// event does not happen, the replay records an empty step. A wait that had no events in the saved
-/// run may have some in the replay. Those events add steps and shift later step numbers.
+/// event does not happen, the replay records an empty step. A command such as `run 1s` may also
+/// trigger events that were not in the saved run. Those events add steps and shift later step
+/// numbers.
 struct ReplayAdapter: Sendable {
   private(set) var skippedCommands: [ReplayReport.SkippedCommand] = []
-  /// The ranges of replayed steps that the saved run did not have, in order, keyed by branch id.
+  /// For each branch ID, the ranges of steps that exist in the replay but not in the saved run, in
+  /// ascending order.
   private var extraSteps: [Int: [Range<Int>]] = [:]
   /// The branch and step at which the replay of the session file's current line started.
   private var lineStart: Moment = Moment(branch: 0, step: 0)
@@ -31,8 +33,8 @@ struct ReplayAdapter: Sendable {
     guard case .run = command, history.endOfIdleRun(command) == nil else {
       return ResumableOperation(again: command)
     }
-    // In the saved session this `run` created a new timeline branch, but in this replay it would
-    // only repeat the existing branch. Do nothing, so that it is reported as skipped.
+    // In the saved session, this `run` forked the history. Here it would only repeat steps that
+    // already exist, so add no step. `finish` then throws, and the command is reported as skipped.
     if history.step < history.end { return ResumableOperation(.forward(0)) }
     return ResumableOperation(command, ignoring: history.breakpoints)
   }
@@ -89,7 +91,7 @@ struct ReplayAdapter: Sendable {
 
 /// Translates the saved step numbers of one branch into those of the replay.
 struct StepMap {
-  /// The replayed steps that the saved run did not have, in order.
+  /// The ranges of steps that exist in the replay but not in the saved run, in ascending order.
   let extraSteps: [Range<Int>]
 
   subscript(savedStep: Int) -> Int {

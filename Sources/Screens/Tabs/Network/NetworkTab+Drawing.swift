@@ -40,7 +40,10 @@ struct NetworkDrawing: Drawing {
     return visibleEdges.sorted { drawingOrder($0) < drawingOrder($1) }
   }
 
-  /// Draws a link: dotted if healthy, dashed if slow, with gaps if lossy, and as two stubs if cut.
+  /// Draws a link in a pattern that shows its condition.
+  ///
+  /// A healthy link is dotted, or solid if selected. A slow, duplicating or held link is dashed,
+  /// and a lossy link has gaps. A cut or partitioned link is drawn as two stubs.
   private func drawLink(
     _ buffer: inout CellBuffer, _ edge: NetworkLayout.Edge, _ condition: LinkCondition?
   ) {
