@@ -21,8 +21,8 @@ package struct WalkStatistics: Hashable, Sendable {
   /// The number of runs in which a dropped message left a correct replica lagging even after the
   /// network had healed.
   package internal(set) var lossDivergenceCount = 0
-  /// The number of runs in which a replica started a view change that no other replica had a reason
-  /// to join.
+  /// The number of runs in which a replica fell behind because it started a view change that no
+  /// other replica had a reason to join.
   package internal(set) var loneViewChangeCount = 0
   /// The number of messages that each rule rejected, indexed by the rule's raw value.
   private var rejectionCounts = Array(repeating: 0, count: Rule.allCases.count)

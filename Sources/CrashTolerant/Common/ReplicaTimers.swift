@@ -5,6 +5,8 @@ internal import PBFT
 struct ReplicaTimer: Hashable, Sendable {
   let name: TimerName
   private(set) var isSet = false
+  /// Identifies the latest start of the timer, so that an expiry from an earlier start can be
+  /// ignored.
   private var token = 0
   /// The `progress` value that was passed to `update` when the timer was last started.
   private var progressWhenSet = 0
@@ -13,7 +15,8 @@ struct ReplicaTimer: Hashable, Sendable {
 
   /// Starts the timer for `duration`, or stops the timer if `duration` is nil.
   ///
-  /// A running timer restarts only if `progress` has increased.
+  /// `progress` is a counter of the replica's activity, such as executed requests. A running timer
+  /// restarts only if that counter has increased.
   mutating func update(_ duration: Duration?, progress: Int = 0, _ effects: inout [Effect]) {
     guard let duration else { return stop(&effects) }
     guard !isSet || progress > progressWhenSet else { return }

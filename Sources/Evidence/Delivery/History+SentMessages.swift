@@ -1,17 +1,16 @@
 internal import PBFT
 public import Simulation
 
-/// Tracks one message through the whole history.
+/// Tracks one message through the history.
 ///
 /// Message IDs increase with time, so a binary search over the history's snapshots finds the step
 /// that sent the message. After that step, an interval between two snapshots is replayed only if it
-/// may affect the message.
+/// may affect the message. At most `maxReplayedIntervals` such intervals are replayed.
 extension History {
-  /// The maximum number of snapshot intervals that are replayed to find out what happened to a
-  /// message.
+  /// A limit on how much history is replayed to find out what happened to a message.
   ///
-  /// The interval in which the message was sent does not count. The limit amounts to about 10 ms of
-  /// work.
+  /// An interval is the steps between two consecutive snapshots of the simulation. The interval in
+  /// which the message was sent does not count. The limit amounts to about 10 ms of work.
   private static let maxReplayedIntervals = 4
 
   /// Returns the step at which the message with this ID was sent, or nil if the current history
@@ -23,7 +22,8 @@ extension History {
   /// Returns the message with this ID, with its delivery status at every recipient of the same
   /// multicast.
   ///
-  /// The result is nil if the message has not been sent yet.
+  /// The result is nil if the message has not been sent yet. In a long history, tracking may stop
+  /// before the current step; `lastTrackedStep` says where.
   public func sentMessage(of id: Int) -> SentMessage? {
     var id = id
     guard id <= world.copiesSent else { return nil }
@@ -45,14 +45,16 @@ extension History {
     /// The ID of the original message if this one is a duplicate made by the network; otherwise
     /// nil.
     let originalID: Int?
-    /// All trace events of the step.
+    /// The trace events of the step in which the message was sent.
     let traceEvents: [TraceEvent]
-    /// The trace events of the steps after `step` that were read while searching for the message.
+    /// The trace events of some of the following steps, one array per step.
+    ///
+    /// The search for the message has already produced them, so keeping them saves a replay.
     var laterEvents: [[TraceEvent]] = []
 
     init?(_ id: Int, in traceEvents: [TraceEvent]) {
-      // Skip a step in which the user withholds an in-flight message. Its event resembles a send,
-      // but the message was sent in an earlier step.
+      // The command `alter ... drop` logs an event that looks like a send. Skip it, because the
+      // message was really sent in an earlier step.
       if case .command(.alter(_, .withheld))? = traceEvents.first?.kind { return nil }
       for traceEvent in traceEvents {
         if let outgoingMessage = traceEvent.kind.outgoingCopy, outgoingMessage.id == id {
@@ -116,9 +118,9 @@ extension History {
     tracker.sentMessage.lastTrackedStep = max(nextStep - 1, tracker.sentMessage.step)
   }
 
-  /// Whether `steps` may contain an event that concerns the tracked message.
+  /// Returns whether anything in `steps` may affect the message that `tracker` follows.
   ///
-  /// The range must end at a snapshot or at the current step.
+  /// The range must end at a snapshot of the simulation or at the current step.
   private func mayAffectTrackedMessage(
     _ steps: ClosedRange<Int>, _ segments: [BranchSegment], _ tracker: DeliveryTracker
   ) -> Bool {
@@ -188,10 +190,13 @@ private struct DeliveryTracker {
     record(traceEvents)
   }
 
-  /// Whether two consecutively sent messages belong to the same multicast.
+  /// Returns whether two consecutively sent messages belong to the same multicast.
   ///
-  /// A multicast addresses its recipients in ascending order. Two messages to the same recipient
-  /// belong together only if they concern the same request or sequence number.
+  /// They must be of the same kind, and the second recipient must not sort before the first. If
+  /// their contents differ, the kind decides:
+  /// - REQUESTs and REPLYs must concern the same client request.
+  /// - FETCH and DATA messages never belong together.
+  /// - Other messages must have different recipients or the same sequence number.
   private static func areInSameMulticast(
     _ first: (message: Message, to: Principal), _ second: (message: Message, to: Principal)
   ) -> Bool {
@@ -246,8 +251,8 @@ private struct DeliveryTracker {
 
   /// Removes from `awaitedViews` each view that the recipient has reached.
   ///
-  /// If a replica does not process a buffered message when it enters the message's view, it never
-  /// will.
+  /// Entering a view is a replica's only chance to process the messages that it buffered for that
+  /// view.
   private mutating func removeEnteredViews(_ traceEvents: [TraceEvent]) {
     for traceEvent in traceEvents {
       guard
@@ -264,7 +269,8 @@ private struct DeliveryTracker {
     }
   }
 
-  /// Whether `command` may affect the delivery of the tracked message to any recipient.
+  /// Returns whether `command`, such as `drop` or `hold`, may refer to a copy of the tracked
+  /// message.
   func mayBeTargeted(by command: Command) -> Bool {
     switch command {
     case .deliver(let name), .drop(let name), .duplicate(let name), .hold(let name),

@@ -3,12 +3,14 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Builds the ending of the screen's "Waiting for" line.
+/// Builds the clause that follows "Waiting for ..." on the screen, such as ", blocked by the
+/// partition".
 ///
-/// The ending names the next event that brings progress, or says what blocks progress.
+/// The clause names the next event that brings progress, says what blocks progress, or suggests a
+/// command.
 extension Narrator {
-  /// Returns alternative endings for the "Waiting for" line, from longest to shortest, so that the
-  /// caller can pick one that fits.
+  /// Returns alternative clauses to append to the "Waiting for" line, most informative first, so
+  /// that the caller can pick one that fits.
   func endings(of wait: Wait) -> [String] {
     let forecast: WaitForecast = WaitForecast(of: wait.condition, in: world)
     if forecast.isCompleted, let event = forecast.firstProgressEvent {

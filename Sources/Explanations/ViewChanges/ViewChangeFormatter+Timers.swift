@@ -7,13 +7,15 @@ extension ViewChangeFormatter {
     pendingTimers.first { $0.owner == .replica(id) && $0.name == .viewChange && !$0.isTwin }?.due
   }
 
-  /// Returns the replica's state; nil if it has crashed.
+  /// Returns the replica's state; nil if it has crashed or does not run PBFT.
   private func runningReplica(_ id: ReplicaID) -> Replica? {
     world.isCrashed(id) ? nil : world.pbft(id)
   }
 
   /// Describes a replica's view-change timer: its deadline, its duration and the effect of its
   /// expiry.
+  ///
+  /// For a stopped timer, the text says that it is off. For a crashed replica, the text is empty.
   package func timerText(_ id: ReplicaID) -> String {
     guard let replica = runningReplica(id) else { return "" }
     guard let deadline = timerDeadline(id) else {
@@ -37,7 +39,7 @@ extension ViewChangeFormatter {
       + "with a timeout of \(secondsText(replica.nextTimeout))"
   }
 
-  /// Returns whether a command has overridden this replica's view-change timeout.
+  /// Returns whether this replica's view-change timeout differs from the cluster's.
   private func hasOverriddenTimeout(_ replica: Replica) -> Bool {
     replica.settings.viewChangeTimeout != world.settings.viewChangeTimeout
   }

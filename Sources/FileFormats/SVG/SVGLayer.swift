@@ -31,7 +31,8 @@ struct SVGLayer {
     var columnCount = 0
   }
 
-  /// A straight line segment; segments that touch on the same line are merged before output.
+  /// A horizontal or vertical line segment; segments of equal weight that touch on the same line
+  /// are merged before output.
   private struct Stroke {
     let isHorizontal: Bool
     let weight: Int

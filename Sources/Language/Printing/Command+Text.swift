@@ -107,7 +107,10 @@ extension Forgery.Content {
 }
 
 extension Forgery.CrashTolerantFields {
-  /// The fields in scenario syntax, such as `v1 n1 of v9 alice/1 bob/1`.
+  /// The fields in scenario syntax.
+  ///
+  /// For example, `v1 n1 of v9 alice/1` means view 1, sequence number 1, and a log entry from view
+  /// 9 that holds the request alice/1.
   fileprivate var text: String {
     let words =
       ["\(view)"] + (sequence.map { ["\($0)"] } ?? []) + (origin.map { ["of", "\($0)"] } ?? [])
@@ -117,15 +120,17 @@ extension Forgery.CrashTolerantFields {
 }
 
 extension Forgery.ClaimedCheckpoint {
-  /// The checkpoint in scenario syntax with a leading space, such as ` stable n10 bogus from R0 R1
-  /// R2`.
+  /// The claimed checkpoint in scenario syntax, with a leading space.
+  ///
+  /// The form is `stable SEQUENCE DIGEST`, followed by `from SIGNERS` if any signers are listed.
   fileprivate var text: String {
     " stable \(sequence) \(digest.text)" + Forgery.Content.fromClause(signers)
   }
 }
 
 extension ViewChangeSet.Entry {
-  /// The entry in scenario syntax, such as `2` or `R3`.
+  /// The sequence number or sender that identifies this entry, in scenario syntax, such as `2` or
+  /// `R3`.
   var text: String {
     switch self {
     case .number(let n): "\(n.number)"

@@ -72,8 +72,8 @@ package struct ScenarioParser: Sendable {
     let parser: Parser = try Parser(line, in: vocabulary, line: number)
     if parser.hasComment { hasComments = true }
     guard let firstToken = parser.next else { return }
-    // `parseLine` may run the closure several times, so change the scenario only after parsing
-    // succeeds.
+    // After an error, `parseLine` may retry the closure with some words converted to ASCII. The
+    // closure must therefore not change the scenario.
     switch try parser.parseLine({ parser throws(LanguageError) in
       try scenarioLine(&parser, firstToken)
     }
@@ -131,7 +131,7 @@ package struct ScenarioParser: Sendable {
     return .world(try parser.settings(base: scenario.configuration, at: firstToken))
   }
 
-  /// Parses the list of protocols that follows the keyword `compare` or `beside`.
+  /// Parses the protocol names in a line such as `compare pbft vr`.
   ///
   /// Each protocol gets its own cluster, and the rest of the scenario refers to the first cluster.
   private func comparedProtocols(

@@ -1,13 +1,14 @@
-/// One write to a replica's disk, holding state that an outgoing message depends on.
+/// One write to a replica's disk.
 ///
 /// A restarted replica is equivalent to a slow replica as long as it remembers everything that it
-/// has sent. Each record is therefore written before the corresponding message is sent.
+/// has sent. A replica therefore writes a record before it sends a message that depends on that
+/// record.
 public indirect enum StableRecord: Hashable, Sendable {
   /// A PRE-PREPARE that the replica proposes or votes for, with its batch if known.
   ///
   /// These records form the set Q of the PBFT journal paper (TOCS 2002).
   case prePrepared(PrePrepare, Batch?)
-  /// A prepared certificate (an element of the set P), with its batch.
+  /// A prepared certificate (an element of the set P), with its batch if known.
   case prepared(PreparedProof, Batch?)
   /// A batch that the replica executes, with its PRE-PREPARE and the COMMITs that decided it.
   case committed(PrePrepare, [Commit], Batch)
@@ -21,13 +22,13 @@ public indirect enum StableRecord: Hashable, Sendable {
   case stable(StableProof)
   /// The proof of the membership epoch that the replica has entered.
   case epoch(EpochProof)
-  /// A record written by a crash-tolerant (VR or Multi-Paxos) replica.
+  /// A record of VR or Multi-Paxos, which tolerate only benign (crash) faults.
   case benign(CrashTolerantRecord)
   /// A batch that the replica executes because f + 1 replicas have forwarded it as committed, in
   /// DECIDED messages.
   case decided(SequenceNumber, Batch)
 
-  /// The rule that requires this record to be written to disk, or nil if no PBFT rule does.
+  /// The PBFT durability rule that requires this record to be written to disk, if there is one.
   public var rule: Rule? {
     switch self {
     case .prePrepared: .durablePrePrepared
@@ -40,10 +41,10 @@ public indirect enum StableRecord: Hashable, Sendable {
     }
   }
 
-  /// A report that names the protocol rule requiring this disk write, with the record's sequence
-  /// number and view.
+  /// The reason for this disk write: `rule`, with the record's sequence number and view where it
+  /// has them.
   ///
-  /// The value is nil if no rule requires the write.
+  /// The value is nil if `rule` is nil.
   public var ruleResult: RuleResult? {
     guard let rule else { return nil }
     if let sequence, let view {
@@ -129,10 +130,11 @@ public struct StableStorage: Hashable, Sendable {
     public internal(set) var committedBatch: CommittedBatch?
     /// The batches known for this sequence number.
     public internal(set) var batches: [Batch] = []
-    /// The other digests that were pre-prepared at this sequence number, each with the last view in
-    /// which that happened.
+    /// The digests of earlier PRE-PREPAREs that `acceptedPrePrepare` has replaced, each with the
+    /// last view in which it was pre-prepared.
     ///
-    /// Only the view change with MACs needs them, for the set Q of the PBFT journal paper.
+    /// They are recorded only when MACs are used, because the view change then needs them for the
+    /// set Q of the PBFT journal paper.
     public internal(set) var replacedDigests: [Claims.Entry] = []
     /// The batch that was executed because f + 1 replicas forwarded it as committed, in DECIDED
     /// messages.
@@ -156,7 +158,8 @@ public struct StableStorage: Hashable, Sendable {
   public private(set) var isActive = true
   /// The replica's own VIEW-CHANGE, while a view change is in progress.
   public private(set) var viewChange: ViewChange?
-  /// The NEW-VIEW with which the replica last entered a view.
+  /// The NEW-VIEW with which the replica last entered a view; nil in the initial view, including
+  /// after a reconfiguration.
   public private(set) var newView: NewView?
   public private(set) var stableProof = StableProof.initial
   /// The proof of each reconfiguration, oldest first; these are never discarded.
@@ -179,8 +182,10 @@ public struct StableStorage: Hashable, Sendable {
   /// Creates the storage of a VR or Multi-Paxos replica.
   public init(_ crashTolerant: CrashTolerantDisk) { self.crashTolerant = crashTolerant }
 
-  /// Returns what survives a disk loss: nothing in PBFT, and at most the view and recovery count in
-  /// VR (VR Revisited §4.3).
+  /// Returns the storage that is left after the replica loses its disk.
+  ///
+  /// A PBFT replica keeps nothing. A VR replica keeps at most its view and the number of recoveries
+  /// that it has started (VR Revisited §4.3).
   package func erased(under settings: Settings) -> StableStorage {
     guard settings.protocol.toleratesOnlyCrashes else { return StableStorage() }
     let keepsView: Bool =
@@ -228,11 +233,11 @@ public struct StableStorage: Hashable, Sendable {
       stableProof = proof
       truncate()
     case .epoch(let proof):
-      // Ignore a duplicate proof: both copies of a twin (a Byzantine replica that runs twice) write
-      // to the same disk.
+      // Ignore a duplicate proof. The `twin` fault runs two copies of one replica, and both copies
+      // write to this disk.
       if epochProofs.last?.members.epoch ?? 0 < proof.members.epoch { epochProofs.append(proof) }
-      // If the user has disabled reconfiguration rules, the replica may already have voted in the
-      // new membership epoch before it writes the proof.
+      // Do not reset the view if the replica is already in the new membership epoch. With
+      // reconfiguration rules disabled, it can vote in that epoch before it writes the proof.
       guard view.epoch < proof.members.epoch else { return }
       (view, isActive) = (View(0, in: proof.members.epoch), true)
       (viewChange, newView) = (nil, nil)

@@ -19,7 +19,7 @@ public indirect enum Message: Hashable, Sendable {
   /// Announces the sender's membership epoch, with the proofs of the reconfigurations that led to
   /// it.
   case epoch(Epoch)
-  /// A message between crash-tolerant (VR or Multi-Paxos) replicas.
+  /// A message of VR or Multi-Paxos, which tolerate only benign (crash) faults.
   case benign(CrashTolerantMessage)
   /// A read-only request (§5.1).
   case read(ReadRequest)
@@ -28,7 +28,7 @@ public indirect enum Message: Hashable, Sendable {
   /// Forwards a committed batch to a lagging replica (not in the paper).
   case decided(Decided)
 
-  /// The kind of message, by the paper's name.
+  /// The kind of message; the raw value is the name shown to the user.
   public enum Kind: String, Hashable, Sendable, CaseIterable {
     case request = "REQUEST"
     case prePrepare = "PRE-PREPARE"
@@ -123,7 +123,7 @@ public indirect enum Message: Hashable, Sendable {
     }
   }
 
-  /// The claimed sender, whose key must have signed the message.
+  /// The claimed sender; an authentic message is signed with this sender's key.
   public var author: Principal {
     switch self {
     case .request(let message): .client(message.client)

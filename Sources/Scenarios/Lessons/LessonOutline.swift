@@ -2,7 +2,7 @@ package import Language
 internal import PBFT
 internal import Simulation
 
-/// A lesson plan for the teacher, which lists each pause in the lesson with its question and
+/// A lesson plan for the teacher, which lists each pause in the lesson with any question and
 /// correct answer.
 package struct LessonOutline: Sendable {
   package let scenario: Scenario
@@ -16,7 +16,7 @@ package struct LessonOutline: Sendable {
     package let question: Question?
     /// The correct answer, if the lesson reveals one at this pause.
     package let solution: Solution?
-    /// The task or free experimentation that the student starts at this pause, if any.
+    /// The hands-on activity, graded or not, that the student starts at this pause, if any.
     package let assignment: Assignment?
   }
 

@@ -4,11 +4,12 @@ internal import Simulation
 
 /// Methods that write each part of a session file.
 ///
-/// `cursor` always holds the branch and step that a ``SessionReader`` would reach by replaying the
-/// lines written so far.
+/// Between calls, `cursor` holds the branch and step that a ``SessionReader`` would reach by
+/// replaying the lines written so far.
 extension SessionWriter {
   private mutating func write(_ command: TimeCommand) { lines.append(command.text) }
 
+  /// Writes a `goto` command for `target`, unless the cursor is already there.
   mutating func go(to target: Cursor) {
     guard target != cursor else { return }
     let name = branches.first { $0.id == target.branchID }?.name
@@ -101,8 +102,9 @@ extension SessionWriter {
     cursor = Cursor(branchID: branch.id, step: branch.end)
   }
 
-  /// Writes the start of a new timeline branch: its first action, which creates the fork on replay,
-  /// and then its name.
+  /// Writes the first action of a new timeline branch, followed by the branch's name.
+  ///
+  /// When the session is loaded, replaying that action creates the branch.
   private mutating func writeNewBranch(_ index: Int, _ history: History) {
     let branch = history.branches[index]
     guard let parent = branch.parent.map({ history.branches[$0] }) else { return }
@@ -167,8 +169,8 @@ extension SessionWriter {
 extension RecordedAction {
   /// Returns the line of the session file that replays this action.
   ///
-  /// One step is written as `step`, not `step 1`. The former can start a new timeline branch,
-  /// whereas the latter only moves along the existing one.
+  /// A single step is written as `step`, because that command can start a new timeline branch. The
+  /// command `step 1` would only move along the existing branch.
   fileprivate func text(in history: History) -> String {
     switch self {
     case .steps(1): Command.step.text

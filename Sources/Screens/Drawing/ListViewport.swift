@@ -32,7 +32,7 @@ struct ListViewport {
   /// The row that shows a visible item.
   func row(of index: Int) -> Region { region.row(index - firstVisibleIndex) }
 
-  /// The item at a position on the screen, if any.
+  /// Returns the index of the item at a position on the screen, if there is one.
   func index(at position: Position) -> Int? {
     let index: Int = firstVisibleIndex + position.y - region.y
     return region.contains(position) && index < count ? index : nil

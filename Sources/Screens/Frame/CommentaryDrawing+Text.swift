@@ -57,16 +57,16 @@ extension CommentaryDrawing {
       ? [appendingHint(idleText + "; ", .request), idleText] : [idleText]
   }
 
-  /// Whether the hint that suggests the user's next action is appended to the description of the
-  /// next event.
+  /// Whether the "next event" row may end with a hint on which key to press.
   ///
-  /// Outside a lesson, the hint appears in a row further up instead.
+  /// Outside a lesson, the "No client is waiting" text carries the hint instead.
   var hasHintInNextEvent: Bool { scene.lesson != nil && !hasHintAbove }
 
-  /// Whether a hint on what to do next already appears in an error message or in the opening text
-  /// at step 0.
+  /// Whether the screen already tells the user what to do next, so that a second hint is not
+  /// needed.
   ///
-  /// The screen shows only one such hint at a time.
+  /// An error message counts as such a hint, and so does the opening text at step 0 unless a lesson
+  /// is in progress.
   private var hasHintAbove: Bool {
     isShowingError || world.step == 0 && scene.lesson?.isOver != false
   }
@@ -77,7 +77,7 @@ extension CommentaryDrawing {
     scene.lesson?.isOver == false ? .nextStop : .requestOrCommand
   }
 
-  /// Appends a hint to a text, naming the keys as the user has bound them.
+  /// Appends a hint to a text; except in `--plain` mode, keys are named as the user has bound them.
   private func appendingHint(_ text: String, _ hint: NextStepHint) -> String {
     let textWithHint: String = text + scene.asciiIfNeeded(scene.hint(hint))
     return display.isPlainMode ? textWithHint : scene.keys.replacingKeyNames(textWithHint)

@@ -30,9 +30,10 @@ extension SharedState {
   /// Whether the open scenario compares several protocols side by side.
   var comparesProtocols: Bool { lesson?.scenario.otherProtocols.isEmpty == false }
 
-  /// The command that stepping forward would replay, if the user issued it.
+  /// The user's earlier command that stepping forward would replay.
   ///
-  /// The value is nil if the next step is an event, or a command from the lesson.
+  /// The value is nil if the next step is an event or a command from the lesson, or if the screen
+  /// is drawn for a recording.
   var upcomingCommand: Command? {
     guard let command = history.nextCommand, !display.isForRecording else { return nil }
     // Ignore the first request of a new cluster, which is sent by the program and not by the user.
@@ -43,14 +44,15 @@ extension SharedState {
     return isScripted ? nil : command
   }
 
-  /// Whether an exercise is counting the user's commands.
+  /// Whether the user is attempting an exercise, in which the number of commands counts.
   ///
-  /// If so, keyboard shortcuts expand to as few commands as possible, to keep that count low.
+  /// If so, each keyboard shortcut issues as few commands as it can.
   var countsCommands: Bool { lesson?.attempt?.attempt.assignment.isTask == true }
 
-  /// Whether the user is working on an unsolved exercise, during which Space toggles playback.
+  /// Whether the user is working on an unsolved exercise in the full-screen interface.
   ///
-  /// It is always false in the line-based `--plain` mode, which has no playback.
+  /// If so, the space bar starts and pauses playback. The line-based `--plain` mode has no
+  /// playback.
   var isSolvingExercise: Bool { !display.isPlainMode && hasOpenTask }
 
   /// Whether an unsolved exercise is open, in which case on-screen hints must not suggest commands.

@@ -14,14 +14,16 @@ extension Model {
     )
     guard performCommands(offer.commands, explaining: offer.explanation), let selectedEnvelope
     else { return }
-    // In the list of messages, the selection moves on to the next one that is still in flight.
+    // If the selected message is no longer in flight, select the next message in the list that
+    // still is.
     let remainingIDs: [Int] = world.inFlight.map(\.id)
     cursor.selectedMessageID = inFlightBefore.map(\.id).drop { $0 != selectedEnvelope.id }.first(
       where: remainingIDs.contains)
   }
 
-  /// Selects the recipient of the selected message, so that a window that is about to open
-  /// describes that replica.
+  /// If a message to a replica is selected and no window is open, selects that replica.
+  ///
+  /// Call this before opening a window that describes the selected replica, such as `StateWindow`.
   mutating func selectRecipientOfSelectedMessage() {
     guard overlay == nil, case .copy(let copy) = selection, case .replica(let id) = copy.to else {
       return

@@ -10,13 +10,13 @@ enum SelectedItem: Hashable, Sendable {
   case replica(ReplicaID)
   /// Both directions of a link.
   case link(NodePair)
-  /// A message to one recipient.
+  /// One recipient's copy of a message.
   ///
-  /// A selected vote is represented by the message that carries it.
+  /// Selecting a vote, such as a PREPARE, also selects the message that carries the vote.
   case copy(MessageCopy)
-  /// A message together with all its recipients, as shown in one row of the Ladder tab.
+  /// A message together with all its recipients, as shown in one row of the sequence diagram.
   case message([MessageCopy])
-  /// An item into which no fault can be injected, such as `seq 5` or `a branch`.
+  /// Any other item, such as a sequence number; the user cannot inject a fault into it.
   case other(name: String)
 
   /// The item's name for use in a sentence, such as `R1` or `the NEW-VIEW from R1 to R3`.
@@ -70,14 +70,15 @@ extension MessageCopy {
 }
 
 extension SharedState {
-  /// The selection on a tab that shows the replicas and can list the messages in flight.
+  /// The selected in-flight message if there is one, and otherwise the selected replica.
   var selectedReplicaOrMessage: SelectedItem {
     selectedInFlightMessage.map { .copy(MessageCopy($0)) } ?? .replica(replica)
   }
 
-  /// The message selected in the in-flight list.
+  /// The message selected in the in-flight list; nil if the list is empty or does not have the
+  /// focus.
   ///
-  /// If that message is no longer in flight, this is the next one to arrive.
+  /// If the selected message is no longer in flight, this is the first message in the list.
   var selectedInFlightMessage: Envelope? {
     guard cursor.focus == .messages else { return nil }
     let inFlight: [Envelope] = world.inFlight

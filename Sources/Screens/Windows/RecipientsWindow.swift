@@ -32,7 +32,8 @@ struct RecipientsWindow: ListWindow {
     return true
   }
 
-  /// Toggles the replica on the clicked line, or applies the selection.
+  /// Handles a click: a replica's line toggles that replica, and the Apply line blocks the messages
+  /// to the unselected replicas.
   mutating func click(line: Int, _ context: inout ActionContext) {
     if line < candidates.count {
       return selectedRecipients.formSymmetricDifference([candidates[line]])
@@ -46,6 +47,8 @@ struct RecipientsWindow: ListWindow {
 
   /// Returns commands that stop the unselected replicas from receiving this message type, including
   /// messages already in flight.
+  ///
+  /// If `affectedView(in:)` returns a view, only that view's messages are blocked.
   func commands(in world: World) -> [Command] {
     let filter: MessageFilter = MessageFilter(kind, views: affectedView(in: world).map { $0...$0 })
     let patterns: [LinkPattern] = candidates.filter { !selectedRecipients.contains($0) }.map {
@@ -57,10 +60,10 @@ struct RecipientsWindow: ListWindow {
       }
   }
 
-  /// Returns the view in which messages are blocked.
+  /// Returns the view whose messages this window will block, or nil to block them in every view.
   ///
-  /// Blocking only one view lets the cluster recover in a later view. For messages without a view,
-  /// and for Multi-Paxos, the result is nil, which blocks every message of this type.
+  /// Blocking only one view lets the cluster recover in a later view. The result is nil for REQUEST
+  /// and CHECKPOINT, which carry no view, and for Multi-Paxos.
   private func affectedView(in world: World) -> View? {
     guard kind != .request, kind != .checkpoint, !world.settings.protocol.hasBallots else {
       return nil
@@ -74,6 +77,7 @@ struct RecipientsWindow: ListWindow {
     world.inFlight.contains { $0.message.kind == kind && $0.message.view == view }
   }
 
+  /// Returns the window's contents: one line per replica, followed by the Apply line.
   func chooser(in scene: Scene) -> Chooser {
     let lines: [[Span]] =
       candidates.map { id in

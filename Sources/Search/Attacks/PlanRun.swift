@@ -6,9 +6,9 @@ internal import Simulation
 /// Commands that are invalid, or that would make too many replicas faulty, are skipped.
 struct PlanRun: Sendable {
   private(set) var world: World
-  /// The commands performed so far, including those that advance time.
+  /// The commands that reproduce the attack so far, including the `run` commands that advance time.
   private(set) var steps: [Attack.Step] = []
-  /// The actions that were not skipped.
+  /// The actions of the attack plan that have been carried out so far.
   private(set) var performedActions: [Plan.Action] = []
   private var hasReachedGoal: Bool = false
   /// Whether the run was stopped because a stage of the attack plan processed too many events.
@@ -21,11 +21,12 @@ struct PlanRun: Sendable {
   /// larger.
   private let maxFaulty: Int
   private let initialFaultCount: Int
-  /// The simulation step at which the run is abandoned if the plan's current stage has not ended.
+  /// The simulation step at which to give up on the attack plan; it is reset at the start of each
+  /// stage of the plan.
   private var stepLimit: Int = .max
 
-  /// The maximum number of ticks to wait for the network to become idle; a tick is half the maximum
-  /// latency.
+  /// How long to wait for in-flight messages to be delivered, in units of `tickMicroseconds` (half
+  /// the maximum latency).
   ///
   /// This is long enough for a view change and one request.
   private static let maxTicksUntilQuiet: Int = 24
@@ -35,10 +36,11 @@ struct PlanRun: Sendable {
     (self.goal, self.maxFaulty, initialFaultCount) = (goal, maxFaulty, world.faultCount)
   }
 
-  /// Whether the attack has reached its goal within the limit on faulty replicas.
+  /// Whether the attack has reached its goal without making too many replicas faulty.
   ///
-  /// The limit is checked again here, because a reconfiguration can leave the cluster with too many
-  /// faulty members.
+  /// Checking each command is not enough, because a reconfiguration can leave the cluster with too
+  /// many faulty members. A cluster that started above the limit may keep its initial number of
+  /// faults.
   var isSuccess: Bool { hasReachedGoal && world.faultCount <= max(faultLimit, initialFaultCount) }
 
   private var faultLimit: Int { max(maxFaulty, world.cluster.faultsTolerated) }
@@ -97,9 +99,11 @@ struct PlanRun: Sendable {
     }
   }
 
-  /// Advances simulated time, and records this as a `run` command.
+  /// Advances simulated time, and records this as a `run` command, or as `run until` if an event
+  /// reaches the goal.
   ///
-  /// If the last recorded command is also a `run`, the two are merged.
+  /// If the last recorded command is also a `run`, the two are merged. Nothing is recorded if the
+  /// step limit is reached.
   private mutating func run(microseconds: Int) {
     guard microseconds > 0, !isOver else { return }
     var totalDuration: Duration = Duration(microseconds: microseconds)
@@ -126,8 +130,9 @@ struct PlanRun: Sendable {
 }
 
 extension Command {
-  /// The replica that this command makes faulty; only commands that occur in attack plans are
-  /// covered.
+  /// The replica that this command makes faulty, if any.
+  ///
+  /// The value is also nil for kinds of fault that attack plans never use.
   fileprivate var faultyReplica: ReplicaID? {
     switch self {
     case .crash(let replica), .silence(let replica), .equivocate(let replica, _),

@@ -1,21 +1,25 @@
 internal import PBFT
 
-/// The operations on one key as clients saw them, with an incremental search for a linearization.
+/// Checks incrementally that the clients' operations on one key of the key-value store are
+/// linearizable.
 ///
-/// A write with a known result usually fits only one position in the order. A write with an unknown
-/// result could fit anywhere, which makes the search exponential. The search therefore advances
-/// past only a few pending operations. When an operation's result arrives, the search restarts from
-/// its invocation.
+/// The checker searches for an order of the operations that explains their results. A write with a
+/// known result usually fits only one position in that order. A write whose result is still pending
+/// could fit anywhere, which makes the search exponential. The search therefore includes only a few
+/// pending operations at a time. When the result of one of them arrives, the search goes back to
+/// that operation's invocation.
 ///
 /// An event is searched again at most once per overlapping operation, so the time is linear in the
 /// length of the history.
 struct KeyHistory: Equatable, Sendable {
   enum Status: Equatable, Sendable {
     case checking
-    /// The search has too many states, and is waiting for a pending operation's result to narrow
-    /// them.
+    /// The search is paused because too many orders of the operations are possible.
+    ///
+    /// The result of a pending operation may rule some of them out.
     case blocked
-    /// The search has too many states, and no pending result could narrow them.
+    /// The search has given up, because too many orders of the operations are possible and no
+    /// pending result could rule any out.
     case abandoned
     case violated
   }
@@ -31,19 +35,24 @@ struct KeyHistory: Equatable, Sendable {
   /// The maximum number of writes with pending results that the linearization search considers at
   /// once.
   static let maxPendingWrites: Int = 4
-  /// The number of concurrent operations at which the linearization search stops adding operations
-  /// whose results are still pending.
+  /// A limit on overlapping operations in the linearization search.
+  ///
+  /// Once this many overlap, the search waits for an operation's result before including that
+  /// operation.
   static let maxConcurrentCalls: Int = 16
 
   let key: String
   private(set) var status: Status = .checking
-  /// The invocations and acceptances that have not been discarded; the first has position
-  /// `firstEventPosition`.
+  /// The invocations and accepted results, in order.
+  ///
+  /// Old events are discarded, so `events[0]` is at `firstEventPosition` in the full history.
   private var events: ChunkedList<Event> = ChunkedList()
   private var firstEventPosition: Int = 0
   /// The position of each invocation whose result is awaited.
   private var pendingPositions: [RequestName: Int] = [:]
-  /// The search state saved before each invocation whose result is still pending, oldest first.
+  /// The search states to go back to when results arrive, oldest first.
+  ///
+  /// One is saved each time the search passes an invocation whose result is pending.
   private var savedFrontiers: [LinearizationFrontier] = []
   private var frontier: LinearizationFrontier = LinearizationFrontier()
   /// The most recent call whose result a client accepted.
@@ -54,7 +63,8 @@ struct KeyHistory: Equatable, Sendable {
 
   var eventCount: Int { events.count }
 
-  /// The number of accepted results that the search has not checked yet.
+  /// The number of accepted results that the search has not checked yet; 0 once the search has
+  /// ended.
   var uncheckedResultCount: Int {
     guard isSearchActive else { return 0 }
     return events[(frontier.position - firstEventPosition)...].count {
@@ -88,8 +98,8 @@ struct KeyHistory: Equatable, Sendable {
 
   /// Records the result of a pending operation; a nil result means that it will never be known.
   ///
-  /// If the history is then not linearizable, returns a call whose result fits no order of the
-  /// operations.
+  /// If the search then finds that the history is not linearizable, returns a call whose result
+  /// fits no order of the operations.
   mutating func recordResult(_ result: String?, for name: RequestName) -> LinearizationFrontier
     .Call?
   {
@@ -112,7 +122,8 @@ struct KeyHistory: Equatable, Sendable {
     }
     guard let unexplainedCall = search() else { return nil }
     endSearch(as: .violated)
-    // If the history was linearizable until now, the new result is the one that does not fit.
+    // If all earlier results had passed the check, report the new result as the cause of the
+    // violation.
     return isOnlyUncheckedResult ? call : unexplainedCall
   }
 

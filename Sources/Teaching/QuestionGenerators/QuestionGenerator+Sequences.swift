@@ -5,7 +5,7 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// Questions about one sequence number at one replica (§4.2).
+/// Questions about the phases, votes and watermarks of sequence numbers at one replica (§4.2).
 extension QuestionGenerator {
   /// Asks which phase a sequence number has reached at a replica.
   func phaseQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
@@ -107,7 +107,8 @@ extension QuestionGenerator {
 
   /// Asks which message in flight would let a replica execute its next request.
   ///
-  /// The answer is found by delivering each message in a copy of the simulation.
+  /// The answer is found by trying up to 12 messages per correct replica, each in its own copy of
+  /// the simulation.
   func executionTriggerQuestion(_ randomSource: inout RandomSource) -> QuestionDraft? {
     // With tentative execution a PREPARE, not a COMMIT, triggers the execution (§5.1).
     guard !settings.executesTentatively else { return nil }

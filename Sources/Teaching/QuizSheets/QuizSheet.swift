@@ -16,7 +16,7 @@ package struct QuizSheet: Sendable {
   }
 
   package enum Format: String, Hashable, Sendable, CaseIterable {
-    /// Moodle's text format.
+    /// GIFT, Moodle's plain-text format for quiz questions.
     case gift
     /// Moodle XML.
     case moodle

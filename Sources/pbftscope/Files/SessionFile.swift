@@ -16,7 +16,7 @@ enum SessionFile {
     /// The recorded user actions that follow the scenario in a session file; nil if the file holds
     /// only a scenario.
     let session: Session?
-    /// Whether saving this session over its file would lose none of the file's contents.
+    /// Whether the session can be saved back to its file without losing anything, such as comments.
     let canResaveLosslessly: Bool
     let report: ReplayReport
 
@@ -39,12 +39,12 @@ enum SessionFile {
         session != nil && session?.ignoredLine == nil && !loaded.hasComments
         && loaded.report.matchesSavedRun
       report = loaded.report
-      // The session file records the number of each lesson pause that was reached. If a number is
-      // missing, resume from the pause before it. A session that began without a scenario has no
-      // lesson.
+      // The file lists, by number, the lesson pauses that the user has reached. Use the list only
+      // up to its first gap: for pauses 1, 2 and 4, the lesson resumes from pause 2.
       let consecutiveStops = loaded.reachedStops.enumerated().prefix {
         $0.element.number == $0.offset + 1
       }
+      // A session that began without a scenario has no lesson.
       lesson =
         scenario.lines.isEmpty
         ? nil : Lesson(scenario, reachedStops: consecutiveStops.map(\.element.moment))
@@ -65,9 +65,9 @@ enum SessionFile {
 
   /// Loads a scenario or session from a file.
   ///
-  /// If only the start of the file is valid, the error suggests a command that loads just that
-  /// part. `partialLoadCommand` builds this command from the number of the first line that cannot
-  /// be loaded.
+  /// If only the start of the file is valid, the error tells the user what to type to load that
+  /// part. `partialLoadCommand` returns the text to type, given the number of the first invalid
+  /// line.
   static func load(
     _ path: String, text: String? = nil, limit: Int, toLine line: Int?,
     by read: SessionReadDriver = readAtOnce,
@@ -131,7 +131,7 @@ extension Model {
 
 /// Path resolution and atomic saving.
 extension SessionFile {
-  /// Returns the absolute path of a file, with `~` expanded and symbolic links resolved.
+  /// Returns the absolute path of a file, with a leading `~/` expanded and symbolic links resolved.
   static func absolutePath(of path: String) -> String {
     let home = FileManager.default.homeDirectoryForCurrentUser.path
     let expandedPath = path.hasPrefix("~/") ? home + path.dropFirst() : path
@@ -147,8 +147,8 @@ extension SessionFile {
       guard status.st_mode & S_IFMT == S_IFREG else {
         throw FileError("\(path) is not a regular file; save under another name")
       }
-      // Do not throw here for an autosave file that is in use. `OutputFile` rejects it below with a
-      // more specific error.
+      // A locked file is an autosave file that is still in use. Let it pass this check, so that
+      // `OutputFile` rejects it below with a more specific error.
       guard mayReplace || JournalFile.isLocked(path) else {
         throw FileError(
           "\(path) already exists with other content; save under another name")

@@ -124,7 +124,7 @@ import Testing
     #expect(!text.contains("guarantee") && !text.contains("prepared-unique"))
   }
 
-  @Test func `a lesson can open the Quorums tab for a custom protocol`() throws {
+  @Test func `selecting the Quorums tab draws no PBFT vote table for a custom protocol`() throws {
     var history = Self.history()
     try history.perform(.request(Self.alice, .append(key: "x", value: "a")))
     try history.perform(.run(.milliseconds(170)))
@@ -233,12 +233,13 @@ private struct WrappedReplica: Node {
     replica.use(settings, into: &effects)
   }
 
+  /// The sequence number of the last executed batch.
   var executed: SequenceNumber { replica.lastExecuted }
   var state: Snapshot { replica.state }
   /// The replica's view, and whether it is active in that view.
   var stand: ViewStatus? { ViewStatus(replica.view, isActive: replica.isActive) }
 
-  /// The summary of the replica that the screen displays.
+  /// A summary of this replica for display on the screen.
   var portrait: NodeSummary {
     NodeSummary(
       leads: replica.isPrimary, role: "", columns: [], numbers: [])

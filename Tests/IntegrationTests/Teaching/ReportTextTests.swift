@@ -50,7 +50,7 @@ import Testing
     #expect(!tests.isEmpty && tests.allSatisfy { $0["name_format"] as? String == "text" })
   }
 
-  @Test func `the text of an exercise goal cannot inject lines or markup into a report`() throws {
+  @Test func `line breaks and HTML in an exercise's text are escaped in the grade report`() throws {
     let exercise = try scratch.file("task \"t\"\ngoal 1 \"<b>\\nok 9\" R0 crashed\n")
     for format in ["text", "tap"] {
       let text = try report(format, of: "run 1s\n", exercise: exercise)

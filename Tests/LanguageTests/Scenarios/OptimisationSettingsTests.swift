@@ -26,7 +26,7 @@ import Testing
         == configuration)
   }
 
-  @Test func `setting the optimisations to their defaults gives the default configuration`() throws
+  @Test func `turning all optimisations on and then off restores the default configuration`() throws
   {
     let defaults = "auth=signatures tentative=off reads=ordered replies=weak digest-replies=off"
     #expect(try parseConfiguration(Self.allOptimisations, defaults) == Configuration())

@@ -17,9 +17,10 @@ import Testing
     return player.history
   }
 
-  /// Returns the text of a session file for `history`, with valid checksums.
+  /// Returns a session file for `history` that looks as if an older simulator had saved it.
   ///
-  /// Its header names the given settings and an outdated simulator version (engine revision 0).
+  /// The file has valid checksums, and its header lists `settings` instead of the settings of
+  /// `history`.
   private func sessionText(_ history: History, settings: String) throws -> String {
     let scenario = try Scenario(parsing: "world \(settings)\nstop\n")
     var checksum = TextChecksum()
@@ -31,7 +32,7 @@ import Testing
       }.joined()
   }
 
-  @Test func `a replay that diverges reports the first differing step and the skipped commands`()
+  @Test func `a replay reports where it first differs and which saved commands no longer apply`()
     throws
   {
     let history = try play(
@@ -53,7 +54,7 @@ import Testing
         "\nskipped drop STATUS R1>R2\n"))
   }
 
-  @Test func `notes and history branches stay with their commands if a replay renumbers the steps`()
+  @Test func `notes and branch points move to the right step when a replay inserts extra steps`()
     throws
   {
     let history = try play(
@@ -68,7 +69,7 @@ import Testing
       session.report.differences.map(\.steps) == [2...2] && session.report.skippedCommands.isEmpty)
   }
 
-  @Test func `a replay reports no difference as long as the events are the same`() throws {
+  @Test func `a replay is reported as matching if only internal state differs from the saved run`() throws {
     let history = try play("request alice get x\nrun 1s\n")
     let session = try SessionReader.read(sessionText(history, settings: "L=20"))
     #expect(
@@ -76,7 +77,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `a replay that differs from the saved run keeps every command, branch and note`(shard: Int)
+  func `a replay that diverges still keeps the user's commands, notes and timeline branches`(shard: Int)
     throws
   {
     func commands(_ history: History) -> [[Command]] {
@@ -122,7 +123,7 @@ import Testing
     #expect(divergedCount > 5 || Seeds.fromEnvironment != nil)
   }
 
-  @Test func `the replay report distinguishes an edited file from a changed simulator`() throws {
+  @Test func `loading a session reports whether the file was edited, the simulator changed, or both`() throws {
     let history = try play("request alice get x\nstep 5\nnote \"calm\"\n")
     let text = SessionWriter.file(Scenario(lines: []), history, program: "0.1")
     func report(_ text: String) throws -> [String] { try SessionReader.read(text).report.lines }

@@ -56,7 +56,7 @@ import Testing
       for round in 0..<100 {
         user.act()
         // Usually write after every action, as the autosave journal does, but sometimes only after
-        // several actions.
+        // two actions.
         if round % 7 == 3 { continue }
         let lines = writer.lines(user.history, reached: user.reachedStops)
         lineCountsPerWrite.insert(lines.count)
@@ -129,7 +129,7 @@ import Testing
     history.world(at: history.step - 1).now.microseconds
   }
 
-  @Test func `a session correctly records two branches that swap names`() throws {
+  @Test func `swapping the names of two timeline branches survives saving and loading`() throws {
     var history = History(Configuration(seed: 1, scheme: .ideal))
     try history.perform(.request(ClientID(0), .get(key: "x")))
     for replica in [1, 2] {
@@ -154,7 +154,7 @@ import Testing
     #expect(loadedSession.history.branch == 2 && loadedSession.history.world == history.world)
   }
 
-  @Test func `a branch whose first step only advances the clock can be saved and loaded`() throws {
+  @Test func `a timeline branch that begins by letting time pass survives saving and loading`() throws {
     let scenario = Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
     let text =
       scenario.text + "session 1 \"0.1\"\n"
@@ -171,7 +171,7 @@ import Testing
     #expect(reloadedSession.history.note(at: 2) == "it waited")
   }
 
-  @Test func `a long session file records a hash every 1,024 steps and at its end`() throws {
+  @Test func `a session file stores a hash of the events every 1,024 steps and at the last step`() throws {
     var history = History(Configuration(seed: 1, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(100)))
     try history.perform(.forward(2_100))

@@ -91,7 +91,7 @@ import Testing
   }
 
   @Test
-  func `a replica joins the lowest of the later views that f + 1 other replicas request`()
+  func `if f + 1 replicas ask for different higher views, the others join the lowest one`()
     throws
   {
     var testCluster = TestCluster()

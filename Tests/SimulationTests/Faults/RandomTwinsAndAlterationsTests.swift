@@ -4,7 +4,7 @@ import SeedSupport
 import Simulation
 import Testing
 
-@Suite struct `Random runs with a duplicated replica, a faulty client and altered messages` {
+@Suite struct `Random runs with a Byzantine replica, a faulty client and altered messages` {
   private static let partCount = 4
   private static let runCount = 80
 

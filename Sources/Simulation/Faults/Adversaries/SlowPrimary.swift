@@ -1,6 +1,7 @@
 internal import PBFT
 
-/// A primary that delays each proposal by `pause`, and sends its proposals at least that far apart.
+/// A primary that delays each new proposal by at least `pause`, and sends its proposals at least
+/// that far apart.
 struct SlowPrimary: Adversary {
   let pause: Duration
   /// The scheduled send times of the recent proposals, earliest first.
@@ -14,6 +15,7 @@ struct SlowPrimary: Adversary {
 
   init(pause: Duration) { self.pause = pause }
 
+  /// Returns `message` for sending, with a delay if it is one of this primary's own proposals.
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [OutgoingMessage] {

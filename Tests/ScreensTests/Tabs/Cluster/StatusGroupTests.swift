@@ -101,7 +101,7 @@ import Testing
     Issue.record("no line was folded")
   }
 
-  @Test func `a replica's log collapses STATUS messages but lists the resent messages it accepted`()
+  @Test func `a replica's event list collapses STATUS messages but still shows PRE-PREPAREs`()
     throws
   {
     var driver = try driver()
