@@ -41,7 +41,10 @@ package struct CommandGuide: Sendable {
     return guides
   }()
 
-  /// Returns the command or alias whose spelling is closest to `word`; nil if none is close.
+  /// Returns a command name that is spelled like `word`, or else such an alias; nil if there is
+  /// neither.
+  ///
+  /// Very short names and aliases are not considered.
   package static func nearestVerb(to word: String) -> String? {
     nearestWord(to: word, among: all.map(\.name).filter { $0.count > 2 })
       ?? nearestWord(to: word, among: Phrasing.all.flatMap(\.verbs).filter { $0.count > 3 })

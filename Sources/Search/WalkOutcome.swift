@@ -6,7 +6,8 @@ package import Simulation
 package struct WalkOutcome: Sendable {
   package let seed: UInt64
   package let configuration: Configuration
-  /// Whether the run included the extra checks that `pbftscope soak --mixed` enables.
+  /// Whether the run combined several optional protocol features (`pbftscope soak --mixed`), and so
+  /// had additional checks.
   let isMixed: Bool
   /// All commands that the run performed.
   package let commands: [Command]
@@ -18,7 +19,10 @@ package struct WalkOutcome: Sendable {
   /// A description of how the cluster failed to make progress after the faults stopped; nil if it
   /// did not fail.
   package let livenessFailure: String?
-  /// The condition that should hold after the commands; it is false if the run failed.
+  /// The condition to check when the commands are replayed.
+  ///
+  /// If only a liveness check failed, this is that check's condition. Otherwise the condition is
+  /// that no invariant is violated.
   package let expectation: Condition
   /// The final state, which is kept only if an invariant was violated.
   package let violatingWorld: World?

@@ -34,7 +34,7 @@ import Testing
     #expect(buffer.text == expected)
   }
 
-  @Test func `spans keep their styles when drawn`() {
+  @Test func `each piece of styled text keeps its own style when drawn`() {
     var buffer = CellBuffer(size: Size(columns: 12, rows: 1))
     let voteStyle = Style(Role(3))
 
@@ -47,7 +47,7 @@ import Testing
       ])
   }
 
-  @Test func `spans can be right-aligned`() {
+  @Test func `text can be right-aligned`() {
     var buffer = CellBuffer(size: Size(columns: 16, rows: 1))
 
     let usedColumns = buffer.put(["? help", "  q quit"], endingAt: 16, y: 0)
@@ -70,7 +70,7 @@ import Testing
     #expect([Span("any")].wrapped(width: 0).isEmpty)
   }
 
-  @Test func `a formula stays on one line if it fits`() {
+  @Test func `wrapping keeps a formula such as 2f + 1 = 3 on one line if it fits`() {
     let text = [Span("it has 2f + 1 = 3 votes")]
     #expect(text.wrapped(width: 12).map(\.text) == ["it has", "2f + 1 = 3", "votes"])
     #expect(text.wrapped(width: 7).map(\.text) == ["it has", "2f + 1", "= 3", "votes"])

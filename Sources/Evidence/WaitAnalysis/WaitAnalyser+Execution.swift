@@ -12,7 +12,8 @@ extension WaitAnalyser {
     guard world.settings.hasOptimisations, milestone == .executed, !world.isCrashed(id) else {
       return voteReason
     }
-    // A reason without causes means that this fact was already explained, so add nothing.
+    // If the missing execution was already explained earlier in the analysis, `baseReason` has no
+    // causes. Do not explain it again.
     if case .notYet(id, .executed, n) = voteReason.fact, voteReason.causes.isEmpty {
       return voteReason
     }
@@ -23,11 +24,11 @@ extension WaitAnalyser {
     return Reason(.rolledBack(id, n, rollback.view), [reason])
   }
 
-  /// Extends the explanation `voteReason` with the DECIDED messages that the replica lacks, if
-  /// enough other replicas can send them.
+  /// Extends an explanation with the DECIDED messages that would let the replica execute `n`.
   ///
-  /// A DECIDED message reports a batch as committed. A replica that has f + 1 matching DECIDED
-  /// messages needs no votes for that batch.
+  /// A DECIDED message reports a batch as committed, and f + 1 matching ones replace the usual
+  /// votes. The explanation is unchanged if DECIDED messages cannot help, for example because too
+  /// few replicas have executed `n`.
   private mutating func addingMissingDecidedMessages(
     to voteReason: Reason, _ n: SequenceNumber, _ replica: Replica
   )
@@ -54,17 +55,19 @@ extension WaitAnalyser {
       : replicasAhead.filter { holder in !decisions.contains { $0.replica == holder.id } }
         .map { whyDecisionIsNotForwarded(n, from: $0.id, at: replica) }.uniqued()
     let fact: Reason.Fact = .decisions(replica.id, n, have: matchingCount, need: requiredCount)
-    // A replica gets no votes from replicas in another view. In that case, the missing DECIDED
-    // messages are the main reason.
+    // If the replicas that executed `n` are in another view, this replica cannot get their votes,
+    // so report the missing DECIDED messages as the main reason.
     return canReceiveVotes
       ? Reason(
         voteReason.fact, remedy: voteReason.remedy, voteReason.causes + [Reason(fact, causes)])
       : Reason(fact, causes + [voteReason])
   }
 
-  /// Explains why `replica` has no DECIDED message from `holder` that reports `n` as committed.
+  /// Explains why `holder`, which has executed `n`, has not forwarded the committed batch to
+  /// `replica`.
   ///
-  /// A DECIDED is sent only in answer to a STATUS message.
+  /// A replica forwards a batch (in a DECIDED message) only in answer to a retransmission request
+  /// (a STATUS message).
   private func whyDecisionIsNotForwarded(
     _ n: SequenceNumber, from holder: ReplicaID, at replica: Replica
   )

@@ -5,8 +5,7 @@ internal import Simulation
 extension WaitAnalyser {
   mutating func whyRequestIsPending(_ request: Request, _ client: Client) -> Reason {
     self.request = request
-    // A read-only request needs no agreement, so view changes and the links between replicas cannot
-    // be the cause.
+    // A read-only request skips the agreement protocol, so it is explained separately.
     if client.isReading { return whyReadWaits(request, client) }
     let replicasThatExecuted = members.filter {
       !world.isFaulty($0.id)
@@ -25,7 +24,8 @@ extension WaitAnalyser {
       >= (world.settings.needsReplyQuorum ? quorumSizes.quorum : quorumSizes.weakQuorum)
       || replicasThatExecuted.count + tentativeExecutors(of: request).count >= quorumSizes.quorum
     if !canAnswer, let partitionReason = attributedToPartition(reason) { return partitionReason }
-    // A view change cannot help if link faults prevent a membership change from completing.
+    // Here link faults are blocking a reconfiguration. A view change would not help, so do not
+    // mention its timer.
     if reason.hasLinkFault, case .epochEnds = reason.fact { return reason }
     var extraCauses: [Reason] = []
     // Progress is not guaranteed without 2f + 1 running, non-Byzantine replicas, so list the
@@ -60,7 +60,8 @@ extension WaitAnalyser {
     reason.fact == other.fact || reason.causes.contains { contains(other, in: $0) }
   }
 
-  /// A `Reason` that names the next view-change timer to fire, or says that timeouts are disabled.
+  /// A `Reason` that names the next view-change timer to fire, or says that timeouts are disabled;
+  /// nil if neither applies.
   var earliestViewChangeTimerReason: Reason? {
     // With the timeout rule disabled, an expiring timer starts no view change (§4.4).
     if world.rulesOff.contains(.timeout) { return ruleOffReason(.timeout) }
@@ -135,8 +136,8 @@ extension WaitAnalyser {
 
   mutating func whyNotExecuted(_ request: Request) -> Reason {
     let lastSequenceOfEpoch: SequenceNumber? = world.pendingMembers?.since
-    // Once the last sequence number before a membership change is executed, only the new members
-    // can order the request.
+    // If the old membership has executed its last sequence number, the request must wait for the
+    // new membership to take over.
     if let lastSequenceOfEpoch, !world.rulesOff.contains(.oldVotesVoid),
       world.correctReplicas.contains(where: { world.lastExecuted(of: $0) >= lastSequenceOfEpoch })
     {
@@ -183,6 +184,9 @@ extension WaitAnalyser {
 
   /// Returns the request's sequence number in `view`, and the correct replica at which the request
   /// has progressed furthest.
+  ///
+  /// Replicas that have crashed or have already executed the request are ignored. The result is nil
+  /// if no other correct replica in `view` has logged it.
   private func mostAdvancedSlot(
     of request: Request, in view: View
   ) -> (n: SequenceNumber, replica: ReplicaID)? {

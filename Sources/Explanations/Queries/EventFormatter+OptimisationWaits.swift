@@ -130,8 +130,10 @@ extension EventFormatter {
     }
   }
 
-  /// Returns a suffix for `verbPhrase(_:)` with the counts that show why the new primary cannot
-  /// send its NEW-VIEW.
+  /// Returns the vote counts that explain why a new primary cannot send NEW-VIEW yet, as in `: 2 of
+  /// 3 required replicas allow null`.
+  ///
+  /// The text is empty unless the primary is unable to choose a checkpoint or a request.
   func countsSuffix(_ obstacle: NewViewObstacle) -> String {
     switch obstacle {
     case .checkpoint(let requiredHolderCount, let quorum):

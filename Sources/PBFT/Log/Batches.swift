@@ -27,7 +27,10 @@ extension Batches: RandomAccessCollection {
 }
 
 extension Batches: Fingerprintable {
-  /// Hashes the batches as a list, to match the fingerprints in older saved sessions.
+  /// Hashes the count and then each batch in order.
+  ///
+  /// Saved sessions contain hashes that were computed this way, so `orderIndependentHash` cannot be
+  /// used here.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(count)
     for batch in self { fingerprint.combine(batch) }

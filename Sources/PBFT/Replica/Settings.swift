@@ -3,7 +3,8 @@ public struct Settings: Hashable, Sendable {
   public var cluster: Cluster { didSet { resetMembership() } }
   /// The replication protocol that the replicas run.
   public private(set) var `protocol` = ReplicationProtocol.pbft
-  /// *K*: a checkpoint is taken after each execution of a sequence number divisible by it (§4.3).
+  /// *K*: a replica takes a checkpoint after it executes sequence numbers K, 2K, 3K and so on
+  /// (§4.3).
   public var checkpointInterval: Int
   /// *L*: how many sequence numbers the log holds; the high watermark is H = h + L (§4.3).
   public var logSize: Int
@@ -31,8 +32,9 @@ public struct Settings: Hashable, Sendable {
   public var maxOutstanding = 1
   /// Whether a client's outstanding requests execute in timestamp order rather than in any order.
   public var keepsOrder = true
-  /// The largest allowed difference between a proposal's clock reading and a backup's clock, or nil
-  /// if proposals carry no clock reading.
+  /// How far the time in a primary's proposal may differ from a backup's own clock.
+  ///
+  /// If nil, proposals do not include a time.
   public var clockBound: Duration?
   /// The enabled optimisations of §5, including MACs.
   var optimisations: Optimisations = []
@@ -100,8 +102,8 @@ public struct Settings: Hashable, Sendable {
 
   /// How long a VR or Multi-Paxos leader may stay silent before it sends a heartbeat.
   ///
-  /// If nil, there are no heartbeats, and followers wait for the leader with a timeout only while
-  /// work is pending.
+  /// If nil, the leader sends no heartbeats, and a follower's timer runs only while work is
+  /// pending. The value is always nil for PBFT.
   public var heartbeat: Duration? { `protocol`.toleratesOnlyCrashes ? idleInterval : nil }
 
   private mutating func resetMembership() { members = initialMembers }
@@ -112,8 +114,8 @@ public struct Settings: Hashable, Sendable {
 
   /// Whether an administrator can change the cluster's membership.
   ///
-  /// This requires a spare machine that could join. A cluster of the maximum size, 16, can have no
-  /// spare but may still shrink.
+  /// This normally requires a spare machine. The exception is a PBFT cluster of the maximum size,
+  /// 16, which has no room for spares but may remove members.
   public var isReconfigurable: Bool {
     @inline(__always) get {
       spare > 0
@@ -134,8 +136,9 @@ public struct Settings: Hashable, Sendable {
   /// The IDs of all machines, including spare machines that may join later, in ascending order.
   var machines: [ReplicaID] { (0..<machineCount).map { ReplicaID($0) } }
 
-  /// Returns the primary of a view (§4), which is defined for any view number that a message may
-  /// claim.
+  /// Returns the primary of a view (§4).
+  ///
+  /// Any view number is allowed, because a message may contain an arbitrary one.
   @inline(__always)
   public func primary(of view: View) -> ReplicaID {
     members.primary(of: view)
@@ -232,8 +235,7 @@ public struct Settings: Hashable, Sendable {
       return "T = \(viewChangeTimeout.textInLargestUnit): expected a timeout longer than the "
         + "heartbeat interval (\(heartbeat.textInLargestUnit))"
     }
-    // A ballot number determines which replica leads it, so leaders cannot take turns in a random
-    // order.
+    // Random leader rotation is not supported, because a ballot's number determines its leader.
     return primaries == .inTurn
       ? nil
       : "primaries = random: \(`protocol`.name) supports only primaries=in-turn"

@@ -12,7 +12,9 @@ public struct Signer: Hashable, Sendable {
   private var keys: KeyRing?
   /// The earliest epoch whose key the signer still holds.
   package private(set) var epoch: Int = 0
-  /// The MACs to put on each message, or empty if the signer makes digital signatures.
+  /// Describes the MACs that the signer attaches to messages.
+  ///
+  /// It is empty if the signer uses digital signatures instead.
   package internal(set) var authenticator: Authenticator = .none
   /// The number of times that the owner has announced fresh session keys in a NEW-KEY message.
   ///
@@ -42,12 +44,16 @@ public struct Signer: Hashable, Sendable {
   /// Signs in the owner's name with the long-term key.
   public func sign(_ content: () -> Encoder) -> Signature { sign(as: owner, in: nil, content) }
 
-  /// Signs a message that claims to come from `sender`, and verifies it under that sender's public
-  /// key (§2).
+  /// Signs a message in the name of `sender`, and returns the result of verifying it with that
+  /// sender's public key (§2).
   ///
-  /// Receivers use the returned result instead of verifying again. ``Scheme/ideal`` uses no
-  /// cryptography: it compares owner and epoch, and never calls `content`. With MACs (§5.2) the
-  /// result can differ between receivers, and a message for a `client` gets a single MAC.
+  /// The message is verified once, here, and its receivers reuse the result.
+  ///
+  /// Simulated signatures (``Scheme/ideal``) only compare the key's owner and epoch with the
+  /// message's, so `content` is not called.
+  ///
+  /// With MACs (§5.2), the result can differ between receivers. A message for a `client` gets a
+  /// single MAC.
   @inline(__always)
   package func sign(
     as sender: Principal, in messageEpoch: Int?, for client: ClientID? = nil,
@@ -59,10 +65,10 @@ public struct Signer: Hashable, Sendable {
     return authenticate(as: sender, in: messageEpoch, for: client, content)
   }
 
-  /// Returns whether a simulated (non-cryptographic) signature by this signer is valid for `sender`
-  /// in `messageEpoch`.
+  /// Returns whether this signer uses simulated signatures and can validly sign as `sender`.
   ///
-  /// The result is always false if the signer has real keys.
+  /// The signer must belong to `sender`, must not corrupt its signatures, and must not have erased
+  /// the key for `messageEpoch`.
   @inline(__always)
   private func isValidUnderIdealScheme(as sender: Principal, in messageEpoch: Int?) -> Bool {
     keys == nil && !corruptsSignatures && sender == owner && messageEpoch ?? epoch >= epoch
@@ -98,7 +104,8 @@ public struct Signer: Hashable, Sendable {
       for check in checks where !check.isValid {
         if case .replica(let replica) = check.receiver { failedReceivers.insert(replica) }
       }
-      // A sender that deliberately corrupts every MAC still counts as the message's author.
+      // If `rejectingReplicas` includes every receiver, no MAC is valid, but the sender is still
+      // recorded as the message's author.
       let isCorruptedBySender: Bool =
         client == nil && failedReceivers == rejectingReplicas && signingKey == claimedKey
       if checks.contains(where: \.isValid) || (isCorruptedBySender && !corruptsSignatures) {
@@ -113,8 +120,8 @@ public struct Signer: Hashable, Sendable {
         return Signature(signedBy: claimedKey.owner, exceptFor: rejectingReplicas)
       }
     }
-    // Verification failed for the claimed sender. Record which key was really used, so that the
-    // failure can be explained.
+    // Verification failed for the claimed sender. If the cause is a wrong key, record which key was
+    // used, so that the failure can be explained.
     if corruptsSignatures || signingKey == claimedKey { return .invalid }
     return signingKey.epoch == claimedKey.epoch
       ? Signature(signedBy: owner, exceptFor: rejectingReplicas)
@@ -123,6 +130,8 @@ public struct Signer: Hashable, Sendable {
 
   /// A placeholder signature that only records the owner, for protocols whose messages are not
   /// signed.
+  ///
+  /// It is invalid if this signer corrupts its signatures.
   public var placeholderSignature: Signature {
     corruptsSignatures ? .invalid : Signature(signedBy: owner)
   }
@@ -140,7 +149,7 @@ public struct Signer: Hashable, Sendable {
     return signer
   }
 
-  /// A copy whose signatures are corrupted before they are verified.
+  /// A copy of this signer whose signatures always fail verification.
   package var withCorruptSignatures: Signer {
     var signer: Signer = self
     signer.corruptsSignatures = true

@@ -10,7 +10,7 @@ package import Simulation
 ///
 /// ```swift
 /// var reader = SessionReader(text)
-/// while try !reader.proceed(for: 1_000) { show(reader.history) }
+/// while try !reader.continueLoading(steps: 1_000) { show(reader.history) }
 /// open(reader.loadedSession)
 /// ```
 package struct SessionReader: Sendable {
@@ -19,8 +19,9 @@ package struct SessionReader: Sendable {
     /// The scenario, including the lines of its session that were replayed.
     package internal(set) var scenario: Scenario
     package internal(set) var history: History
+    /// The points at which the scenario's lesson paused during the replay.
     package internal(set) var reachedStops: [ReachedStop] = []
-    /// How many lines of the session were played.
+    /// The number of session lines that were replayed.
     package internal(set) var linesPlayed = 0
     /// Whether the text had comments, which are lost if the session is saved again.
     package internal(set) var hasComments = false
@@ -30,7 +31,7 @@ package struct SessionReader: Sendable {
   private var lines: TextLines
   /// How many lines there are to read, for a progress report.
   package let lineCount: Int
-  /// Whether parsing stopped before the end of the text.
+  /// Whether parsing stopped because it reached `endLine`.
   private var isCutShort: Bool = false
   /// The maximum number of steps that the rebuilt history may hold.
   private let limit: Int
@@ -42,14 +43,16 @@ package struct SessionReader: Sendable {
   private var parser = ScenarioParser(advice: LanguageError.advice)
   /// Replays the session, once it has been parsed.
   private var loader: SessionLoader?
-  /// An error in a session line, which is thrown only after the preceding lines have been replayed.
+  /// An error found in the session.
+  ///
+  /// The reader first replays the lines that can be loaded, and then throws this error.
   private var pendingProblem: SessionProblem?
 
   /// Parses a scenario and replays its session, if any, into a history of at most `limit` steps.
   ///
   /// If `line` is given, only the session's lines before it are replayed.
   ///
-  /// - Throws: `SessionProblem`, which includes the part that could be loaded.
+  /// - Throws: `SessionProblem`, which includes the part that could be loaded, if any.
   package static func read(
     _ text: String, limit: Int = History.defaultLimit, upTo line: Int? = nil,
     playedBy nodeType: (any Node.Type)? = nil
@@ -83,7 +86,7 @@ package struct SessionReader: Sendable {
     return replay.currentLine.number
   }
 
-  /// The result, once ``proceed(for:)`` has returned true.
+  /// The result, once ``continueLoading(steps:)`` has returned true.
   package var loadedSession: LoadedSession {
     var result: LoadedSession = LoadedSession(
       scenario: parser.scenario, history: history, hasComments: parser.hasComments)
@@ -103,7 +106,7 @@ package struct SessionReader: Sendable {
   ///
   /// One call does roughly as much work as `steps` simulation steps.
   ///
-  /// - Throws: `SessionProblem`, which includes the part that could be loaded.
+  /// - Throws: `SessionProblem`, which includes the part that could be loaded, if any.
   package mutating func proceed(for steps: Int) throws(SessionProblem) -> Bool {
     var steps: Int = steps
     if loader == nil {
@@ -132,8 +135,8 @@ package struct SessionReader: Sendable {
   /// Parses at most `count` lines, deducts them from `count`, and returns whether parsing is
   /// finished.
   ///
-  /// - Throws: `SessionProblem` if an error occurs before the saved session begins, since nothing
-  ///   can be loaded then.
+  /// - Throws: `SessionProblem` for an error before the saved session begins, since nothing can be
+  ///   loaded then, or for an error that is found only at the end of the text.
   private mutating func parse(for count: inout Int) throws(SessionProblem) -> Bool {
     while pendingProblem == nil, !isCutShort {
       guard count > 0 else { return false }

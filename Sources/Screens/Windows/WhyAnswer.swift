@@ -11,8 +11,8 @@ struct WhyAnswer: Hashable {
   var suggestedCommands: [Command] = []
   /// Whether the first suggested command is enough by itself to unblock progress.
   var isFirstSuggestionSufficient = true
-  /// A heading that replaces the default one when the answer explains a waiting client rather than
-  /// the selected phase.
+  /// The heading for an explanation of why a client is waiting; nil to use the window's default
+  /// heading.
   var heading: String?
 }
 
@@ -36,10 +36,11 @@ extension WhyDrawing {
       isFirstSuggestionSufficient: remedies.isFirstSufficient)
   }
 
-  /// Explains why clients are still waiting although the selected replica is up to date; returns
-  /// nil in any other situation.
+  /// Explains why clients are waiting even though no request is left to order.
   ///
-  /// This can happen with the optimisations of section 5 of the paper.
+  /// The optimisations of §5 make this possible; for example, a read-only request may lack replies.
+  /// Returns nil if no client is waiting in this way, or if `cell` is not the pre-prepare phase of
+  /// the next sequence number.
   private func explainWaitingClients(insteadOf reason: Reason, _ cell: WhyCell) -> WhyAnswer? {
     guard world.settings.hasOptimisations, cell.milestone == .prePrepared,
       !world.isCrashed(scene.replica), cell.sequence == world.lastExecuted(of: scene.replica).next,
@@ -48,8 +49,8 @@ extension WhyDrawing {
     func isIdle(_ reason: Reason) -> Bool {
       reason.fact == .nothingRequested || reason.causes.contains(where: isIdle)
     }
-    // A read-only request needs no sequence number, so its client must be waiting for some other
-    // reason.
+    // Continue only if no request is waiting for a sequence number. Read-only requests do not need
+    // one.
     guard
       isIdle(reason) || world.clients.allSatisfy({ $0.outstandingRequest == nil || $0.isReading })
     else { return nil }
@@ -95,7 +96,8 @@ extension WhyDrawing {
     }
   }
 
-  /// Removes `run` commands that differ from the first one, so that waiting is suggested only once.
+  /// Keeps the first suggested `run` command and removes those with other durations, so that the
+  /// user is told to wait only once.
   private static func removingExtraWaits(_ remedies: [Command]) -> [Command] {
     func isWaiting(_ command: Command) -> Bool {
       if case .run = command { true } else { false }

@@ -1,6 +1,6 @@
 public import PBFT
 
-/// The single entry point for all user commands.
+/// Performs the commands that run the simulation, submit requests and inject faults.
 extension World {
   /// The limit on simulated time for a `run until` that has no `within` clause.
   public static let defaultRunTimeLimit = Duration.seconds(600)
@@ -9,14 +9,14 @@ extension World {
 
   /// Performs a command and returns the resulting trace events.
   ///
-  /// - Throws: `CommandError`, with a suggested remedy, in the following cases. Only the last case
-  ///   changes the simulation.
-  ///   - The command names a replica, client, message or digest that does not exist. A delivered
-  ///     message can only be duplicated.
+  /// - Throws: `CommandError`, often with a suggested remedy, in cases such as the following. Of
+  ///   these, only the last changes the simulation.
+  ///   - The command names a replica, client, message or digest that does not exist.
+  ///   - The command acts on a message that is already delivered, other than to duplicate it.
   ///   - The command is redundant: it crashes a crashed replica, holds a held message or disables a
   ///     disabled rule.
-  ///   - The command alters or forges an honest replica's message, which can only be delayed, lost
-  ///     or corrupted.
+  ///   - The command alters an honest replica's message, which can only be delayed, lost or
+  ///     corrupted.
   ///   - A value is out of range, such as a delay of more than an hour.
   ///   - ``Command/step`` finds no pending event.
   ///   - The condition of ``Command/runUntil(_:within:)`` does not become true in time.
@@ -149,7 +149,7 @@ extension World {
     load.nextRequestIndex += 1
     eventQueue.set(loadTimerSlot, nil, due: now + load.interval)
     self.load = load
-    // Skip a client that is still waiting for a reply.
+    // Submit nothing this time if the client is still waiting for a reply.
     guard clients[client.index].outstandingRequest == nil else { return }
     submit(.add(key: "count", amount: 1), by: client, &traceEvents)
   }

@@ -11,7 +11,7 @@ public enum ClientFault: Hashable, Sendable {
   case mute
   /// `slow 3s`: delays each request.
   case slow(Duration)
-  /// `old-timestamps`: gives each request the previous request's timestamp.
+  /// `old-timestamps`: lowers each request's timestamp by one.
   case oldTimestamps
   /// `two-operations`: sends different operations with the same timestamp to different replicas.
   case twoOperations
@@ -34,7 +34,7 @@ public enum ClientFault: Hashable, Sendable {
     let to: ReplicaID
     /// Whether the honest client code also sends the request to all other replicas.
     let isBroadcast: Bool
-    /// The primary of the latest view that a correct replica has reached.
+    /// The primary of the latest view in which a correct replica is active.
     let primary: ReplicaID
   }
 
@@ -137,7 +137,8 @@ extension ClientFault.OriginalRequest {
   }
 }
 
-/// Sends each write to all replicas as a READ, so that it would be executed without being ordered (§5.1).
+/// A client fault that tries to bypass ordering by broadcasting each write as a read-only request
+/// (§5.1).
 enum WriteAsRead {
   static func outgoing(
     _ original: ClientFault.OriginalRequest, from client: Client
@@ -172,7 +173,7 @@ enum Impatient {
   static let retryInterval = Duration.milliseconds(100)
 }
 
-/// A client fault that gives each request the timestamp of the previous request.
+/// A client fault that lowers each request's timestamp by one.
 enum OldTimestamps {
   static func outgoing(
     _ request: Request, to replica: ReplicaID, from client: Client

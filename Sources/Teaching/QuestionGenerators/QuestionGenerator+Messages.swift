@@ -93,7 +93,7 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// Returns messages that a Byzantine sender could forge and that the recipient is certain to
+  /// Returns messages that a Byzantine sender could forge and that the recipient is expected to
   /// reject.
   private func invalidContents(from sender: Replica, to recipient: Replica) -> [Forgery.Content] {
     let aboveHighWatermark = SequenceNumber(recipient.highWatermark.number + 3)

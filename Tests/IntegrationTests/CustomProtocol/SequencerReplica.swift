@@ -1,7 +1,7 @@
 import PBFT
 import Simulation
 
-/// Whether replicas execute requests in the order that R0 assigns.
+/// Selects whether a `SequencerReplica` executes requests in the leader's order or as they arrive.
 protocol OrderingPolicy: Sendable { static var executesInOrder: Bool { get } }
 enum InOrder: OrderingPolicy { static let executesInOrder = true }
 enum OutOfOrder: OrderingPolicy { static let executesInOrder = false }
@@ -77,8 +77,8 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
     if let lastReply = state.replies[request.client], request.timestamp <= lastReply.timestamp {
       switch link {
       case .client: reply(request, lastReply.result, &effects)
-      // If a replica forwards a request that is already executed here, that replica has missed a
-      // proposal.
+      // If a replica forwards a request that is already executed here, that replica may have missed
+      // a proposal.
       case .replica(let sender): if isLeader { resendAllProposals(to: sender, &effects) }
       }
       return RuleResult(

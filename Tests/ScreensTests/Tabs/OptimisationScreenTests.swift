@@ -75,7 +75,7 @@ import Testing
     #expect(driver.plainOutput("R1 rolled-back 1") == ["yes: R1 rolled-back 1"])
   }
 
-  @Test func `the screen shows when a replica executes a request forwarded as already committed`()
+  @Test func `the screen shows that a replica caught up by learning of a commit from other replicas`()
     throws
   {
     let driver = try ScreenDriver("auth=macs", "cut PRE-PREPARE R0>R3", "run 3s")
@@ -87,7 +87,7 @@ import Testing
   }
 
   @Test(arguments: ["ideal", "ed25519"])
-  func `a request with a bad MAC leaves the PRE-PREPARE unverified`(_ scheme: String) throws {
+  func `the screen shows that a backup cannot verify a request whose client MAC is invalid`(_ scheme: String) throws {
     var driver = try ScreenDriver("")
     let settings = "auth=macs scheme=\(scheme)"
     driver.model = Model(
@@ -179,7 +179,7 @@ import Testing
     ("tentative=on", "3 of 3 replies needed (2f + 1 in one view)"),
     ("digest-replies=on", "2 of 2 replies needed (f + 1), but only digests"),
   ])
-  func `the Quorums tab shows the reply quorum that the settings require`(
+  func `the Quorums tab shows whether a client needs f + 1 or 2f + 1 replies`(
     _ settings: String, _ expectedText: String
   ) throws {
     let driver = try ScreenDriver(settings, "cut R1>alice", "run 900ms")
@@ -201,7 +201,7 @@ import Testing
     #expect(text.contains(cell) && !text.contains("A authentic"), "\(text)")
   }
 
-  @Test func `a replica that has rolled back waits for the next view`() throws {
+  @Test func `the Quorums tab says that a rolled-back request must prepare again in the next view`() throws {
     let driver = try ScreenDriver(
       Self.allOptimisations, "cut COMMIT *>* v0", "run until alice/1 accepted",
       "fire R0 view-change")
@@ -213,14 +213,14 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `replies that carry only digests are not shown as a result`(_ n: Int) throws {
+  func `the screen shows when a client has received only digests and no full result`(_ n: Int) throws {
     let driver = try ScreenDriver("n=\(n) " + Self.allOptimisations, "crash R1", "run 450ms")
     #expect(driver.shows("● digests only") && textAfterKeys("N", driver).contains("alice dig"))
     let text = textAfterKeys("Q", driver)
     #expect(text.contains(#/alice/1 \d digests/#) && text.contains("✓ dig"), "\(text)")
   }
 
-  @Test func `the sequence diagram labels a tentative, digest-only reply with the full word REPLY`()
+  @Test func `the sequence diagram does not abbreviate REPLY in the label of a tentative reply`()
     throws
   {
     let text = textAfterKeys(
@@ -236,7 +236,7 @@ import Testing
       driver.shows("COMMITs cut, link cut") && driver.text.ranges(of: "COMMITs cut").count == 3)
   }
 
-  @Test func `every tab has a valid layout after replicas are duplicated, restarted and added`()
+  @Test func `every tab has a valid layout after replica faults and a reconfiguration`()
     throws
   {
     var driver = try ScreenDriver(
@@ -249,8 +249,8 @@ import Testing
       #expect(driver.model.tab == tab)
       expectValidLayout(driver.model, Size(columns: 80, rows: 24), "\(tab)")
     }
-    // Bob's read has finished, so the Quorums tab must not show its reply counts. The read's quorum
-    // size must remain the one that applied before the reconfiguration.
+    // Bob's read has finished, so the Quorums tab must not show its reply counts. Asking for them
+    // with `quorums 5` must give the old membership's quorum size, 3.
     #expect(
       !textAfterKeys("Q", driver).containsWords("bob/1 has")
         && !textAfterKeys("Q", driver).containsWords("alice/2 has"))

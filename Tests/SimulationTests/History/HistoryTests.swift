@@ -38,7 +38,7 @@ import Testing
     ) { try history.perform(.goTo(step: nil, branch: "drop-9")) }
   }
 
-  @Test func `repeating a command at the same step reuses the branch that it created before`()
+  @Test func `rewinding and repeating the same command does not create a duplicate branch`()
     throws
   {
     var history = try makeHistory()
@@ -89,7 +89,7 @@ import Testing
     }
   }
 
-  @Test func `a branch summary reports the highest view, last execution and violation count`()
+  @Test func `a branch's summary shows its view, last executed sequence number and violation count`()
     throws
   {
     var history = try makeHistory()
@@ -137,7 +137,7 @@ import Testing
 
   // MARK: Limits
 
-  @Test func `a full history rejects new steps until a branch is deleted`() throws {
+  @Test func `a history at its step limit rejects new steps until a branch is deleted`() throws {
     var history = try makeHistory(limit: 40)
     let mainLength = history.end
     try #require(mainLength < 40)
@@ -173,7 +173,7 @@ import Testing
     #expect(history.step == step + World.defaultRunEventLimit)
   }
 
-  @Test func `the error for an exceeded time limit shows a sub-second limit in milliseconds`()
+  @Test func `a run that exceeds a 500 ms time limit reports the limit in milliseconds`()
     throws
   {
     var history = try makeHistory()
@@ -240,7 +240,8 @@ import Testing
       #expect(history.step == step && history.stoppedAt == condition)
     }
     try history.perform(.backFor(.seconds(9)))
-    // Step 1 is the last step at time zero, because the request was made immediately.
+    // Rewinding to time zero stops at step 1, not step 0, because the request in step 1 was also
+    // made at time zero.
     #expect(history.step == 1 && history.stoppedAt == nil)
     // Moving by a fixed number of steps ignores breakpoints.
     try history.perform(.forward(executedStep))
@@ -269,7 +270,7 @@ import Testing
     #expect(history.branches.count == 1 && history.world.now <= Instant(microseconds: 1_000_000))
   }
 
-  @Test func `navigating to an unreachable step gives a specific error`() throws {
+  @Test func `navigating past either end of the history fails with an error that says why`() throws {
     var history = try makeHistory()
     let end = history.end
     #expect(

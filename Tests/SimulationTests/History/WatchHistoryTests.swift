@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test(arguments: [1, 2, 3] as [UInt64])
-  func `the recorded changes of a watched value are correct on any branch and step`(seed: UInt64)
+  func `a watched value's recorded changes match those found by checking every step`(seed: UInt64)
     throws
   {
     var history = try makeHistory(seed)

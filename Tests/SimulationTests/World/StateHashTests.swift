@@ -10,6 +10,8 @@ import Testing
     let replicas: [Replica]
     let clients: [Client]
     let disks: [StableStorage]
+    /// The second copy of each replica that the `twin` fault has duplicated; nil for the other
+    /// replicas.
     let twins: [Replica?]
     let inFlight: [Envelope]
     let timers: [PendingTimer]
@@ -37,7 +39,7 @@ import Testing
 
   /// Returns the history of a random faulty run, and the state after each step.
   ///
-  /// Near the end, one replica is duplicated (given a twin).
+  /// Near the end, the run tries to start a second copy of one replica (the `twin` fault).
   private func randomHistory(_ seed: UInt64, rounds: Int) throws -> (
     history: History, worlds: [World]
   ) {
@@ -123,7 +125,7 @@ import Testing
         if step > 0, world == worlds[step - 1] { fail("step \(step) changed nothing", seed) }
       }
     }
-    // Most steps change the state, so this check would catch a constant hash.
+    // Most steps change the state, so fewer than 10% of the steps should repeat an earlier hash.
     if Seeds.fromEnvironment == nil {
       #expect(
         stepCount > 1_000 && repeatedHashCount * 10 < stepCount,
@@ -182,7 +184,7 @@ import Testing
     .rule(.joinWeak, isOn: false), .run(.seconds(3)), .twin(r3, []), .run(.seconds(5)),
   ]
 
-  /// The combined hash of the states that `script` passes through.
+  /// The combined hash of the states after each command of `script`.
   ///
   /// Update this value after a deliberate change to the protocol or to what the state hash covers.
   private let expectedHash = "~84f9f2b6058300cd"

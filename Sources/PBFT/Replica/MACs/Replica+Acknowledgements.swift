@@ -3,7 +3,8 @@
 /// A VIEW-CHANGE that has MACs instead of a signature cannot prove its sender to a third party, so
 /// other replicas confirm the sender with these acknowledgements.
 extension Replica {
-  /// Acknowledges an accepted VIEW-CHANGE to the primary of the requested view.
+  /// Acknowledges an accepted VIEW-CHANGE to the primary of the requested view, if an
+  /// acknowledgement is due.
   mutating func acknowledge(_ viewChange: ViewChange, _ effects: inout [Effect]) {
     keepAcknowledgedViewChange(of: viewChange.replica)
     let h: SequenceNumber = viewChange.lowWatermark
@@ -11,8 +12,8 @@ extension Replica {
       .accepted(.claimsInWindow, Values(.low, h.number, .high, (h + settings.logSize).number)),
       &effects)
     let newPrimary: ReplicaID = settings.primary(of: viewChange.view)
-    // Acknowledge only a VIEW-CHANGE that this replica will keep, because it may have to resend the
-    // acknowledgement to other backups.
+    // Acknowledge only for an upcoming view. This replica may have to resend the acknowledgement to
+    // other backups, and it might not keep a VIEW-CHANGE for a later view.
     if newPrimary != id,
       isUpcomingView(viewChange.view) || settings.usesLegacy(.forgettingAcknowledgements)
     {
@@ -20,17 +21,17 @@ extension Replica {
     }
   }
 
-  /// Returns whether `otherView` is the view that the replica is changing to, or the view after
-  /// `view`.
+  /// Returns whether `otherView` is the next view, or the target of a view change in progress.
   ///
-  /// The replica keeps a message for one of these two views even if the sender later requests a
-  /// higher view. Keeping only two views bounds memory use.
+  /// Messages for these views are kept even if their sender later requests a higher view. The limit
+  /// of two views bounds memory use. The result is always false when emulating a release that did
+  /// not keep such messages.
   private func isUpcomingView(_ otherView: View) -> Bool {
     canEnter(otherView) && otherView <= view.next
       && !settings.usesLegacy(.forgettingAcknowledgements)
   }
 
-  /// Saves a sender's acknowledged VIEW-CHANGE before a later VIEW-CHANGE replaces it.
+  /// Saves a sender's VIEW-CHANGE for an upcoming view before a later VIEW-CHANGE replaces it.
   private mutating func keepAcknowledgedViewChange(of sender: ReplicaID) {
     guard let storedViewChange = viewChanges.first(where: { $0.replica == sender }),
       isUpcomingView(storedViewChange.view),
@@ -41,10 +42,10 @@ extension Replica {
     macState.replacedViewChanges.append(storedViewChange)
   }
 
-  /// Updates the acknowledgements after the replica's view has changed.
+  /// Sends the acknowledgements that become due when the replica moves to a higher view.
   ///
-  /// The replica drops obsolete VIEW-CHANGEs, and acknowledges stored VIEW-CHANGEs whose view has
-  /// become its current or next view.
+  /// These are for stored VIEW-CHANGEs whose view was too far ahead when they arrived. The method
+  /// also drops superseded VIEW-CHANGEs that are no longer needed.
   mutating func updateAcknowledgements(after previousView: View, _ effects: inout [Effect]) {
     macState.replacedViewChanges = macState.replacedViewChanges.filter { isUpcomingView($0.view) }
     for storedViewChange in viewChanges
@@ -56,8 +57,8 @@ extension Replica {
     }
   }
 
-  /// The VIEW-CHANGEs received directly from their senders, including some that a later VIEW-CHANGE
-  /// from the same sender has superseded.
+  /// The VIEW-CHANGEs that this replica has verified itself: the latest from each sender, plus
+  /// earlier ones that may still be needed.
   package var verifiedViewChanges: [ViewChange] { macState.replacedViewChanges + viewChanges }
 
   private func acknowledge(
@@ -74,8 +75,10 @@ extension Replica {
     effects.append(.send(.viewChangeAck(ack), to: .replica(receiver)))
   }
 
-  /// Resends the VIEW-CHANGE-ACKs for this replica's view to a replica that has not entered that
+  /// Resends a backup's VIEW-CHANGE-ACKs for its current view, so that `receiver` can enter that
   /// view.
+  ///
+  /// A primary sends nothing.
   func resendAcknowledgements(to receiver: ReplicaID, _ effects: inout [Effect]) {
     guard !isPrimary else { return }
     let viewChangesToAcknowledge: [ViewChange] =
@@ -108,8 +111,8 @@ extension Replica {
   /// Stores an acknowledgement unless it is a duplicate or obsolete, and returns whether it was
   /// stored.
   ///
-  /// Acknowledgements are grouped by their sender and by the sender of the VIEW-CHANGE. From each
-  /// group, this replica keeps the latest one and any for views that it may soon enter.
+  /// For example, R1 may acknowledge VIEW-CHANGEs from R2 for several views. This replica keeps the
+  /// acknowledgement for the highest view, and those for views that it may soon enter.
   private mutating func store(_ ack: ViewChangeAck) -> Bool {
     let isSamePair: (ViewChangeAck) -> Bool = {
       $0.replica == ack.replica && $0.subject == ack.subject
@@ -130,7 +133,8 @@ extension Replica {
         && !settings.usesLegacy(.forgettingAcknowledgements))
   }
 
-  /// The number of acknowledgements that a VIEW-CHANGE needs: *2f − 1*.
+  /// The number of acknowledgements that a VIEW-CHANGE needs: *2f − 1*, or 0 if the acknowledgement
+  /// rule is disabled.
   ///
   /// Together with the VIEW-CHANGE's sender and the new primary, the acknowledging replicas form a
   /// quorum.
@@ -166,6 +170,8 @@ extension Replica {
 
   /// Returns the VIEW-CHANGEs in a NEW-VIEW that this replica cannot yet verify independently of
   /// the new primary.
+  ///
+  /// The result is empty if this check (the rule `own-words`) is disabled.
   public func unconfirmedViewChanges(in newView: NewView) -> [ViewChange] {
     isOff(.ownWords) ? [] : newView.viewChanges.filter { !isConfirmed($0, in: newView) }
   }
@@ -184,8 +190,8 @@ extension Replica {
       $0.replica == viewChange.replica && $0.subject == viewChange.replica
         && $0.digest == viewChange.digest
     }
-    // If f + 1 replicas, counting the new primary, confirm the VIEW-CHANGE, then at least one
-    // correct replica has authenticated it.
+    // The NEW-VIEW counts as one confirmation, from the new primary. Among f + 1 confirmations, at
+    // least one comes from a correct replica.
     return isConfirmedByAuthor
       || acknowledgers(of: viewChange).count + 1 >= voteThresholds.weakQuorum
   }
@@ -203,8 +209,8 @@ extension Replica {
       if isOn(.ownWords) { reportDetail(.accepted(.ownWords, values), &effects) }
       return nil
     }
-    // Process the primary's own VIEW-CHANGE from inside the NEW-VIEW, because the primary will not
-    // resend it. This replica may need that message to start its timer or to join the view change.
+    // This replica may need the new primary's VIEW-CHANGE to start its timer or to join the view
+    // change. The primary will not resend it, so use the copy in the NEW-VIEW.
     if let primaryViewChange = newView.viewChanges.first(where: { $0.replica == newView.replica }) {
       _ = receive(primaryViewChange, &effects)
     }

@@ -4,13 +4,14 @@ internal import Simulation
 /// Compares a replay with the hashes that the saved session recorded in its `check` and `state`
 /// lines.
 struct ReplayVerifier: Sendable {
-  /// The first point on each branch at which the replay differs from the saved run.
+  /// The first mismatch between the replay and the saved run on each branch.
   ///
-  /// A branch is left out if it forks after a difference that is already listed.
+  /// A branch that inherits a mismatch from an ancestor gets no entry of its own.
   private(set) var differences: [ReplayReport.Difference] = []
   /// The last session line whose hash matched the replay.
   private(set) var lastMatchingLine: Session.Line?
-  /// Whether a `state` line of the session matched only the hash algorithm of release 0.1.
+  /// Whether the session contained a state hash that was computed with the algorithm of release
+  /// 0.1.
   private(set) var sawFirstReleaseHash: Bool = false
   /// The last step that matched the saved run, keyed by branch id.
   private var matchedSteps: [Int: Int] = [:]

@@ -45,8 +45,9 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
 
   /// Chooses the group under which a scenario is listed.
   ///
-  /// The introductory lessons have their own group. A scenario that demonstrates a rule goes under
-  /// that rule's topic, and any other under the first of `topics`.
+  /// The introductory lessons have their own group. The demo of a protocol rule is grouped by that
+  /// rule's topic. Other scenarios are grouped by their first topic, or go under `other` if they
+  /// have none.
   init(name: String, kind: DemoFile.Kind, topics: [CourseTopic]) {
     if kind == .lesson, Self.firstLessons.contains(name) {
       self = .firstLecture

@@ -1,6 +1,7 @@
 internal import PBFT
 
-/// An adversary that reports a forged request to the next leader as the most recent log entry.
+/// An adversary that sends the next leader a forged log, which contains one request and claims to
+/// be from the newest view.
 struct InventedLog: Adversary {
   func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message? {
     guard let original = nodeContext.ownMessage(in: message) else { return nil }

@@ -26,14 +26,14 @@ struct DiffSide {
     let lineNumber: Int?
     /// The event as `run --plain` prints it; nil for an entry from a trace file.
     let plainText: String?
-    /// The line's JSON fields; nil unless the line had to be parsed to find its step.
+    /// The line's JSON fields, if they have already been parsed.
     var parsedFields: TraceFields?
   }
 
   init(_ name: String, _ path: String, _ limit: Int) throws {
     self.name = name
     self.path = path
-    // A built-in demo is always a scenario, so there is no file to inspect.
+    // If `path` is the name of a built-in scenario, there is no file to open.
     let isBuiltIn: Bool = access(path, F_OK) != 0 && BuiltInScenario(named: path) != nil
     let input: (file: InputFile, isJSON: Bool)? = isBuiltIn ? nil : try Self.open(path)
     if let input, input.isJSON {

@@ -74,7 +74,7 @@ import Testing
     #expect(driver.model.world.settings.rulesOff.rules == [.oneVote])
   }
 
-  @Test func `undoing a command on the Rules tab shows which key lists the history's branches`()
+  @Test func `the undo notice on the Rules tab says to press T to list the branches`()
     throws
   {
     var driver = try GoldenState.request.driver()
@@ -95,7 +95,7 @@ import Testing
   }
 
   @Test
-  func `the Rules tab shows how many messages a rule has accepted up to the current step`() throws {
+  func `the Rules tab shows how many messages have passed a rule's check so far`() throws {
     var driver = try GoldenState.request.driver()
     driver.select(.prepareCounts)
     let acceptedCount = driver.model.world.coverage[.prepareCounts].accepted
@@ -107,7 +107,7 @@ import Testing
   }
 
   @Test
-  func `the header warns of a disabled rule on every tab and window, at every width`() throws {
+  func `the header still warns of a disabled rule after switching tabs or resizing`() throws {
     var driver = try GoldenState.request.driver()
     driver.command("rule one-vote off")
     let keySequences: [[Key]] = [
@@ -186,8 +186,8 @@ extension ScreenDriver {
 }
 
 extension Substring {
-  /// Whether this row has the selection arrow.
+  /// Whether this row has the selection arrow in its second column.
   ///
-  /// The first column is skipped, because it may hold a change marker.
+  /// The first column is reserved for the symbol that marks a changed row.
   fileprivate var isSelected: Bool { dropFirst().hasPrefix("►") }
 }
