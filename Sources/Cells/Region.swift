@@ -24,10 +24,10 @@ package struct Region: Hashable, Sendable {
   package var size: Size { Size(columns: columns, rows: rows) }
   package var isEmpty: Bool { columns == 0 || rows == 0 }
 
-  /// The first column to the right of the region.
+  /// The x coordinate just past the region's right edge.
   package var endX: Int { x + columns }
 
-  /// The first row below the region.
+  /// The y coordinate just past the region's bottom edge.
   package var endY: Int { y + rows }
 
   package func contains(_ position: Position) -> Bool {

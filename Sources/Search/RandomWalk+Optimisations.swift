@@ -25,9 +25,10 @@ extension RandomWalk {
     configuration.settings = settings
   }
 
-  /// Returns a client's next operation, which is normally an append.
+  /// Returns a client's next operation.
   ///
-  /// With optimisations enabled, it can also be a `get`, or a `put` of one of two fixed values.
+  /// Without optimisations it is an append. With them, it can also be a `get`, or a `put` of one of
+  /// two fixed values.
   mutating func randomOperation(of client: ClientID) -> Operation {
     let appendOperation: Operation = .append(key: "x", value: "\(client.index)")
     guard world.settings.hasOptimisations else { return appendOperation }
@@ -38,7 +39,8 @@ extension RandomWalk {
     }
   }
 
-  /// Injects a fault that matters only when MACs or optimisations are enabled.
+  /// Performs a random action that tests MACs or an optimisation: a key refresh, message loss or a
+  /// read request.
   mutating func injectOptimisationFault(at target: ReplicaID) {
     switch randomSource.integerBelow(6) {
     case 0: attempt(.fire(.replica(randomSource.element(of: replicas)), .keyRefresh))
@@ -55,8 +57,8 @@ extension RandomWalk {
     }
   }
 
-  /// Drops all COMMITs of a request and forces a view change, so that replicas roll back the
-  /// tentative execution.
+  /// Submits a request, drops its COMMITs and fires most view-change timers, to provoke a rollback
+  /// of the tentative execution.
   private mutating func loseCommits() {
     submitRandomRequest()
     attempt(.lose(LinkPattern(from: nil, to: nil, only: MessageFilter(.commit)), percent: 100))

@@ -12,7 +12,7 @@ import Testing
     #expect(Set(names).count == Rule.allCases.count)
   }
 
-  @Test func `exactly the expected PBFT rules are mandatory and cannot be disabled`() {
+  @Test func `every PBFT rule can be disabled, except for a fixed list of mandatory rules`() {
     let mandatoryRules = Rule.allCases.filter {
       $0.applies(to: .pbft) && $0.reasonCannotBeDisabled != nil
     }
@@ -68,7 +68,7 @@ import Testing
     #expect((0..<4).contains(settings.primary(of: View(-1)).index))
   }
 
-  @Test func `rule coverage counts passed and failed checks, and ignores disabled rules`() {
+  @Test func `the statistics count how often each enabled rule passed and failed`() {
     var coverage = Coverage()
     let rejection = RuleResult.refused(.withinWatermarks, Values(.n, 14))
     coverage.count(rejection, of: .commit)

@@ -59,8 +59,8 @@ extension RealProgram {
         #expect(frame.contains(" crash-R1 step \(history.step)/\(history.end) "))
       }
       #expect(history.step == history.end - 3)
-      // Reload the autosave journal and the saved file, to check both files independently of the
-      // model that draws the screen.
+      // Loading the autosave journal or the saved file must give the same history as the one on
+      // screen.
       for loaded in [try resumedMirror.loadedJournal(), try MirroredTerminal.loadSession(at: path)]
       {
         #expect(loaded.history.step == history.step)

@@ -105,7 +105,7 @@ extension RealTerminal {
       try await terminal.waitForText("resize 64x20")
     }
 
-    @Test func `pressing Ctrl-L redraws over output from another process`() async throws {
+    @Test func `pressing Ctrl-L clears text that another process wrote to the terminal`() async throws {
       let terminal = try await Probe.started()
       try Tmux.shell("printf 'broadcast message' > \(terminal.expandFormat("#{pane_tty}"))")
       try await terminal.waitForText("broadcast")

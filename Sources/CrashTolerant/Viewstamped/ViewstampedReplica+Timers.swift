@@ -4,8 +4,8 @@ public import PBFT
 extension ViewstampedReplica {
   /// The view-change timeout, including exponential back-off.
   ///
-  /// Each consecutive view change doubles the timeout, until a new entry is executed (not in the
-  /// paper).
+  /// Unless back-off is disabled, each consecutive view change doubles the timeout, until a new
+  /// entry is executed (not in the paper).
   public var electionTimeout: Duration {
     settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : consecutiveViewChanges)
   }
@@ -14,18 +14,19 @@ extension ViewstampedReplica {
   var leaderTimeout: Duration? {
     let isTimerNeeded =
       switch status {
-      // A backup runs the timer if it expects heartbeats (VR Revisited §4.2) or knows of an
-      // unexecuted request. The second condition is taken from PBFT, so that the protocols can be
-      // compared.
+      // A backup runs the timer if heartbeats are enabled (VR Revisited §4.2). As in PBFT, it also
+      // runs the timer while a request waits to execute, which keeps the two protocols comparable.
       case .normal:
         !isPrimary && (!waiting.isEmpty || logEnd > executed || settings.heartbeat != nil)
-      // The timer starts once a quorum is known to have entered this view (not in the paper).
+      // The timer starts once a quorum is known to be changing to this view (not in the paper).
       case .viewChange: viewChangeSenders.count + 1 >= settings.voteThresholds.quorum
       case .recovering: false
       }
     return isTimerNeeded ? electionTimeout : nil
   }
 
+  /// Whether the replica needs a response to finish a view change, a recovery, a state transfer or
+  /// a commit.
   var awaitsAnswer: Bool { status != .normal || stateRequest != nil || logEnd > executed }
 
   func isLagging(_ replica: ReplicaID) -> Bool {
@@ -59,7 +60,8 @@ extension ViewstampedReplica {
 
   /// Resends the PREPAREs of uncommitted entries.
   ///
-  /// If there are none, resends the last COMMIT to lagging backups instead, at most six times.
+  /// If there are none, resends the last COMMIT to lagging backups instead. The resend timer stops
+  /// after `maxCommitResendCount` such attempts.
   private mutating func resendAsPrimary(_ effects: inout [Effect]) {
     // A replica misled by a Byzantine peer may have executed beyond the end of its current log.
     guard logEnd > executed else { return resendCommitToLagging(&effects) }

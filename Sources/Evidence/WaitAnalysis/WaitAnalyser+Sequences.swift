@@ -3,8 +3,7 @@ internal import Simulation
 
 /// Explains why a sequence number has not reached a milestone (phase) at a PBFT replica.
 extension WaitAnalyser {
-  /// Explains which of the three phases is holding up sequence number `n`; nil if `n` has reached
-  /// `milestone`.
+  /// Explains why sequence number `n` has not reached `milestone` at a replica; nil if it has.
   mutating func blockingPhaseReason(
     _ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID
   ) -> Reason? {
@@ -14,7 +13,7 @@ extension WaitAnalyser {
     if milestone == .prePrepared && phase >= .prePrepared { return nil }
     if milestone == .prepared && phase >= .prepared { return nil }
     if milestone == .committed && phase >= .committed { return nil }
-    // Do not repeat an explanation that appears earlier in the chain of causes.
+    // Do not repeat an explanation that this analysis has already given.
     guard answeredQuestions.insert(.milestone(milestone, n, id)).inserted else {
       return Reason(.notYet(id, milestone, n))
     }
@@ -33,8 +32,8 @@ extension WaitAnalyser {
     if members.epoch > world.members.epoch, members.epoch > replica.view.epoch {
       return whyEpochHasNotEnded(at: members.since, seenFrom: id)
     }
-    // Votes still in flight from before the membership change may let the replica commit the
-    // sequence number.
+    // A replica that has missed a reconfiguration may still commit `n` in its old epoch, if
+    // messages for `n` are on their way to it.
     let canComplete: Bool =
       replica.isMember && members.epoch == replica.view.epoch
       && inFlight.contains {
@@ -62,7 +61,7 @@ extension WaitAnalyser {
         whyNot(.executed, nextToExecute, id).map { [$0] } ?? [])
     }
     if let reason = whyBehind(n, replica) { return reason }
-    // New commits can happen only in the view in which a quorum is active.
+    // If a quorum has moved on to a later view, the replica must enter that view to make progress.
     let laterQuorumView = quorumView.flatMap {
       $0 > replica.view && $0.epoch == replica.view.epoch ? $0 : nil
     }
@@ -116,7 +115,8 @@ extension WaitAnalyser {
               .elsewhere(primary.id, primary.view, isActive: primary.isActive),
               [analyser.whyNotResent(.replica(replica.id), .replica(primary.id))])
       })
-    // A view-change timer will detect a crashed or Byzantine primary.
+    // If the primary is crashed or Byzantine, also report the next view-change timer to expire,
+    // because a view change would end the wait.
     switch reason.fact {
     case .down, .misbehaves:
       return Reason(
@@ -155,7 +155,8 @@ extension WaitAnalyser {
   }
 
   var noClientRequestReason: Reason {
-    // A client sends no new request until its previous request has been answered (§4.1).
+    // Suggest a request from an idle client. If all are busy, suggest waiting for a reply, because
+    // a client normally sends one request at a time (§4.1).
     let idleClient = world.clients.first { $0.outstandingRequest == nil }?.id
     let runUntilAnswered = world.clients.first?.outstandingRequest.map {
       Command.runUntil(.accepted(RequestName($0), result: nil), within: nil)
@@ -171,7 +172,8 @@ extension WaitAnalyser {
       || world.pbftReplicas.contains { n <= $0.lastExecuted || $0.log[n]?.prePrepare != nil }
   }
 
-  /// A request that a client waits for, and that has not reached the primary.
+  /// Returns an unanswered client request that has not reached the primary, ignoring read-only
+  /// requests.
   private func request(missedBy primary: Replica) -> Request? {
     world.clients.lazy.filter { !$0.isReading }.compactMap(\.outstandingRequest).first { request in
       primary.state.replies[request.client]?.timestamp ?? Timestamp(0) < request.timestamp
@@ -179,9 +181,10 @@ extension WaitAnalyser {
     }
   }
 
-  /// Explains when the replica will next ask for missing messages.
+  /// Explains why the replica has not yet asked again for the messages that it is missing.
   ///
-  /// The reason names its resend timer, or a Byzantine fault that may stop it from asking.
+  /// Either its resend timer has yet to expire, the timer is not running, or the replica is
+  /// Byzantine.
   func nextResendReason(for replica: Replica) -> Reason {
     // A Byzantine replica may never send its STATUS or FETCH.
     if let faultBehaviour = behaviour(of: replica.id, affecting: .status, .fetch) {
@@ -255,8 +258,8 @@ extension WaitAnalyser {
     // Until the sender has entered this view, its log holds the votes of an earlier view.
     let isInSameView = sender.view == replica.view && sender.isActive
     let sentVote = isInSameView ? sender.log[n].flatMap { vote(of: sender.id, kind, in: $0) } : nil
-    // If `n` is at or below the sender's low watermark, the sender has already voted and discarded
-    // its vote (§4.3).
+    // The sender has discarded its log up to its low watermark (§4.3), so treat a vote in that
+    // range as sent.
     let isDiscarded = n <= sender.lowWatermark
     return whyMissing(
       kind, from: .replica(sender.id), to: .replica(replica.id),
@@ -280,7 +283,10 @@ extension WaitAnalyser {
 
   // MARK: Checkpoints and state
 
-  /// Explains why the replica's next checkpoint is not stable, so that h cannot advance (§4.3).
+  /// Explains why the replica's next checkpoint is not stable, which keeps its low watermark from
+  /// advancing (§4.3).
+  ///
+  /// The result is empty if this has already been explained.
   mutating func whyNotStable(_ replica: Replica) -> [Reason] {
     guard answeredQuestions.insert(.checkpoint(replica.id)).inserted else { return [] }
     let interval = world.settings.checkpointInterval
@@ -356,11 +362,14 @@ extension WaitAnalyser {
   }
 }
 
-/// Explains the wait of a lagging replica that needs a state transfer, because the others have
-/// discarded the messages it lacks (§4.3).
+/// Explanations for a replica that has fallen behind a stable checkpoint.
+///
+/// The other replicas have discarded the messages that it lacks, so it needs a state transfer
+/// (§4.3).
 extension WaitAnalyser {
-  /// Explains why a replica has not fetched the state of a checkpoint at or above `n`; nil if it
-  /// can still commit `n` by votes.
+  /// Explains why a lagging replica has not caught up to `n` by state transfer.
+  ///
+  /// Returns nil if the normal three phases may still commit `n` at that replica.
   mutating func whyBehind(_ n: SequenceNumber, _ replica: Replica) -> Reason? {
     let checkpointHolders = runningMembers.filter {
       $0.id != replica.id && !world.isFaulty($0.id) && $0.lowWatermark >= n
@@ -373,7 +382,8 @@ extension WaitAnalyser {
       !hasVoteInFlight
     else { return nil }
     if world.rulesOff.contains(.stateTransfer) {
-      // No state transfer is needed while a quorum of replicas still have their votes for `n`.
+      // No state transfer is needed while a quorum of replicas have not discarded `n` from their
+      // logs.
       let retainingCount = runningMembers.count { $0.lowWatermark < n }
       return retainingCount >= world.settings.voteThresholds.quorum
         ? nil
@@ -390,7 +400,8 @@ extension WaitAnalyser {
         : whyCheckpointUnknown(covering: n, replica, checkpointHolders))
   }
 
-  /// Explains why a replica has not received the CHECKPOINTs that would show it to be behind.
+  /// Explains why a replica has not learned that other replicas have a stable checkpoint at or
+  /// above `n`.
   private func whyCheckpointUnknown(
     covering n: SequenceNumber, _ replica: Replica, _ checkpointHolders: [Replica]
   ) -> [Reason] {

@@ -19,7 +19,7 @@ extension RequestCost {
   }
 
   /// Alternative one-line summaries of the request's delays, messages and cryptographic operations,
-  /// from longest to shortest.
+  /// from most to least detailed.
   package var summaries: [String] {
     let messageCountText: String = pluralised(messages.total, "message")
     let longText: String = "\(delayText), \(messageCountText)"
@@ -53,8 +53,7 @@ extension Cost {
       (requests, .request), (prePrepares, .prePrepare), (prepares, .prepare),
       (commits, .commit), (replies, .reply),
     ]
-    // For a read, omit the kinds with a count of zero, because a read that was never ordered has
-    // only READs and replies.
+    // A read-only request can skip the three phases, so list only the message kinds that it used.
     let shownParts: [(count: Int, kind: Message.Kind)] =
       reads == 0 ? parts : [(reads, .read)] + parts.filter { $0.count > 0 }
     return shownParts.map { "\($0.count) \($0.kind.rawValue)" }.joined(separator: ", ")

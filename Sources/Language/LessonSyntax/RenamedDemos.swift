@@ -7,7 +7,8 @@ package enum RenamedDemos {
     replacingName(in: path) { currentNames[$0] } ?? path
   }
 
-  /// Returns the former form of a demo's name or path, or nil if the demo was never renamed.
+  /// Replaces the demo name in `path` with the demo's former name; nil if the demo was never
+  /// renamed.
   package static func formerName(for path: String) -> String? {
     replacingName(in: path) { name in currentNames.first { $0.value == name }?.key }
   }

@@ -9,11 +9,11 @@ enum Windows1252 {
   /// A longer run suggests Cyrillic, Greek or Chinese text.
   private static let maxNonASCIIRunLength: Int = 3
 
-  /// Converts a line to valid UTF-8, replacing bytes that cannot be decoded reliably with a
-  /// substitute character.
+  /// Converts a line of a scenario file to valid UTF-8.
   ///
-  /// The encoding is guessed from the first `commandLength` bytes only, because the rest of the
-  /// line is a comment.
+  /// The line is decoded as Windows-1252 if it looks like that encoding; otherwise its invalid
+  /// bytes are replaced. The guess uses only the first `commandLength` bytes, which exclude any
+  /// trailing comment.
   static func repair(_ line: ArraySlice<UInt8>, commandLength: Int) -> [UInt8] {
     let command: ArraySlice<UInt8> = line.prefix(commandLength)
     let hasUTF8Letters: Bool = command.contains { $0 >= 0x80 } && isUTF8(command)
@@ -33,8 +33,10 @@ enum Windows1252 {
     !transcode(bytes.makeIterator(), from: UTF8.self, to: UTF8.self, stoppingOnError: true) { _ in }
   }
 
-  /// Returns whether the byte is a quotation mark, dash, ellipsis or no-break space, any of which
-  /// may adjoin accented letters.
+  /// Returns whether the byte is a common Windows-1252 quotation mark, dash, ellipsis or no-break
+  /// space.
+  ///
+  /// These do not count towards `maxNonASCIIRunLength`.
   private static func isPunctuation(_ byte: UInt8) -> Bool {
     switch byte {
     case 0x82, 0x84, 0x85, 0x91, 0x92, 0x93, 0x94, 0x96, 0x97, 0xA0, 0xAB, 0xBB: true
@@ -47,7 +49,8 @@ enum Windows1252 {
     var nonASCIIRunLength: Int = 0
     var previousByte: UInt8 = 0
     for byte in bytes {
-      // UTF-8 begins accented letters with C3, and its punctuation with E2 80.
+      // In UTF-8, most Western accented letters begin with C3, and dashes and curly quotes with E2
+      // 80.
       let continuesUTF8: Bool =
         (previousByte == 0xC3 && (0x80..<0xC0).contains(byte))
         || (previousByte == 0xE2 && byte == 0x80)

@@ -30,7 +30,10 @@ extension Signer {
   /// A copy that makes digital signatures instead of MACs.
   package var usingSignatures: Signer { withAuthenticator(.none) }
 
-  /// Returns a copy that computes exactly the MACs listed in `authenticator`.
+  /// Returns a copy that computes MACs for the recipients in `authenticator`, using the keys that
+  /// it names.
+  ///
+  /// With an empty authenticator, the copy makes digital signatures.
   package func withAuthenticator(_ authenticator: Authenticator) -> Signer {
     var signer: Signer = self
     signer.authenticator = authenticator
@@ -43,6 +46,8 @@ extension Signer {
     authenticator = authenticator.using(key: counter, for: receiver)
   }
 
-  /// The number of the MAC key that other replicas must use for messages to this signer's owner.
+  /// The index of the MAC key that other replicas must now use when they send to this replica.
+  ///
+  /// Keys are reused in rotation, so the index wraps around.
   package var currentKeyNumber: Int { keyCounter % Authenticator.keyCount }
 }

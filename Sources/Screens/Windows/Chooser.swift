@@ -27,12 +27,12 @@ struct Chooser {
   var selectedLine: Int? { lines.firstIndex { $0.itemIndex == selectedIndex } }
 }
 
-/// The regions of a `Chooser`, shared by drawing and hit testing.
+/// The regions of a list window, shared by drawing and hit testing.
 struct ChooserLayout {
   let area, detail: Region
   let list: ListViewport
 
-  /// Centres the window in `region`, sized to fit its lines.
+  /// Centres the window in `region`, sized to fit its lines unless it uses the full height.
   init(_ chooser: Chooser, in region: Region) {
     let maxLineWidth = chooser.lines.map(\.spans.columns).max() ?? 0
     let innerWidth = max(
@@ -55,7 +55,7 @@ struct ChooserLayout {
   }
 }
 
-/// A window with a list of selectable items, whose content is described by a ``Chooser``.
+/// A window with a list of selectable items.
 protocol ListWindow: Window {
   /// The index of the selected item.
   var choice: Int { get set }
@@ -81,7 +81,9 @@ extension ListWindow {
     if let row, let line = chooser.lines[row].itemIndex { click(line: line, &context) }
   }
 
-  /// Selects the clicked line or, if it is already selected, acts as if Enter was pressed.
+  /// Selects the clicked item or, if it is already selected, acts as if Enter was pressed.
+  ///
+  /// `line` counts only the selectable lines.
   mutating func click(line: Int, _ context: inout ActionContext) {
     if line == choice { _ = handle(.enter, &context) } else { choice = line }
   }

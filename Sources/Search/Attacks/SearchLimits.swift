@@ -17,6 +17,7 @@ package struct SearchLimits: Hashable, Sendable {
 
   package static let defaultMaxMovesPerPlan: Int = 6
   package static let defaultMaxSeconds: Int = 10
+  /// The largest value that `maxMovesPerPlan` may have.
   package static let maxMoves: Int = 30
 
   package init(
@@ -31,8 +32,8 @@ package struct SearchLimits: Hashable, Sendable {
 
   /// Returns the maximum number of Byzantine replicas.
   ///
-  /// The default is the number that the protocol tolerates, or the number that are already
-  /// Byzantine if that is larger.
+  /// The default is the number that the protocol tolerates, or the number of members that are or
+  /// have been Byzantine if that is larger.
   package func maxByzantineCount(in world: World) -> Int {
     let toleratedCount: Int =
       world.settings.protocol.toleratesOnlyCrashes ? 0 : world.cluster.faultsTolerated

@@ -10,23 +10,26 @@ struct RecordedRun: Sendable {
   private var world: World
   /// The actions that remain to be replayed, in reverse order.
   private var remainingActions: [RecordedAction]
-  /// The number of steps that were only waits or skipped commands.
+  /// The number of waits and skipped commands replayed so far.
   ///
-  /// `world.step` does not count these steps.
+  /// Each is a step in the history, but does not increase `world.step`.
   private var emptyStepCount: Int = 0
-  /// The number of events at the current simulated time since the last entry.
+  /// The number of events that have occurred at the current simulated time.
+  ///
+  /// The count restarts whenever an entry is recorded.
   private var eventCountAtCurrentTime: Int = 0
 
-  /// A command, the end of a wait, or the end of the run.
+  /// A point in the run at which a command was given, a wait ended or the run ended.
   struct Entry: Sendable {
     let time: Instant
-    /// The number of events at the same simulated time that precede this entry.
+    /// The number of events that occurred at `time`, after the previous entry and before this one.
     let precedingEventCount: Int
     /// The step at which the command was performed on the original branch.
     let step: Int
     let command: Command?
-    /// A form of `command` that refers to messages by content instead of ID, because the IDs change
-    /// when a fault is left out.
+    /// The same command, with message IDs replaced by descriptions of the messages.
+    ///
+    /// The IDs change when the run is repeated without one of its faults.
     let commandWithoutMessageIDs: Command?
     /// The in-flight message that the command referred to, if any.
     let envelope: Envelope?
@@ -36,7 +39,8 @@ struct RecordedRun: Sendable {
     (self.remainingActions, world) = (remainingActions.reversed(), initialWorld)
   }
 
-  /// Replays about `steps` steps, and returns whether the whole branch is recorded.
+  /// Replays and records up to `steps` more steps of the branch; returns true when the recording is
+  /// complete.
   mutating func continueRecording(for steps: Int) -> Bool {
     for _ in 0..<steps {
       switch remainingActions.popLast() {

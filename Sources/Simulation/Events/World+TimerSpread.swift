@@ -1,11 +1,11 @@
 public import PBFT
 
-/// Rescheduling view-change timers, so that the user can see what happens when they expire together
-/// or one after another.
+/// Reschedules view-change timers, so that the user can watch them expire together or one after
+/// another.
 ///
-/// Nothing in §4.4 depends on the order in which timers expire: a view change needs 2f + 1
-/// VIEW-CHANGEs in any order, and f + 1 make the other replicas join (§4.5.2). Timers are only ever
-/// postponed, so no replica waits for less than its timeout T.
+/// The protocol does not depend on the order of expiry. A view change needs any 2f + 1 VIEW-CHANGEs
+/// (§4.4), and any f + 1 make the other replicas join it (§4.5.2). Timers are only postponed, so no
+/// replica times out early.
 extension World {
   /// The default time between timer expiries for the `timers spread` command.
   public static let defaultTimerGap = Duration.milliseconds(300)
@@ -22,12 +22,11 @@ extension World {
     return pendingTimers.filter { $0.name == .viewChange }.sorted { sortKey($0) < sortKey($1) }
   }
 
-  /// Returns a new expiry time for each timer, such that the timers expire `gap` apart in replica
-  /// order.
+  /// Returns new expiry times that are `gap` apart, in replica order.
   ///
-  /// The times are as early as possible without bringing any timer forward. Timers that are already
-  /// spread therefore keep their times, and a gap of zero moves all timers to the latest expiry.
-  /// Both copies of a replica that runs twice get the same time.
+  /// Each timer is postponed as little as possible, and none expires earlier than before. For
+  /// example, with a gap of 2 s, timers due at 5 s and 6 s expire at 5 s and 7 s. With a gap of
+  /// zero, both expire at 6 s. Two copies of the same replica (twins) get the same time.
   func spreadExpiryTimes(_ timers: [PendingTimer], by gap: Duration) -> [Instant] {
     var ownerRanks: [Int] = []
     for (index, pendingTimer) in timers.enumerated() {
@@ -40,7 +39,8 @@ extension World {
     return ownerRanks.map { Instant(microseconds: firstExpiryMicroseconds + $0 * gapMicroseconds) }
   }
 
-  /// Whether the running view-change timers already expire `gap` apart.
+  /// Whether at least two replicas have a view-change timer running, and the timers expire `gap`
+  /// apart in replica order.
   public func areTimersSpread(by gap: Duration) -> Bool {
     let timers = viewChangeTimers
     return owners(of: timers).count > 1 && timers.map(\.due) == spreadExpiryTimes(timers, by: gap)

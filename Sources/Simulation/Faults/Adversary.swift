@@ -8,7 +8,7 @@ protocol Adversary: Equatable, Sendable {
   /// Returns the message that every recipient gets in place of `message`, or nil to send the
   /// original.
   ///
-  /// To drop, delay or add messages, or to treat recipients differently, implement `outgoing`
+  /// To drop, delay or add messages, or to treat recipients differently, implement `intercept`
   /// instead.
   func replacement(for message: Message, from replica: Replica) -> Message?
   func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message?
@@ -101,13 +101,13 @@ extension Replica {
     return (prePrepare, batch)
   }
 
-  /// This replica's own VIEW-CHANGE in the message, if any.
+  /// Returns the VIEW-CHANGE if `message` is one that this replica created; otherwise nil.
   func ownViewChange(in message: Message) -> ViewChange? {
     guard case .viewChange(let viewChange) = message, viewChange.replica == id else { return nil }
     return viewChange
   }
 
-  /// This replica's own NEW-VIEW in the message, if any.
+  /// Returns the NEW-VIEW if `message` is one that this replica created; otherwise nil.
   func ownNewView(in message: Message) -> NewView? {
     guard case .newView(let newView) = message, newView.replica == id else { return nil }
     return newView
@@ -119,10 +119,10 @@ extension Replica {
     [.prepare, .commit, .decided].contains(message.kind) && message.author == .replica(id)
   }
 
-  /// Returns a copy of a vote with a different digest.
+  /// Returns a copy of a vote with a wrong digest.
   ///
-  /// If the vote is a DECIDED message, which forwards a committed batch, the batch is replaced with
-  /// another request or the null request.
+  /// A DECIDED message carries a committed batch as well as its digest, so both are replaced. The
+  /// new batch holds another pending request, the null request or a forged request.
   func falsified(_ vote: Message) -> Message {
     guard case .decided(let decided) = vote else {
       return vote.altered(.digest(.bogus, nil), by: signer)
@@ -139,33 +139,32 @@ extension Replica {
   /// The signer with which this replica forges a request in a client's name.
   var requestSigner: Signer { settings.requestsUseMACs ? signer : signer.usingSignatures }
 
-  /// A PRE-PREPARE for the given batch, signed by this replica.
+  /// Returns a PRE-PREPARE for the batch, authenticated by this replica.
   func proposal(_ batch: Batch, at n: SequenceNumber, in view: View) -> Message {
     .prePrepare(
       PrePrepare(view: view, sequence: n, digest: batch.digest, replica: id, by: signer), batch)
   }
 
-  /// Returns whether the recipient is a replica whose ID is above n / 2: only R3 in a cluster of
-  /// four.
+  /// Returns whether an adversary that lies to only some replicas lies to this recipient.
   ///
-  /// Adversaries send the false version of a message to these replicas.
+  /// It lies to the replicas whose ID is above n / 2. In a cluster of four, that is only R3.
   func isInUpperHalf(_ recipient: Principal) -> Bool {
     guard case .replica(let recipientID) = recipient else { return false }
     return recipientID.index > cluster.replicaCount / 2
   }
 
-  /// An authentic request that this replica knows and that is not in `batch`; nil if there is none.
+  /// Returns a request that is pending at this replica and is not in `batch`; nil if there is none.
   func otherRequest(than batch: Batch?) -> Request? {
     waitingRequests.first { !(batch?.requests.contains($0.request) ?? false) }?.request
   }
 }
 
 extension Signer {
-  /// Returns a signer with the same keys that authenticates in the same way as `message`: by
-  /// signature or by MACs.
+  /// Returns a copy of this signer that makes signatures if `message` is signed, or this signer
+  /// itself if `message` has MACs.
   ///
-  /// Even with MACs some messages are signed, such as the last CHECKPOINT before a reconfiguration
-  /// takes effect.
+  /// A cluster that uses MACs still signs some messages, such as the last CHECKPOINT before a
+  /// reconfiguration takes effect.
   func usingAuthentication(of message: Message) -> Signer {
     message.authenticator.isEmpty ? usingSignatures : self
   }

@@ -17,8 +17,8 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
     fileprivate var isOutlier = false
   }
 
-  /// The record of a sequence number far above all others, which occurs only when the watermarks
-  /// are disabled.
+  /// The record of a sequence number far above all others, as can occur when no watermarks limit
+  /// sequence numbers.
   private struct Outlier: Equatable {
     let n: Int
     var record = Record()
@@ -37,8 +37,9 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
   private(set) var discardedUpTo = 0
   /// The highest sequence number with a record, not counting outliers.
   private var highestSequence = 0
-  /// Whether to discard the records that the invariant checks no longer need, as in long runs
-  /// without a history.
+  /// Whether to save memory by discarding records that the invariant checks no longer need.
+  ///
+  /// Long runs that keep no history use this.
   private let isDiscardingOldRecords: Bool
   private var ringBuffer: [Record] = []
 
@@ -53,7 +54,8 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
     return self[Position(index: index(of: n))]
   }
 
-  /// Returns the sequence numbers above n that may have a record, in order.
+  /// Returns the sequence numbers above `n` that may have a record, in ascending order except that
+  /// outliers come last.
   func sequenceNumbers(above n: Int) -> [Int] {
     let lowerBound = min(max(n, discardedUpTo), highestSequence)
     return (lowerBound..<highestSequence).map { $0 + 1 } + outliers.map(\.n).filter { $0 > n }
@@ -93,7 +95,7 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
   private static var maxGap: Int { 4_000 }
 
   subscript(position: Position) -> Record {
-    // Yield the record in place, because a copy would retain its arrays.
+    // `_read` avoids copying the record, and so avoids reference counting on the record's arrays.
     @inline(__always) _read {
       if position.isOutlier {
         yield outliers[position.index].record

@@ -1,12 +1,14 @@
 public import PBFT
 
 extension World {
-  /// A hash of the current state, including everything that determines future steps.
+  /// A hash of the state that determines the simulation's future steps.
   ///
-  /// Two simulations with equal hashes continue identically, however each reached its state. The
-  /// hash therefore leaves out the step count and records of the past: rule statistics, the letters
-  /// that label requests, old requests and results, and the invariant checker's history other than
-  /// violations.
+  /// Two simulations with equal hashes continue identically, even if their pasts differ. The hash
+  /// leaves out:
+  ///
+  /// - the step count and the rule statistics;
+  /// - old requests and results, and the letters that label requests;
+  /// - the invariant checker's records, except for violations and which nodes are faulty.
   public var stateHash: StateHash {
     var fingerprint = Fingerprint()
     combine(into: &fingerprint)
@@ -43,8 +45,8 @@ extension World {
 
 extension Violation: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    // Hash view 0 for a violation that is not tied to a view. This keeps the hashes in session
-    // files of format 1 valid.
+    // For some violations, `view` is only the view in which they were detected. Hash view 0 for
+    // those, to match the hashes stored in version 1 session files.
     fingerprint.combine(
       invariant.name, sequence, isLabelledWithDetectionView ? View(0) : view, witnesses)
     fingerprint.combine(request, acceptedResult, window?.low, window?.high)

@@ -2,7 +2,9 @@ internal import PBFT
 internal import Simulation
 
 extension Command {
-  /// The highest sequence number that the command writes into a forged or altered message.
+  /// The highest sequence number that the command specifies for a forged or altered message.
+  ///
+  /// It is nil for other commands, and for a forged REQUEST, REPLY, NEW-VIEW, STATUS or EPOCH.
   var highestForgedSequence: SequenceNumber? {
     switch self {
     case .among(_, let inner), .ifAny(let inner): inner.highestForgedSequence

@@ -6,9 +6,9 @@ internal import Screens
 internal import Simulation
 internal import Terminal
 
-/// How long a command may run before the screen shows progress and polls for key presses.
+/// The delay before a slow operation starts to show progress and to check for key presses.
 ///
-/// The delay is too short for a user to notice.
+/// It is short enough that the program does not seem frozen.
 let progressDelayMilliseconds = 100
 /// The milliseconds of work between two screen updates while progress is shown.
 let workSliceMilliseconds = 25
@@ -77,7 +77,9 @@ enum SessionLoadingScreen {
 }
 
 extension ResolvedPreferences {
-  /// Reads a session at start-up, and opens a temporary progress screen if that takes long.
+  /// Reads a session at start-up; returns false if the user cancels.
+  ///
+  /// If reading is slow and the program runs in a terminal, it shows a progress screen.
   func read(_ reader: inout SessionReader, of path: String) throws(SessionProblem) -> Bool {
     if try SessionLoadingScreen.read(&reader, for: progressDelayMilliseconds) { return true }
     guard isatty(STDIN_FILENO) == 1, isatty(STDOUT_FILENO) == 1, var console = try? makeConsole()

@@ -54,8 +54,9 @@ struct NotesCommand: ParsableCommand {
     }
   }
 
-  /// Returns the speaker notes for the point that the session's lesson has reached, and the
-  /// lesson's planned duration.
+  /// Returns the current speaker notes of the session at `path`, and the lesson's planned duration.
+  ///
+  /// If the session has no lesson, the text says so.
   private static func notes(_ path: String) throws -> (text: String, minutes: Int?) {
     let loadedRun = try SessionFile.loadOrExit(path)
     guard let lesson = loadedRun.lesson else { return ("no lesson is open in \(path)", nil) }
@@ -117,9 +118,8 @@ struct SpeakerNotes {
     return lines
   }
 
-  /// Returns a question's solution.
-  ///
-  /// The solution is not stored where the question is asked, but at a later pause in the lesson.
+  /// Looks up a question's solution at the pause where the lesson reveals it; nil if there is no
+  /// such pause.
   private func answer(to question: Question) -> Solution? {
     outline.stops.first { $0.question == question && $0.solution != nil }?.solution
   }

@@ -1,7 +1,7 @@
 import Foundation
 import GoldenSupport
 
-/// Lists and reads the files of the checkout, by kind.
+/// Lists and reads this repository's source files, manual pages and demos.
 enum RepositoryFiles {
   static func path(_ name: String) -> String { Checkout.path(name) }
 
@@ -20,7 +20,7 @@ enum RepositoryFiles {
 
   /// Returns the modules that a file imports.
   static func imports(of file: String) throws -> [String] {
-    // The regex is built once, because compiling it takes longer than matching it.
+    // Build the regex outside the loop, because compiling it takes longer than matching it.
     let pattern =
       #/\s*(?:@\w+ )?(?:public |internal |package |private |fileprivate )?(?:@\w+ )?import (?:struct |class |enum |func )?(\w+)/#
     return try text(of: file).split(separator: "\n").compactMap { line in
@@ -54,7 +54,8 @@ enum RepositoryFiles {
     return ["README.md"] + (try entryNames(in: folder).map { "\(folder)/\($0)" })
   }
 
-  /// Returns the paths of the demos, sorted and relative to the repository root.
+  /// Returns the paths of the scenarios directly in `demos`, sorted and relative to the repository
+  /// root.
   static func demos() throws -> [String] {
     try entryNames(in: "demos").filter { $0.hasSuffix(".pbft") }.map { "demos/\($0)" }
   }

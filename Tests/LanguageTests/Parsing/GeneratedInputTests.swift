@@ -64,7 +64,8 @@ import Testing
     for line in lines {
       var (model, output) = (initialModel, "")
       _ = model.handleLine(line) { output += $0 + " " }
-      // Only `note`, and a `run` during which nothing happens, may succeed without output.
+      // Every command must print something, except `note` and `run`. A `run` prints nothing if no
+      // event occurs.
       let maySucceedSilently = line.hasPrefix("note") || line.hasPrefix("run ")
       if !output.isEmpty || !maySucceedSilently { expectReadableMessage(output, line) }
       model.cursor.tab = generator.pick(Tab.allCases)
@@ -74,7 +75,7 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `random conditions and command sequences work or give a readable error`(
+  func `random commands and conditions either succeed or fail with a readable error`(
     cluster: String
   ) throws {
     let (initialModel, initialGenerator) = try makeModelAndGenerator(cluster)
@@ -99,10 +100,10 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `random lesson statements work or give a readable error`(cluster: String) throws {
+  func `a lesson with a randomly generated line either plays or fails with a readable error`(cluster: String) throws {
     var (generator, playedKeywords) = (try makeModelAndGenerator(cluster).1, Set<String>())
-    // Generate the lesson statements `show`, `point` and `answer` (numbered 0, 3 and 7) more often,
-    // because each has many variants.
+    // The generator identifies each kind of statement by an index. Repeat 0 (`show`), 3 (`point`)
+    // and 7 (`answer`), because those statements have many variants.
     let forms = (0..<5).flatMap { _ in
       Array(0..<SyntaxGenerator.lessonFormCount) + [0, 0, 3, 3, 3, 7, 7, 7, 7, 7, 7]
     }
@@ -129,7 +130,8 @@ import Testing
     if Seeds.fromEnvironment == nil { #expect(Set(lessonWords).subtracting(playedKeywords) == []) }
   }
 
-  /// Returns a lesson line together with the surrounding lines that make it valid.
+  /// Returns a lesson line together with the other lines that it requires, such as an `ask` before
+  /// an `answer`.
   private func addingRequiredLines(_ line: String, form: Int) -> String {
     let lines: [String] =
       switch form {
@@ -147,7 +149,7 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `every shortcut except Escape has an effect or shows a notice, in any cluster`(
+  func `no keyboard shortcut other than Escape is silently ignored on any tab`(
     cluster: String
   )
     throws

@@ -159,7 +159,7 @@ import Testing
   }
 
   @Test
-  func `the meaning of an informal command like "crash primary" depends on the cluster's state`()
+  func `commands such as "crash primary" are resolved using the cluster's current state`()
     throws
   {
     let afterViewChange = try clusterHistory(after: ["crash R0", "run until view 1", "silence R2"])
@@ -182,7 +182,7 @@ import Testing
   }
 
   @Test(arguments: ["n=4", "n=7", "protocol=vr", "protocol=paxos"])
-  func `the informal command to force a view change replaces the primary in every protocol`(
+  func `typing "force view change" replaces the primary in PBFT, VR and Multi-Paxos`(
     settings: String
   ) throws {
     let worldBefore = try clusterHistory(settings, after: ["run 1s"]).world
@@ -195,7 +195,7 @@ import Testing
     #expect(try canonicalCommands("crash leader", in: worldAfter) == "crash R1")
   }
 
-  @Test func `each line of a student's submission must translate to exactly one statement`() throws
+  @Test func `a line of a student's submission is rejected unless it is a single scenario command`() throws
   {
     let world = try clusterHistory().world
     #expect(

@@ -100,7 +100,7 @@ import Testing
   }
 
   @Test
-  func `16-colour mode uses only the eight basic colours and keeps phases distinct`() {
+  func `themes use only the eight basic ANSI colours on a 16-colour terminal`() {
     for theme in Themes.all {
       for (roleName, role) in Role.allWithNames {
         let attributes = theme.attributes(for: Style(role), depth: .sixteen)
@@ -111,6 +111,7 @@ import Testing
           #expect(index < 8, "\(theme.name): \(roleName)")
         }
       }
+      // The protocol phases must still look different, except in the mono theme.
       let phaseAttributes = Self.phaseRoles.map {
         theme.attributes(for: Style($0.role), depth: .sixteen)
       }

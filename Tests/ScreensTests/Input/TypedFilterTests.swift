@@ -58,7 +58,7 @@ import Testing
       ])
   }
 
-  @Test func `a search in the help window finds keyboard shortcuts and notation`() throws {
+  @Test func `a search in the help window finds keyboard shortcuts and symbols such as h and H`() throws {
     var driver = try ScreenDriver("")
     driver.type("?resent")
     driver.expect("Ctrl-X")
@@ -104,14 +104,15 @@ import Testing
     #expect(output.dropFirst(2).first?.hasPrefix("join ") == true && output.count < 20, "\(output)")
   }
 
-  @Test func `the fault menu can restrict COMMITs to chosen recipients, even COMMITs in flight`()
+  @Test func `the fault menu lets the user choose which replicas receive COMMITs`()
     throws
   {
+    // The choice must also apply to COMMITs that are already in flight.
     var driver = try ScreenDriver("", "run until R2 prepared 1")
     driver.keys("1 b c o m m enter 3")
     driver.expect(
       "Which replicas get COMMITs?", "R0 ⊘ gets none", "R1 ✓ gets them", "R3 ✓ gets them")
-    // A click on Apply must work while another line is selected.
+    // Move the selection off "Apply", to check that a single click still activates it.
     driver.keys("up")
     try driver.click(on: "Apply")
     driver.command("run 1500ms")
@@ -155,7 +156,7 @@ import Testing
 }
 
 @Suite struct `The Rules tab in a lesson` {
-  @Test func `on a Rules tab opened by a lesson, the R key must be pressed before typing a search`()
+  @Test func `typing does not start a search until the user has opened the tab with its shortcut`()
     throws
   {
     let scenario = try Scenario(parsing: "world n=4\nshow rules join\nstop \"The rule.\"")

@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test(arguments: ["", "run 1s"])
-  func `typing a digit picks the answer choice with that value and reveals the solution`(
+  func `typing "3" picks the choice whose text is "3", not the third choice`(
     _ commandBeforeAnswer: String
   )
     throws
@@ -57,7 +57,7 @@ import Testing
   @Test(arguments: [
     "O = {1: A, 2: null}", "{n1 A, n2 null}", "1:A 2:null", "n = 1: a, n = 2: null", "1A 2 null",
   ])
-  func `an answer that lists a NEW-VIEW's proposals can be written in several notations`(
+  func `a student can write the set O of a NEW-VIEW in several notations`(
     _ text: String
   ) throws {
     let question = Question("O?", kind: .proposals)

@@ -30,7 +30,7 @@ struct SequenceDiagramFuzzer {
     ReplicaID(randomInt(below: history.world.replicas.count))
   }
 
-  /// Injects or repairs one random fault, ignoring a command that fails.
+  /// Tries to inject or repair one random fault; does nothing if the chosen command does not apply.
   mutating func injectRandomFault() {
     let link = LinkPattern(from: .replica(randomReplica()), to: .replica(randomReplica()))
     let inFlight = history.world.inFlight
@@ -56,7 +56,7 @@ struct SequenceDiagramFuzzer {
     if let command { _ = try? history.perform(command) }
   }
 
-  /// The outcome of one message at one recipient, found by scanning the whole trace.
+  /// The outcome of one message at one recipient, found by scanning the trace.
   struct ExpectedDelivery: Equatable, CustomStringConvertible {
     let from: Principal
     let to: Principal

@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `The branch comparison window` {
-  @Test func `differences between branches are marked at every screen size, in Unicode and ASCII`()
+  @Test func `differences between branches are marked on small and large screens, also in ASCII`()
     throws
   {
     var driver = try ScreenDriver.withBranches()
@@ -73,7 +73,7 @@ import Testing
   }
 
   @Test
-  func `a shortcut on the Timeline tab opens and closes a comparison with the selected branch`()
+  func `pressing "v" on the Timeline tab compares the current branch with the selected one`()
     throws
   {
     var driver = try ScreenDriver.withBranches()

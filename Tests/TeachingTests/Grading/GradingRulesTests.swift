@@ -4,8 +4,7 @@ import Teaching
 import Testing
 
 extension Exercise {
-  /// The text of a small exercise, based on exercise 02, in which the `heal` command ends a network
-  /// partition.
+  /// A small exercise that is solved by ending a network partition with the `heal` command.
   static let partitionExerciseText = """
     title "Two and two"
     world n=4 seed=1
@@ -51,7 +50,7 @@ extension Exercise {
       expectedProblem.map { grade.problem?.text.contains($0) == true } ?? (grade.problem == nil))
   }
 
-  @Test func `a crashed standby replica counts towards the fault limit once it joins the cluster`()
+  @Test func `adding a crashed replica to the cluster counts towards an exercise's fault limit`()
     throws
   {
     let exercise = try Exercise(
@@ -68,7 +67,7 @@ extension Exercise {
     ("within-watermarks", "forge R0>R1 PRE-PREPARE v0 n250 null", false),
     ("join", "forge R0>R1 PRE-PREPARE v0 n1000000000 null", false),
   ])
-  func `a submission cannot create a sequence-number gap too large to simulate`(
+  func `without watermarks, a submission that forges a very high sequence number is rejected`(
     rule: String, line: String, isRefused: Bool
   )
     throws
@@ -89,7 +88,7 @@ extension Exercise {
     ("delay R0>R3 1s", 4), ("delay R0>R3 1s\nrun 5s", 4),
     ("delay R0>R3 1s\nrun 5s\nrule quorum off", 4), ("delay *>R1 2s\nrun 5s", 3),
   ])
-  func `a condition that a student must maintain is checked only until the goals are reached`(
+  func `a "keep" condition has to hold only until the exercise's goals are reached`(
     lines: String, points: Int
   ) throws {
     let exercise = try Exercise(
@@ -107,7 +106,7 @@ extension Exercise {
     ("goal time 30s\nkeep not violated", [3]), ("goal time 20s and not time 21s", [3]),
     ("goal time 30s\nlimit 10s", []), ("keep not violated", [3]),
   ])
-  func `an exercise can list the goals that a student would reach just by waiting`(
+  func `an exercise detects goals that are reached without any action by the student`(
     goals: String, expectedLineNumbers: [Int]
   )
     throws

@@ -1,6 +1,7 @@
 /// The behaviour of a replica outside the membership (not in the paper).
 ///
-/// A removed replica answers state transfer requests until the new members hold the state.
+/// A removed replica answers state transfer requests until a quorum of the new members holds the
+/// state.
 extension Replica {
   mutating func stopServingState() {
     newMembersWithState = nil
@@ -24,9 +25,10 @@ extension Replica {
     stopServingState()
   }
 
-  /// Resends the proofs of the reconfiguration from this removed replica to the new members.
+  /// Announces the reconfiguration again to each new member that has not confirmed that it holds
+  /// the service state.
   ///
-  /// Members that have confirmed that they hold the state are skipped.
+  /// Only a removed replica does this.
   func notifyNewMembers(_ effects: inout [Effect]) {
     guard let newMembersWithState else { return }
     for member in settings.members.replicas where !newMembersWithState.contains(member) {
@@ -39,7 +41,10 @@ extension Replica {
     }
   }
 
-  /// Makes a removed replica that has restarted check again which new members hold the state.
+  /// Resumes the handover of the service state to the new members after a removed replica restarts.
+  ///
+  /// The replica collects their confirmations afresh. Nothing happens if it has already discarded
+  /// its checkpoints.
   mutating func resumeServingState() {
     if !settings.usesLegacy(.noRecoveryAcrossEpochs), newMembersWithState.isNil, view.epoch > 0,
       !ownCheckpoints.isEmpty
@@ -55,7 +60,7 @@ extension Replica {
     case .epoch, .status, .fetch, .data, .newKey: return nil
     case .checkpoint(let checkpoint) where checkpoint.sequence <= lowWatermark: return nil
     case .request, .read:
-      // The client has an outdated list of replicas, so send it the proofs of the reconfigurations.
+      // The client's list of replicas is outdated, so send it proof of the current membership.
       if view.epoch > 0 { _ = reconcileEpoch(0, of: message.author, &effects) }
     default: break
     }

@@ -8,7 +8,7 @@ enum StartAction: TabAction {
   case move(Int)
   /// Jumps to the next section (1) or the previous one (-1).
   case jumpToSection(Int)
-  /// Opens the selected demo, changes the selected setting, or starts the new cluster.
+  /// Opens the selected demo or file, edits the selected setting, or starts the new cluster.
   case activateSelection
   /// Selects the clicked row, or activates it if it is already selected.
   case click(Int)
@@ -128,8 +128,8 @@ extension StartTab {
       (currentSectionIndex + direction + sectionStarts.count) % sectionStarts.count]
   }
 
-  /// Returns a row for each question that students commonly ask, linked to the first lesson that
-  /// answers it.
+  /// Returns a row for each common student question that a lesson answers, linked to the first such
+  /// lesson.
   private func topicRows(in scene: Scene) -> [StartRow] {
     CourseTopic.allCases.compactMap { topic in
       scene.library.demos.firstIndex { $0.kind == .lesson && $0.topics.contains(topic) }
@@ -137,7 +137,7 @@ extension StartTab {
     }
   }
 
-  /// Returns all selectable rows in display order.
+  /// Returns the selectable rows that the tab currently lists, in display order.
   func rows(in scene: Scene) -> [StartRow] { sections(in: scene).flatMap(\.rows) }
 
   /// Returns the selected row; nil if no row matches the search.

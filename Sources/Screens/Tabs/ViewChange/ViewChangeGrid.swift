@@ -7,9 +7,10 @@ internal import Simulation
 
 /// Builds the lines of a view-change table for a given screen width.
 ///
-/// The rows for the replicas' VIEW-CHANGEs ("reports") come first, then a separator, then the rows
-/// for the NEW-VIEW ("results").
+/// The rows for the replicas' VIEW-CHANGEs come first, then a separator, then the rows for the
+/// NEW-VIEW.
 struct ViewChangeGrid {
+  /// A segment of text that occupies a range of columns in one line of the table.
   private typealias Piece = ViewChangeLine.Piece
   private typealias Row = ViewChangeTable.Row
 
@@ -46,8 +47,8 @@ struct ViewChangeGrid {
       wideEntry: entryWidth(isWide: true), narrowEntry: entryWidth(isWide: false), contents: 26,
       deliverySymbol: (table.deliveryColumns.count > 8 || width < 56) && table.members.count <= 10
         ? 2 : 3)
-    // Without a selection, scroll to the first sequence number at which the VIEW-CHANGEs disagree,
-    // leave a gap, or differ from the NEW-VIEW.
+    // Unless a sequence number is selected, scroll to the first one at which the VIEW-CHANGEs
+    // disagree, leave a gap, or differ from the NEW-VIEW.
     let sequence: SequenceNumber? =
       if case .sequence(let n) = selectedItem { n } else { captions.disputedSequence }
     let column: ViewChangeTable.Column? =
@@ -135,7 +136,8 @@ struct ViewChangeGrid {
 
   /// Returns the line for a replica's VIEW-CHANGE.
   ///
-  /// If the replica has not sent one, the line shows its view-change timer.
+  /// If the replica has yet to join the view change, the line shows its timer, unless the view
+  /// change was abandoned.
   func line(ofReport row: ViewChangeTable.Row) -> ViewChangeLine {
     let name: String = drawing.rowName(row, in: table)
     let isCrashedOrFaulty: Bool =
@@ -238,8 +240,10 @@ struct ViewChangeGrid {
     }
   }
 
-  /// Returns the separator below the replicas' rows, showing `remark` and each recipient's count of
-  /// view-change messages.
+  /// Returns the horizontal line between the VIEW-CHANGE rows and the NEW-VIEW rows.
+  ///
+  /// The line includes `remark`, and shows how many VIEW-CHANGEs each replica holds, such as `2 of
+  /// 3`.
   func separator(remark: String) -> ViewChangeLine {
     let lineGlyphs: LineGlyphs = scene.glyphs.lightLines
     let text: String = remark.isEmpty ? "" : Screens.text(lineGlyphs.horizontal) + " \(remark) "
@@ -294,8 +298,8 @@ struct ViewChangeGrid {
 
   /// The table's footer line.
   ///
-  /// It marks the paper's min-s and max-s, and shows the timers of the replicas that have moved to
-  /// this view.
+  /// It shows the timers of the replicas that have moved to this view. In PBFT with signatures, it
+  /// also marks the paper's min-s and max-s once they are known.
   var footer: ViewChangeLine {
     var pieces: [Piece] = [
       Piece(
@@ -339,7 +343,8 @@ struct ViewChangeGrid {
     return ViewChangeLine(pieces + timerBars)
   }
 
-  /// The legend for the table's symbols; nil if the table uses none.
+  /// The legend for the symbols that the table shows without an explanatory word; nil if there are
+  /// none.
   var legend: [Span]? {
     let visibleDeliveries: [ViewChangeTable.Delivery] = table.rows.flatMap { row in
       columns.deliveryColumns.compactMap { row.deliveries[$0.column] }
@@ -370,8 +375,9 @@ extension ViewChangeDrawing {
     return parts.joined(separator: " ")
   }
 
-  /// Returns the symbols that mark a replica as the new primary, crashed or faulty, joined in one
-  /// string; empty if none applies.
+  /// Returns the symbols that mark a replica as the new primary, crashed or faulty.
+  ///
+  /// The array holds a single string with all the symbols, or is empty if none applies.
   fileprivate func statusSymbols(of id: ReplicaID, in table: ViewChangeTable) -> [String] {
     let fault: Unicode.Scalar? =
       world.isCrashed(id) ? glyphs.crashed : world.isFaulty(id) ? glyphs.faulty : nil
@@ -391,8 +397,8 @@ extension ViewChangeDrawing {
     }
     let gap: String = isWide ? " " : ""
     return switch entry {
-    // A digest that a faulty replica made up has a long name, so omit its view to keep the column
-    // narrow.
+    // A digest that matches no request has the long label "made-up". Omit the view number after it,
+    // to keep the column narrow.
     case .reported(let digest, _) where formatter.isMadeUp(digest): [name(digest)]
     case .reported(let digest, let view):
       [name(digest)] + (view.map { [Span("\(gap)(\($0.name))")] } ?? [])

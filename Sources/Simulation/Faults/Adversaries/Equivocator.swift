@@ -2,10 +2,12 @@ internal import PBFT
 
 /// An adversary that sends conflicting messages to different replicas.
 ///
-/// As primary, it withholds its PRE-PREPAREs until it has two authentic requests, and proposes them
-/// to different backups at the same sequence number. It then falls silent, or sends each backup a
-/// vote for that backup's proposal. As a backup, it sends a vote for a bogus digest to the replicas
-/// whose ID is above n / 2, and its true vote to the rest.
+/// As primary, it waits for two client requests, or for those that `plan` names. It proposes them
+/// to different backups at the same sequence number. It then either falls silent or sends each
+/// backup a matching COMMIT.
+///
+/// As a backup, it sends votes with a wrong digest to the replicas whose ID is above n / 2. The
+/// others get its true votes.
 struct Equivocator: Adversary {
   /// A request and the backups to which it is proposed.
   private typealias RequestAssignment = (request: Request, replicas: [ReplicaID])
@@ -15,8 +17,9 @@ struct Equivocator: Adversary {
   var sentProposals: SentProposals?
   /// The backups that collude with this primary.
   ///
-  /// By default they get the first of the two conflicting proposals, and only the other backups are
-  /// split in half. A primary with accomplices always sends COMMITs.
+  /// Unless `plan` names the recipients, the accomplices and half of the other backups get the
+  /// first proposal, and the rest get the second. A PBFT primary with accomplices sends COMMITs
+  /// even if `plan.votes` is false.
   var accomplices: [ReplicaID] = []
   /// Whether the primary has sent its COMMITs for the conflicting proposals.
   private var hasVoted: Bool = false
@@ -31,7 +34,7 @@ struct Equivocator: Adversary {
     let digests: [Digest?]
     let requests: [Request]
 
-    /// Returns a COMMIT to each other replica, for the request proposed to that replica.
+    /// Returns one COMMIT for each backup that was sent a proposal, matching that proposal.
     func commits(from replica: Replica) -> [AddressedMessage] {
       votes(from: replica) {
         .commit(
@@ -40,7 +43,7 @@ struct Equivocator: Adversary {
       }
     }
 
-    /// Returns a PREPARE to each other replica, for the request proposed to that replica.
+    /// Returns one PREPARE for each other backup that was sent a proposal, matching that proposal.
     func prepares(from replica: Replica) -> [AddressedMessage] {
       votes(from: replica) {
         .prepare(
@@ -72,7 +75,7 @@ struct Equivocator: Adversary {
       guard sendsVotes else { return nil }
       switch message {
       case .prePrepare(_, let batch):
-        // Do not propose either of the conflicting requests again.
+        // Do not propose any of the conflicting requests again.
         let isRepeated = batch?.requests.contains(where: sentProposals.requests.contains) ?? false
         return isRepeated ? nil : message
       case .commit(let commit)
@@ -106,8 +109,8 @@ struct Equivocator: Adversary {
       let assignments = requestAssignments(
         of: replica.waitingRequests.map(\.request), among: replica.otherMembers)
     else { return [] }
-    // The replica's unmodified protocol code has already assigned sequence numbers to these
-    // requests. Use the lowest one that has not been executed.
+    // Send all the proposals at one sequence number: the lowest unexecuted one that the replica's
+    // log holds for any of these requests.
     guard
       let slot = replica.log.slots.first(where: { slot in
         slot.sequence > replica.lastExecuted
@@ -164,11 +167,11 @@ struct Equivocator: Adversary {
   }
 }
 
-/// Equivocation in VR and Multi-Paxos: the leader proposes two different requests at one sequence
+/// Equivocation in VR and Multi-Paxos: the leader proposes different requests at one sequence
 /// number.
 ///
-/// The leader withholds its proposals until it has two requests. Afterwards it falls silent, or
-/// continues and announces that the sequence number is decided.
+/// The leader withholds its proposals until it has two requests, or those that `plan` names.
+/// Afterwards it falls silent, or continues and announces that the sequence number is decided.
 extension Equivocator {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
@@ -176,7 +179,7 @@ extension Equivocator {
     let proposal = nodeContext.proposal(in: message)
     guard let sentProposals else { return proposal == nil ? [OutgoingMessage(message)] : [] }
     guard plan.votes else { return [] }
-    // Do not propose either of the conflicting requests again.
+    // Do not propose any of the conflicting requests again.
     let isRepeated =
       proposal?.batch.requests.contains(where: sentProposals.requests.contains) ?? false
     return isRepeated ? [] : [OutgoingMessage(message)]

@@ -1,6 +1,7 @@
 internal import PBFT
 
-/// A primary that proposes each request with a digest that does not match it: d ≠ D(m).
+/// An adversary that, as primary, proposes each request with a digest that does not match it: d ≠
+/// D(m).
 struct WrongDigest: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard replica.ownProposal(in: message) != nil else { return nil }
