@@ -1,7 +1,8 @@
 internal import Language
 internal import PBFT
 
-/// Parses the groups of nodes in a network partition command, whichever punctuation separates them.
+/// Parses the groups of nodes in a network partition command, accepting separators such as `|`, `/`
+/// and `vs`.
 extension PatternMatcher {
   private static let groupSeparators: Set<String> = [
     "|", "/", ";", ")", "]", "}", "vs", "versus", "from", "against",

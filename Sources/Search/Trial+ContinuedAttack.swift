@@ -10,11 +10,12 @@ extension Trial {
   /// request over the slowest links.
   private static let generousViewChangeTimeout: Duration = .seconds(20)
 
-  /// Checks that a request executes within f + 1 further views, whatever the Byzantine replicas
-  /// send.
+  /// Checks that a request executes within a bounded number of views, normally f + 1, while
+  /// Byzantine replicas attack.
   ///
-  /// At most f of these views have a faulty primary (§4.5.2), and a view with a correct primary
-  /// must succeed.
+  /// With round-robin primaries, at most f of these views have a faulty primary (§4.5.2), and a
+  /// view with a correct primary must succeed. The check is skipped if a rule is disabled or no
+  /// client is correct.
   mutating func checkProgressUnderAttack(until isOver: () -> Bool) {
     guard let client = world.clients.first(where: { !world.isFaulty($0.id) })?.id,
       world.rulesOff.isEmpty
@@ -49,7 +50,7 @@ extension Trial {
             + "while only Byzantine replicas interfere (\(attackRun.world))")
         break
       }
-      // Force a retry, because after many retries the client's backoff lasts for days.
+      // Occasionally force a retry, because after many retries the client's backoff lasts for days.
       if attackRun.randomSource.chance(20) { attackRun.attempt(.fire(.client(client), .retry)) }
       let elapsedMicroseconds: Int = attackRun.world.now.microseconds - startTime.microseconds
       attackRun.attack(for: Duration(microseconds: 200_000 + elapsedMicroseconds / 20))

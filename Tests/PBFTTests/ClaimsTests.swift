@@ -5,8 +5,8 @@ import Testing
 /// Tests what a new view re-proposes when each VIEW-CHANGE only claims what its sender prepared,
 /// without certificates as proof.
 ///
-/// In each case, omitting one of the conditions for choosing a request would let replicas execute
-/// different requests.
+/// In several cases, omitting one of the conditions for choosing a request would let replicas
+/// execute different requests.
 @Suite struct `Choosing what to re-propose when VIEW-CHANGE messages carry no certificates` {
   private static let (digestA, digestB) = (Digest(of: [1]), Digest(of: [2]))
   private static let (initialStateDigest, laterStateDigest) = (Digest(of: [3]), Digest(of: [4]))
@@ -30,11 +30,12 @@ import Testing
       prePrepared: (prePrepared.isEmpty ? prepared.map { [$0] } ?? [] : prePrepared).map(entry))
   }
 
-  /// Chooses what the new view re-proposes, and describes the outcome.
+  /// Chooses what the new view re-proposes, and returns the outcome as text.
   ///
-  /// `from 0: 1:A` means that the view starts from checkpoint 0, and that sequence number 1 gets
-  /// request A. `2 of 3 for n1` means that sequence number 1 is undecided, with two of the three
-  /// supporting VIEW-CHANGE messages that it needs.
+  /// Examples:
+  /// - `from 0: 1:A`: the view starts from checkpoint 0 and assigns sequence number 1 to request A.
+  /// - `2 of 3 for n1`: deciding sequence number 1 needs three supporting VIEW-CHANGEs, but there
+  ///   are only two.
   private func selectionSummary(_ claims: [Claims], replicaCount n: Int = 4) -> String {
     let fixture = ReplicaFixture()
     let members = (0..<n).map { ReplicaID($0) }
@@ -61,7 +62,7 @@ import Testing
   }
 
   @Test
-  func `a replica that has garbage-collected a slot does not count as reporting it unprepared`() {
+  func `a garbage-collected slot is not taken as evidence that no request prepared there`() {
     // Of 7 replicas, R0 and R1 are Byzantine. R2, R3 and R4 executed request A, and the checkpoint
     // after A is stable only at R2.
     let executedClaims = Self.claims(checkpoints: [0, 1], prepared: (Self.digestA, 0))
@@ -84,7 +85,7 @@ import Testing
   }
 
   @Test
-  func `of two requests reported as prepared in one view, neither is chosen without a quorum`() {
+  func `when two requests are reported as prepared in one view, choosing one needs a quorum`() {
     let byzantineClaims = Self.claims(prepared: (Self.digestB, 0))
     let preparedClaims = Self.claims(prepared: (Self.digestA, 0))
     let deceivedBackupClaims = Self.claims(prePrepared: [(Self.digestB, 0)])
@@ -101,7 +102,8 @@ import Testing
   }
 
   @Test func `a request pre-prepared in an earlier view can still be chosen for the new view`() {
-    // Request A prepared only at R3. View 1 then pre-prepared request B, which never prepared.
+    // In view 0, only one replica prepared request A. In view 1, the replicas pre-prepared request
+    // B, but none prepared it.
     let prePreparedBoth = Self.claims(prePrepared: [(Self.digestA, 0), (Self.digestB, 1)])
     let preparedA = Self.claims(
       prepared: (Self.digestA, 0), prePrepared: [(Self.digestA, 0), (Self.digestB, 1)])

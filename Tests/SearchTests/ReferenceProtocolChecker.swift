@@ -69,8 +69,8 @@ struct ReferenceProtocolChecker {
 
   /// Returns the violated invariants, sorted by raw value.
   ///
-  /// Faulty replicas must have been faulty from the start, and their events must not have been
-  /// recorded.
+  /// The check assumes that all recorded replica events come from replicas that were correct for
+  /// the whole run.
   func violatedInvariants(in cluster: Cluster) -> [Invariant] {
     var brokenInvariants = serviceChecker.violatedInvariants
     // No two correct replicas prepare different requests for the same view and sequence number.

@@ -11,13 +11,11 @@ package struct DeliveryRecord: Hashable, Sendable {
   /// The ID of the transmission that the status refers to; a message may be sent several times.
   package internal(set) var id: Int?
 
-  /// Whether resending the message cannot change its status.
-  ///
-  /// A counted message stays counted, and a message rejected for its content is rejected every
-  /// time.
+  /// Whether the replica has accepted or rejected the message, so that an identical retransmission
+  /// would change nothing.
   var isSettled: Bool { status.category == .counted || status.category == .rejected }
 
-  /// Whether the replica received the message from another replica and counts it.
+  /// Whether the message arrived from another replica and was accepted.
   package var isCounted: Bool { status.hasArrived && status.category == .counted }
 }
 
@@ -26,15 +24,16 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   package let content: Content
   /// The sender that the message claims to have.
   package let sender: ReplicaID
-  /// The index of this message among the different messages that its sender sent for the same view,
-  /// counted from 0.
+  /// A number that distinguishes conflicting messages from one sender in one view: 0 for the first,
+  /// 1 for the second, and so on.
   package internal(set) var variantIndex: Int
   package let time: Instant
   package let step: Int
-  /// The delivery outcome at each replica: the final acceptance or rejection if there is one, and
-  /// otherwise the latest outcome.
+  /// The delivery outcome at each replica, indexed by replica.
+  ///
+  /// A retransmission does not overwrite a final acceptance or rejection.
   package private(set) var arrivals: [DeliveryRecord]
-  /// The ID and recipient of every transmission of the message.
+  /// The ID and recipient of each recorded transmission of the message.
   package private(set) var copies: [(id: Int, to: ReplicaID)] = []
   /// The transmissions in flight, indexed by recipient; `arrives` is nil while the network holds a
   /// transmission back.
@@ -58,8 +57,10 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
 
   /// Returns the message's delivery status at a replica.
   ///
-  /// The status is the final acceptance or rejection, if there is one. Otherwise it describes the
-  /// next transmission to arrive or, if none is in flight, the latest outcome.
+  /// The message may have been sent several times, so the result is the first of these that exists:
+  /// - The replica's final acceptance or rejection.
+  /// - The in-flight transmission that will arrive next.
+  /// - The outcome of the latest transmission.
   package func deliveryRecord(at replica: ReplicaID) -> DeliveryRecord {
     var arrival = arrivals[replica.index]
     if isSettled(arrival) { return arrival }
@@ -116,13 +117,15 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
     arrivals[to.index].id = event.idAndSender?.id ?? arrivals[to.index].id
   }
 
-  /// Records that the sender holds its own message, which needs no delivery.
+  /// Records that the sender has logged its own message, which needs no delivery.
   mutating func markHeldBySender(_ time: Instant, _ step: Int) {
     arrivals[sender.index] = DeliveryRecord(status: .own, time: time, step: step)
   }
 
-  /// Records that a restarted replica has lost this message, because a replica writes only its own
-  /// messages to disk.
+  /// Records that a restarted replica has lost this message, if it had accepted the message from
+  /// another replica.
+  ///
+  /// A replica writes only its own messages to disk.
   mutating func recordRestart(_ replica: ReplicaID, _ time: Instant, _ step: Int) {
     guard arrivals[replica.index].isCounted else { return }
     arrivals[replica.index] = DeliveryRecord(status: .gone, time: time, step: step)

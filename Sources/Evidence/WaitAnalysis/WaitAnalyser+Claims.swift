@@ -65,8 +65,8 @@ extension WaitAnalyser {
     if case .viewChangeAck(let ack) = message { ack.digest == viewChange.digest } else { false }
   }
 
-  /// Explains why a backup cannot yet accept its buffered NEW-VIEW for `view`; nil if no such
-  /// NEW-VIEW is waiting.
+  /// Explains why a backup cannot yet verify a VIEW-CHANGE inside the NEW-VIEW for `view`; nil if
+  /// none awaits verification.
   func whyUnconfirmed(_ view: View, at replica: Replica) -> Reason? {
     guard let unverifiedViewChange = replica.unconfirmedViewChanges(for: view).first else {
       return nil

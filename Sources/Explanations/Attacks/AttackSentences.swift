@@ -7,9 +7,8 @@ struct AttackSentences {
   /// The simulation at the end of the attack, when every proposed request has been given a display
   /// letter (A, B, …).
   let world: World
-  /// The sequence number at which the attack violates an invariant.
-  ///
-  /// If there is none, this is the sequence number named in the attack's goal.
+  /// The sequence number of the invariant violation, or else the one named in the attack's goal;
+  /// nil if neither has one.
   let attackedSequence: SequenceNumber?
   /// The events of the whole attack.
   let allEvents: [TraceEvent]
@@ -18,7 +17,8 @@ struct AttackSentences {
 
   var formatter: EventFormatter { world.formatter }
 
-  /// Describes the commands of one action of the attacker: a fault, a view change or a request.
+  /// Describes one action of the attacker, such as injecting a fault, forcing a view change or
+  /// sending a request.
   func describeMove(_ steps: [Step]) -> String {
     let commands: [Command] = steps.map(\.command)
     if let clause = requestClause(steps) ?? forgeryClause(commands) { return clause }
@@ -92,7 +92,8 @@ struct AttackSentences {
 
   // MARK: Faults
 
-  /// Describes forged proposals and votes, or returns nil if the commands contain none.
+  /// Describes forged proposals and votes; nil if the commands forge nothing, or forge another kind
+  /// of message.
   ///
   /// An example is `Byzantine R0 sends a PRE-PREPARE for A to R1 and for B to R2 and R3 (view 0,
   /// seq 1)`.

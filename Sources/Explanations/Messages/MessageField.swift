@@ -26,9 +26,9 @@ package struct MessageField: Hashable, Sendable {
     /// field's name.
     case other(String?, String)
 
-    /// The field's name, preceded by the letter that the paper uses for it, as in `d digest`.
+    /// The field's name, preceded by its letter in the paper if it has one, as in `d digest`.
     package var name: String { (nameParts.letter.map { $0 + " " } ?? "") + nameParts.noun }
-    /// The field's name without its letter from the paper: `digest` rather than `d digest`.
+    /// A short name for the field, such as `digest` for `d digest`, or `seq` for `n sequence`.
     package var shortName: String { self == .sequence ? "seq" : nameParts.noun }
 
     private var nameParts: (letter: String?, noun: String) {

@@ -11,7 +11,7 @@ package struct ExportOptions: Hashable, Sendable {
   package var branch: String?
   /// The screen size for an exported terminal recording, such as `80x24`.
   package var size: String?
-  /// Whether the export includes STATUS messages and retransmissions.
+  /// Whether the export includes STATUS messages, retransmissions and routine timeouts.
   package var includesHousekeeping: Bool = false
 
   package init() {}

@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// The first words of all commands, in the order in which help shows them.
+/// The keywords that start a simulation command, in the order in which help shows them.
 package let commandWords = [
   "step", "run", "deliver", "drop", "duplicate", "hold", "release", "alter", "request", "load",
   "crash", "restart", "fire", "delay", "jitter", "cut", "lose", "heal", "partition", "rule",

@@ -3,6 +3,7 @@ internal import PBFT
 /// A recursive-descent parser for the tokens of one line.
 package struct Parser {
   var vocabulary: Vocabulary
+  /// The line number to report in errors.
   let line: Int
   var tokens: [Token]
   private let endColumn: Int
@@ -12,7 +13,7 @@ package struct Parser {
   /// Whether strings are kept as written instead of being Unicode-normalised, so that a saved
   /// session replays with its original values.
   var skipsNormalisation = false
-  /// The number of operators parsed so far in the current condition.
+  /// The number of logical operators parsed so far on this line.
   var operatorCount = 0
   /// The number of protocol prefixes, such as `in vr`, parsed so far in the current command.
   var protocolPrefixCount: Int = 0

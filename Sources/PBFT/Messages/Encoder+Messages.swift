@@ -67,8 +67,8 @@ extension Encoder {
   static func epoch(_ epochNumber: Int, _ proofs: [EpochProof], _ sender: Principal) -> Encoder {
     var encoder: Encoder = Encoder(tag: "EPOCH")
     encoder.append(epochNumber)
-    // The proofs carry their own signatures, so only a digest that identifies each proof is signed
-    // here.
+    // Each proof carries its own signatures, so the sender signs only the proof's digest of the
+    // service state.
     for proof in proofs { encoder.append(proof.service) }
     encoder.append(sender)
     return encoder
@@ -88,6 +88,7 @@ extension Encoder {
     return encoder
   }
 
+  /// Encodes a FETCH message or the DATA message that answers it.
   static func fetchOrData(_ tag: String, _ item: FetchItem, _ replica: ReplicaID) -> Encoder {
     var encoder: Encoder = Encoder(tag: tag)
     switch item {

@@ -9,7 +9,8 @@ extension Replica {
     return (v == enteredView && !isActive) || (v >= View(0) && v < enteredView && isOff(.sameView))
   }
 
-  /// Executes every committed batch regardless of order, and returns whether it executed any.
+  /// Executes the committed batches that are still waiting, regardless of order, and returns
+  /// whether it executed any.
   ///
   /// This is used when the rule `execute-in-order` is disabled.
   mutating func executeOutOfOrder(_ effects: inout [Effect]) -> Bool {
@@ -41,8 +42,8 @@ extension Replica {
 
   /// The oldest waiting request that the primary has proposed.
   ///
-  /// With the rule `timer-on-request` (§4.4) disabled, only such a request starts the timer, so a
-  /// silent primary is never suspected.
+  /// If the rule `timer-on-request` (§4.4) is disabled, a backup starts its view-change timer only
+  /// for proposed requests. It then never suspects a primary that proposes nothing.
   @inline(__always)
   var firstProposedRequest: Request? {
     waitingRequests.first { [log] entry in

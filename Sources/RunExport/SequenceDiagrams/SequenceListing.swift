@@ -10,8 +10,8 @@ struct SequenceListing {
   enum Item {
     /// A message to one or more recipients.
     ///
-    /// Its arrows are dashed if its request conflicts with another request for the same sequence
-    /// number.
+    /// When several requests compete for one sequence number, dashed arrows mark the messages that
+    /// disagree with the first request.
     case message(from: Principal, deliveries: [Delivery], label: String, isDashed: Bool)
     /// A note on one node's lifeline, or across all lifelines if the node is nil.
     case note(String, at: Principal?)
@@ -32,11 +32,11 @@ struct SequenceListing {
     }
   }
 
-  /// A piece of the diagram's source text, with its step and its size (characters for Mermaid,
-  /// pixels for PlantUML).
+  /// A piece of the diagram's source text.
   struct SourceFragment {
     let step: Int
     let text: String
+    /// The length in characters for Mermaid, or the rendered height in pixels for PlantUML.
     let size: Int
   }
 
@@ -110,9 +110,10 @@ struct SequenceListing {
     return items
   }
 
-  /// Returns the note that describes a row's event.
+  /// Returns the text of the note for an event in the sequence diagram.
   ///
-  /// The result is nil for a message, and for a routine timeout that the export options exclude.
+  /// Messages get no note. Timeouts other than view-change and client-retry timeouts get one only
+  /// with `--housekeeping`.
   private static func note(for row: SequenceDiagramRow, of cluster: RecordedCluster) -> String? {
     guard case .event(let kind) = row.content else { return nil }
     switch kind {
@@ -148,8 +149,8 @@ struct SequenceListing {
   {
     let totalSize: Int = fragments.reduce(0) { $0 + $1.size }
     guard totalSize > limit else { return fragments.map(\.text).joined() }
-    // Find a shorter range of steps to suggest in the error. Aim for 80% of the limit, because
-    // messages not delivered within that range get a longer label, with "(in flight)" appended.
+    // Suggest a shorter range of steps in the error. Aim for 80% of the limit, because ending the
+    // range earlier adds "(in flight)" to some message labels.
     var remainingSize: Int = limit * 4 / 5
     let firstFragmentOverLimit: SourceFragment? = fragments.sorted { $0.step < $1.step }.first {
       remainingSize -= $0.size

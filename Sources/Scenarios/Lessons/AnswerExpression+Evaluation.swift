@@ -8,8 +8,9 @@ package import Simulation
 extension AnswerExpression {
   /// Evaluates the expression in the simulation's current state.
   ///
-  /// - Throws: `CommandError` if the expression names an unknown replica or client, or if it is a
-  ///   fixed answer whose accompanying condition is false.
+  /// - Throws: `CommandError` if the expression does not apply to this cluster or protocol. Also
+  ///   throws if the scenario gives a literal answer with a condition to verify it, and that
+  ///   condition is false.
   package func value(in world: World) throws(CommandError) -> AnswerValue {
     switch self {
     case .whether(let condition):

@@ -16,7 +16,7 @@ extension ScenarioPlayer {
     case .point(_?), .show(.message(_?)): pendingHighlights.append(index)
     case .point(nil): pendingHighlights = []
     case .reveal:
-      // A missing or unanswered question is reported by `lessonErrors` instead.
+      // Skip a `reveal` line that has no question, because `lessonErrors` reports that mistake.
       guard let question = scenario.question(revealedAt: index) else { return }
       do throws(CommandError) {
         solutions[index] = try question.solution(in: history.world)

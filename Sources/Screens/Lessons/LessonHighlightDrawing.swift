@@ -47,8 +47,7 @@ struct LessonHighlightDrawing: Drawing {
       let target = part.target(at: Position(x: part.region.endX - 3, y: y))
       return if case .phaseExplanation(_, let cell) = target { cell.sequence == n } else { false }
     }
-    // If the replica is drawn as a single row instead of a box, that row already shows `n`, so
-    // highlight it.
+    // If the replica's pane is only one row high, highlight that row.
     guard let row = part.region.rows == 1 ? part.region.y : row else { return }
     buffer.restyle(part.region.row(row - part.region.y).inset(horizontally: 1)) {
       $0.reverse.underline
@@ -69,9 +68,9 @@ struct LessonHighlightDrawing: Drawing {
     }
   }
 
-  /// Highlights the first occurrence of a name on the tab.
+  /// Highlights the first occurrence of the text `name` on the current tab.
   ///
-  /// If the name belongs to a replica that has its own pane, only that pane is searched.
+  /// If a pane has that name, as in `R2`, only that pane is searched.
   private func highlightName(_ name: String, _ buffer: inout CellBuffer, _ parts: [ScreenPart]) {
     let tabParts = parts.filter { !Self.surroundingPartNames.contains($0.name) }
     let matchingPanes = tabParts.filter { $0.name == name }
@@ -86,9 +85,7 @@ struct LessonHighlightDrawing: Drawing {
     }
   }
 
-  /// The names of the screen parts around the tab, such as the header and footer.
-  ///
-  /// Names are never highlighted in these parts.
+  /// The screen parts outside the tab's content, which `highlightName` does not search.
   private static let surroundingPartNames = [
     "header", "pages", "lesson", "next", "commentary", "timeline", "footer",
   ]

@@ -10,7 +10,7 @@ extension Model {
     finish(PendingWork(command, explaining: explanation, in: history))
   }
 
-  /// Performs all of several commands or, if one of them is refused, none.
+  /// Performs the commands atomically: if one is rejected, none takes effect.
   @discardableResult
   mutating func performCommands(_ commands: [Command], explaining explanation: String? = nil)
     -> Bool
@@ -64,7 +64,8 @@ extension Model {
 extension World {
   /// Returns one request command per sender.
   ///
-  /// The run's nth request appends the number n to the value of the key `x`.
+  /// Each request appends its serial number to the key `x`. For example, the third request of the
+  /// simulation appends "3".
   func newRequests(of senders: [ClientID]) -> [Command] {
     let requestCount: Int = clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count }
     return senders.enumerated().map {

@@ -4,16 +4,16 @@ internal import PBFT
 internal import Scenarios
 internal import Simulation
 
-/// A command of the line-based `--plain` mode, equivalent to a key press in the full-screen
-/// interface.
+/// A navigation or display command of the line-based `--plain` mode.
 ///
-/// Commands that print a tab's contents are `TabQuery` values instead. Any other input is parsed as
-/// a scenario command.
+/// Most of these commands replace a key press in the full-screen interface. `TabQuery` defines
+/// further commands, which print information from the tabs.
 enum PlainModeCommand: String, CaseIterable {
   case next
   case previous
   case forward
   case backward
+  /// Jumps to the next protocol phase of a request.
   case phase
   case event
   case start
@@ -23,7 +23,9 @@ enum PlainModeCommand: String, CaseIterable {
   /// Saves a screenshot of the full-screen display as SVG and as text.
   case picture
   case open
+  /// Selects brief output, with one sentence per step.
   case brief
+  /// Selects detailed output, with one line per event.
   case full
   case help
   case quit
@@ -64,8 +66,9 @@ enum PlainModeCommand: String, CaseIterable {
     }
   }
 
-  /// Parses the command at the start of a line; fails if the line belongs to the scenario language
-  /// instead.
+  /// Parses the words of an input line; returns nil if they are not a `--plain` mode command.
+  ///
+  /// An empty line means `next`.
   init?(_ words: [String]) {
     guard let first = words.first else {
       self = .next
@@ -73,7 +76,7 @@ enum PlainModeCommand: String, CaseIterable {
     }
     guard let command = Self.aliases[first] ?? Self(rawValue: first) else { return nil }
     switch command {
-    // With arguments, as in `next view`, these words are scenario-language commands.
+    // Leave a line with arguments, such as `next view`, to the general command parser.
     case .next, .previous, .forward, .backward, .phase, .event, .start, .end:
       guard words.count == 1 else { return nil }
     // Only an unquoted file path is handled here. Quoted paths, demo names and `open again` are
@@ -151,7 +154,7 @@ extension Model {
     return effect
   }
 
-  /// Prints the lesson's explanatory text for its current pause.
+  /// Prints the explanatory text and any question for the lesson's most recent pause.
   private func printNarration(_ printLine: (String) -> Void) {
     guard let lesson, let stop = lesson.lastPassedStop(in: history) else { return }
     let narration =
@@ -168,7 +171,7 @@ extension Model {
     if let quizSession = teachingAids.quizSession, !quizSession.activeQuestion.isRevealed {
       printLine("# " + quizSession.activeQuestion.question.text)
     }
-    // Use a width at which nothing wraps, because a screen reader needs no line breaks.
+    // Use a very large width to avoid wrapping lines, which is unnecessary for screen readers.
     for line in LessonDrawing(scene: Scene(plainModeModel)).stopDetailLines(width: 2_000) {
       printLine("# " + line.text)
     }
@@ -239,8 +242,8 @@ extension Model {
     let name: String = PlainModeCommand([firstWord])?.rawValue ?? firstWord
     let plainModeLines = plainModeHelpEntries.filter { $0.name == name }
       .map { "\($0.pattern): \($0.explanation)" }
-    // Some `--plain` commands have the same name as a command of the full-screen prompt. For the
-    // names listed here, show the help for both commands.
+    // The commands listed here also exist in the full-screen interface, so show both help texts for
+    // them.
     let isPlainModeOnly: Bool =
       !plainModeLines.isEmpty && !["next", "rule", "open", "help", "state", "log"].contains(name)
     let guideLines: [String] =

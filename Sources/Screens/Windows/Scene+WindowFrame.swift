@@ -3,9 +3,9 @@ internal import PBFT
 
 /// Draws the border of a window that covers a tab.
 extension Scene {
-  /// Draws an empty window with its title, its key hints and a warning about any disabled rules.
+  /// Draws an empty window with its title and key hints, and returns the region inside the border.
   ///
-  /// Returns the region inside the border.
+  /// The border also warns about disabled rules if there is room.
   func drawFrame(
     _ buffer: inout CellBuffer, _ area: Region, _ title: String, keys: String
   ) -> Region {
@@ -26,8 +26,8 @@ extension Scene {
     return innerRegion
   }
 
-  /// Alternative texts, from longest to shortest, that warn that protocol rules are disabled; empty
-  /// if all are enabled.
+  /// Alternative warnings that the user has disabled protocol rules, longest first; empty if the
+  /// user has disabled none.
   var disabledRulesWarnings: [String] {
     let disabledRules = settings.rulesDisabledByUser
     guard let firstRule = disabledRules.first else { return [] }

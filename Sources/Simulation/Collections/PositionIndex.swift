@@ -1,7 +1,7 @@
-/// An index from keys to positions in a list, which avoids a linear search.
+/// A hash index that finds the position of a list element by its key.
 ///
-/// Copies share everything that has not changed. Positions are returned in the order in which they
-/// were added.
+/// The storage is copy-on-write in chunks, so copying the index is cheap. Elements with the same
+/// key are found in insertion order.
 struct PositionIndex: Sendable {
   /// A hash table with linear probing.
   ///
@@ -36,9 +36,9 @@ struct PositionIndex: Sendable {
   }
   private func nextBucket(after bucket: Int) -> Int { (bucket + 1) & (buckets.count - 1) }
 
-  /// Returns the first position under `key` that satisfies `isWanted`.
+  /// Looks up `key`, and returns the first candidate list position that `isWanted` accepts.
   ///
-  /// After a collision, `isWanted` also receives positions with other keys.
+  /// Hash collisions can produce candidates with other keys, so `isWanted` must check the element.
   @inline(__always)
   func firstPosition(_ key: UInt64, where isWanted: (Int) -> Bool) -> Int? {
     guard count > 0 else { return nil }

@@ -46,6 +46,7 @@ struct ForwardSearch: Sendable {
   /// Advances the search, and returns whether a match was found.
   ///
   /// `steps` is the remaining budget, and is decremented for each step taken.
+  /// - Throws: `CommandError` if the cluster goes idle or a step limit is reached before a match.
   mutating func proceed(for steps: inout Int) throws(CommandError) -> Bool {
     while history.step < stepLimit {
       guard steps > 0 else { return false }

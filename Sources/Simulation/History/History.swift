@@ -12,11 +12,13 @@ public struct History: Sendable {
   /// The index of the current branch; 0 is the root branch.
   public internal(set) var branch = 0
   public internal(set) var branches: [Branch]
-  /// The trace events of the latest steps up to now, oldest first; enough for one screen.
+  /// A cache of the trace events of recent steps, for display.
+  ///
+  /// It holds one array per step, and ends with the current step.
   public internal(set) var recentEvents: [[TraceEvent]] = []
   /// The conditions that stop a run when they become true.
   public internal(set) var breakpoints: [Condition] = []
-  /// The breakpoint at which the last run stopped, if one did.
+  /// The breakpoint or other condition that stopped the last run or search, if any.
   public internal(set) var stoppedAt: Condition?
   /// The expressions that the user is watching.
   public internal(set) var watchExpressions: [WatchExpression] = []
@@ -37,8 +39,10 @@ public struct History: Sendable {
   var createdBranchCount = 1
   /// The step to which the first element of `recentEvents` belongs.
   package var firstRecentStep = 1
-  /// Whether the current state was reached by replay, which uses simulated signatures instead of
-  /// real ones.
+  /// Whether `world` was rebuilt by replaying from a snapshot.
+  ///
+  /// Replay uses simulated signatures, so the configured signature scheme must be restored before a
+  /// new step runs.
   var isReplayed = false
 
   /// The action taken at one step.
@@ -57,7 +61,9 @@ public struct History: Sendable {
   /// A snapshot takes 200 kB, including the disks and the invariant checker. Replaying one interval
   /// takes 2 ms.
   public static let snapshotInterval = 1_024
-  /// The number of steps before the current one whose trace events are cached.
+  /// The number of recent steps whose trace events are kept when the cache is rebuilt.
+  ///
+  /// The cache can grow to three times this size before it is trimmed.
   static let cachedStepCount = 256
   /// The default step limit; a full history of four replicas takes about 145 MB.
   public static let defaultLimit = 1_000_000
@@ -79,7 +85,8 @@ public struct History: Sendable {
   /// Creates a history that keeps only the current state, so it cannot go back and has no step
   /// limit.
   ///
-  /// It needs memory only for the simulation itself and for the records that `observing` selects.
+  /// It needs memory only for the simulation itself. `observing` selects what the simulation
+  /// records, such as trace events and past messages.
   public init(withoutPast configuration: Configuration, observing: World.Records = .everything) {
     world = World(configuration, observing: observing)
     branches = [Branch(id: 0, name: "main", parent: nil, forkStep: 0, snapshots: [])]
@@ -100,7 +107,8 @@ public struct History: Sendable {
   /// Whether the history has reached its step limit.
   package var isFull: Bool { stepCount + (branches.count - 1) * Branch.overheadInSteps >= limit }
 
-  /// Records a command as an empty step, without carrying it out.
+  /// Records that a command was skipped, which advances the step number without running the
+  /// command.
   package mutating func skip(_ command: Command) throws(CommandError) {
     _ = try performAndRecord(.skipped(command))
   }
@@ -111,7 +119,8 @@ public struct History: Sendable {
   /// already recorded there. A `run` command replays the recorded steps first, and stops at a
   /// breakpoint.
   /// - Throws: `CommandError` if ``World/perform(_:)`` rejects the command or the history is full.
-  ///   The current step is then unchanged, except after a run that timed out or filled the history.
+  ///   A command that takes several steps, such as `run`, keeps the steps completed before the
+  ///   error.
   @discardableResult
   public mutating func perform(_ command: Command) throws(CommandError) -> [TraceEvent] {
     var traceEvents: [TraceEvent] = []
@@ -142,11 +151,11 @@ public struct History: Sendable {
     }
   }
 
-  /// Returns the next action of a run that ends at `end`, or nil if there is none.
+  /// Returns the next action to perform when running until the time `end`, or nil if none is due.
   ///
-  /// A run replays the recorded actions, including commands, before it processes new events. With
-  /// `ignoringRecordedCommands` it only processes events, so it forks a new branch where a command
-  /// was recorded.
+  /// After a rewind, the recorded actions come first, including the user's commands. If
+  /// `ignoringRecordedCommands` is true, those commands are left out, so the run forks a new
+  /// branch.
   mutating func nextAction(until end: Instant, ignoringRecordedCommands: Bool) -> Action? {
     if step < self.end, !ignoringRecordedCommands {
       switch action(after: step) {
@@ -161,7 +170,10 @@ public struct History: Sendable {
     return .step
   }
 
-  /// Performs an action and records it, or replays it if a branch already has it at this step.
+  /// Performs an action and, if `keepsPast` is true, records it.
+  ///
+  /// If the same action was taken from this step before, the history follows the existing branch
+  /// instead.
   mutating func performAndRecord(_ action: Action) throws(CommandError) -> [TraceEvent] {
     guard keepsPast else { return try Self.apply(action, on: &world) }
     if step < end, self.action(after: step) == action { return replayNextStep() }

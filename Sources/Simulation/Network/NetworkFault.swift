@@ -34,8 +34,10 @@ extension World {
       }
   }
 
-  /// Whether both ends of the link exist; the second copy of a replica (its twin) exists only while
-  /// it is running.
+  /// Returns whether both ends of the link exist.
+  ///
+  /// A link may lead to a twin, which is a second instance of a faulty replica. That end exists
+  /// only while the twin runs.
   private func endpointsExist(_ link: Link) -> Bool {
     func exists(_ endpoint: Principal, _ isTwin: Bool) -> Bool {
       guard isTwin, case .replica(let replica) = endpoint else { return true }

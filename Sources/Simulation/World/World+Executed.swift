@@ -10,9 +10,10 @@ extension World {
   /// Returns the digest that a replica executed at sequence number `n`, if it differs from
   /// `digest`.
   ///
-  /// The result is nil if the replica executed `digest`, or if no execution is on record. The two
-  /// can differ if a rule is disabled or more than f replicas are faulty, because the replica may
-  /// then accept another proposal for `n` in a later view.
+  /// The result is nil if `digest` is nil or no execution is on record.
+  ///
+  /// A mismatch is possible if a rule is disabled or more than f replicas are faulty. A replica may
+  /// then execute one proposal for `n`, and accept another in a later view.
   public func executedDigest(
     insteadOf digest: Digest?, at n: SequenceNumber, by replica: ReplicaID
   ) -> Digest? {
@@ -21,7 +22,7 @@ extension World {
     return digests.contains(digest) ? nil : digests.last
   }
 
-  /// Returns the digest that a replica last executed at sequence number `n`, or nil if none is on
+  /// Returns a digest that the replica executed at sequence number `n`, or nil if none is on
   /// record.
   public func executedDigest(at n: SequenceNumber, by replica: ReplicaID) -> Digest? {
     executedDigests(at: n, by: replica).last

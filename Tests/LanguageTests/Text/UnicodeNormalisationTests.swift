@@ -103,7 +103,7 @@ private let equivalentPairs = [
   ]
 
   @Test(arguments: repeatedFragments)
-  func `a very long word gives a short error message at any position in a command`(
+  func `error messages stay short wherever a very long word appears in a command`(
     name: String, word: String
   ) {
     let longWord = String(repeating: word, count: Self.repeatCount)

@@ -57,7 +57,7 @@ import Testing
   }
 
   @Test(arguments: ["", "protocol=vr", "protocol=paxos", "auth=macs"])
-  func `an attack branch survives saving and reloading the session`(settings: String) throws {
+  func `an attack found by the search survives saving and reloading the session`(settings: String) throws {
     var driver = try ScreenDriver(settings, "run 3s")
     driver.command("search violated agreement byzantine 2")
     let history = driver.model.history
@@ -124,7 +124,7 @@ import Testing
     ("search view 2 --depth 3", "expected an option"), ("search --moves", "a number after --moves"),
     ("needed view 1", "does not become true on this branch"),
   ])
-  func `an invalid "search" or "needed" command shows an error and adds no steps`(
+  func `an invalid search command shows an error and does not advance the simulation`(
     line: String, expectedError: String
   ) throws {
     var driver = try ScreenDriver("")
@@ -143,7 +143,7 @@ import Testing
     ("search alice/1 accepted seed", "search alice/1 accepted seed"),
     ("needed", "needed violated agreement"),
   ])
-  func `a search command is rewritten in a standard form that parses to the same command`(
+  func `a search command round-trips through its canonical text`(
     line: String, canonicalText: String
   ) throws {
     let command = try PromptCommand(parsing: line, in: Vocabulary())
@@ -175,7 +175,7 @@ import Testing
   }
 
   @Test
-  func `minimising faults adds no branch if the goal was reached before any unnecessary fault`()
+  func `minimising faults adds no history branch if the unnecessary fault comes last`()
     throws
   {
     var driver = try ScreenDriver("", "crash R3", "run 1s", "crash R2")
@@ -184,7 +184,7 @@ import Testing
       driver.text.containsWords("step 2 of the branch main") && branchNames(driver) == ["main"])
   }
 
-  @Test func `lines pasted after a search command run once the search finishes`() throws {
+  @Test func `when several commands are pasted, those after a search wait for it to finish`() throws {
     var driver = try ScreenDriver("")
     driver.model.pending.runsWorkInSlices = true
     driver.type(":")
@@ -195,7 +195,7 @@ import Testing
         && driver.model.world.viewStatus(of: ReplicaID(1))?.view == View(1))
   }
 
-  @Test func `the attack search is unavailable during an unsolved exercise`() throws {
+  @Test func `a student cannot use the attack search before solving the current exercise`() throws {
     let scenario = try Scenario(
       parsing: Checkout.text(of: "demos/exercises/15-no-commit-phase.pbft"))
     var driver = try ScreenDriver(lesson: Lesson(scenario))

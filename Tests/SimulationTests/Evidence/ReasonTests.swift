@@ -15,7 +15,7 @@ import Testing
   static let seedCount = 96
 
   @Test(arguments: 0..<partCount)
-  func `the program can explain every pending request and every phase not yet reached`(part: Int) {
+  func `the program explains why a request is pending and why a replica has not reached a phase`(part: Int) {
     var reasonCount = 0
     for seed in Seeds.part(part, of: Self.partCount, outOf: Self.seedCount) {
       var walk = RandomWalk(seed: seed)
@@ -27,7 +27,7 @@ import Testing
     #expect(reasonCount > 0 || Seeds.fromEnvironment != nil)
   }
 
-  @Test func `with reconfiguration, the suggested commands unblock every waiting request`() {
+  @Test func `with reconfiguration, following the program's advice completes stalled requests`() {
     var stalledRunCount = 0
     for seed in Seeds.part(0, of: 1, outOf: 60) {
       var world = FaultyCluster.reconfigured.world(seed: seed)
@@ -93,7 +93,7 @@ import Testing
   }
 
   @Test(arguments: [ReplicationProtocol.vr, .paxos])
-  func `in VR and Multi-Paxos, the suggested commands unblock every waiting request`(
+  func `in Viewstamped Replication and Paxos, the program's advice unblocks stalled requests`(
     replicationProtocol: ReplicationProtocol
   ) {
     var stalledRunCount = 0
@@ -137,7 +137,7 @@ import Testing
   private func factCount(in reason: Reason) -> Int { 1 + reason.causes.map(factCount).reduce(0, +) }
 
   @Test(arguments: 0..<partCount)
-  func `the commands suggested for a waiting request let every correct client finish`(part: Int) {
+  func `following the program's advice completes the stalled requests of correct clients`(part: Int) {
     var stalledRunCount = 0
     for seed in Seeds.part(part, of: Self.partCount, outOf: Self.seedCount) {
       var walk = RandomWalk(seed: seed)
@@ -176,8 +176,8 @@ import Testing
       for (index, remedy) in suggestedCommands.enumerated()
       where appliedCommands.count < maxCommands && !suggestedCommands[..<index].contains(remedy) {
         switch remedy {
-        // Skip the `honest` command, which repairs a Byzantine replica, because the cluster must
-        // tolerate up to f such replicas. Time and timers are handled below.
+        // Do not repair Byzantine replicas (`honest`), because the cluster must tolerate up to f of
+        // them. The code below advances time (`run`) and fires timers (`fire`).
         case .run, .honest, .fire: continue
         default: if (try? world.perform(remedy)) != nil { appliedCommands.append(remedy) }
         }

@@ -19,7 +19,7 @@ import Testing
     return history
   }
 
-  @Test func `after a rewind, one long run reuses the steps recorded by two short runs`() throws {
+  @Test func `running forward after a rewind replays the recorded steps without creating a branch`() throws {
     var history = try historyWithTwoRuns()
     let (end, world) = (history.end, history.world)
     history.seek(1)
@@ -35,7 +35,7 @@ import Testing
     #expect(history.branches.count == 1 && history.end > end)
   }
 
-  @Test func `a breakpoint at a time between two events stops both forward and backward runs`()
+  @Test func `a time breakpoint triggers in both directions even if no event occurs at that time`()
     throws
   {
     var history = try historyWithTwoRuns()
@@ -52,7 +52,7 @@ import Testing
     #expect(history.step == expectedStep && history.stoppedAt == breakpoint)
   }
 
-  @Test func `a breakpoint stops a forward or backward run before its end condition is met`()
+  @Test func `a breakpoint interrupts the "run until" and "back until" commands`()
     throws
   {
     var history = try historyWithTwoRuns()
@@ -83,7 +83,7 @@ import Testing
     #expect(history.step == expectedStep && history.stoppedAt == nil)
   }
 
-  @Test func `searching for the next note or fault does not extend the simulation`() throws {
+  @Test func `jumping to the next user note or injected fault searches only the recorded steps`() throws {
     var history = try historyWithOneRequest()
     try history.perform(.load(every: .milliseconds(100)))
     try history.perform(.note("here"))
@@ -123,7 +123,7 @@ import Testing
     }
   }
 
-  @Test func `comparing branches at a step beyond their ends uses the last step of each`() throws {
+  @Test func `comparing two history branches clamps an out-of-range step to each branch's last step`() throws {
     var history = try historyWithTwoRuns()
     history.seek(3)
     try history.perform(.crash(r2))

@@ -8,8 +8,8 @@ struct OptimisationState: EmptyByDefault {
   var rolledBackExecution: TentativeExecution?
   /// The sequence number that must be executed before the replica answers read-only requests.
   ///
-  /// The replica has rolled back its tentative execution of that sequence number, but a client may
-  /// already have accepted the result.
+  /// It is set when a rollback or a restart discards a tentative execution. A client may already
+  /// have accepted the tentative result, so a read must not return older state.
   var minExecutedForReads: SequenceNumber = .zero
   var pendingReads: [ReadRequest] = []
   var forwardedDecisions: [Decided] = []
@@ -66,8 +66,10 @@ extension Replica {
   /// A DECIDED message forwards a committed batch to a lagging replica.
   public var forwardedDecisions: [Decided] { optimisations.forwardedDecisions }
 
-  /// Retries deferred work after each event: messages that await authentication, read-only requests
-  /// and tentative execution.
+  /// Retries work that the latest event may have unblocked.
+  ///
+  /// The replica rechecks messages that it could not authenticate, answers read-only requests and
+  /// attempts tentative execution.
   @inline(never)
   mutating func retryDeferredWork(_ effects: inout [Effect]) {
     if !epochState.macState.isEmpty {
@@ -87,8 +89,7 @@ extension Replica {
     if settings.usesMACs { dropUnverifiedRequests() }
   }
 
-  /// Drops the optimisation state for sequence numbers that have been executed or
-  /// garbage-collected.
+  /// Drops obsolete optimisation state, such as stored batches at or below the low watermark.
   mutating func trimOptimisationState() {
     let (low, lastExecuted): (SequenceNumber, SequenceNumber) = (lowWatermark, lastExecuted)
     var trimmedState: OptimisationState = optimisations
@@ -103,8 +104,7 @@ extension Replica {
     optimisations = trimmedState
   }
 
-  /// Restores from disk the batches kept for lagging replicas, and the sequence number that
-  /// read-only requests must wait for.
+  /// Rebuilds the optimisation state from disk after a restart.
   mutating func restoreOptimisations(from disk: StableStorage) {
     if settings.forwardsDecisions {
       optimisations.executedBatches = disk.entries.compactMap { entry in

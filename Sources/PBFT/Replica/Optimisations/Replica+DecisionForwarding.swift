@@ -1,15 +1,15 @@
 /// Decision forwarding: a lagging replica executes a batch once f + 1 replicas report that they
 /// have executed it (not in the paper).
 ///
-/// This works in any view, and during a view change.
+/// This works across views and during a view change, but not across a reconfiguration.
 extension Replica {
-  /// Sends the batches that a lagging replica has not executed.
+  /// Sends a lagging replica the stored batches that it has not executed, up to its high watermark.
   mutating func forwardDecisions(to status: Status, _ effects: inout [Effect]) {
     for executedBatch in optimisations.executedBatches {
       let isNewToReceiver: Bool = executedBatch.sequence > status.lastExecuted
-      // If this replica executed the batch only because others forwarded it, it may not have voted
-      // for the batch yet. The lagging replica may need those votes, so this replica asks for the
-      // messages that it missed.
+      // This replica may have executed a forwarded batch without sending its own PREPARE and
+      // COMMIT. The lagging replica may need those votes. Setting `isBehind` makes this replica ask
+      // for the messages that it needs in order to vote.
       if executedBatch.wasForwarded,
         log[executedBatch.sequence]?.handledPhase ?? .committed < .committed,
         isNewToReceiver || status.missing.contains(where: { $0.sequence == executedBatch.sequence })
@@ -78,8 +78,10 @@ extension Replica {
     return true
   }
 
-  /// Whether any slot is uncommitted, ignoring slots whose batch was executed because other
-  /// replicas forwarded it as committed.
+  /// Whether a slot above the low watermark still needs votes to commit.
+  ///
+  /// A slot needs no votes if the replica has already executed a batch that other replicas
+  /// forwarded for it.
   var hasSlotAwaitingVotes: Bool {
     @inline(never) get {
       log.slots.contains {

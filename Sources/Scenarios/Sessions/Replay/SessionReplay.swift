@@ -2,14 +2,16 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// One pass over the lines of a session, which rebuilds its history and compares it with the saved run.
+/// Replays a saved session line by line, to rebuild its history and check that the results match
+/// the original run.
 struct SessionReplay: Sendable {
   /// The options for one replay pass, chosen by ``SessionLoader``.
   struct Plan: Sendable {
-    /// The earlier release whose behaviour to reproduce; nil for the current behaviour.
+    /// The earlier release of the program to emulate, or nil to use the current behaviour.
     var release: Release?
-    /// The line of the session file after which a difference from the saved run is reported but
-    /// does not stop the replay.
+    /// The last line of the session file that must replay exactly.
+    ///
+    /// On later lines, a difference from the saved run is reported but does not stop the replay.
     var toleratesDifferencesAfterLine: Int = .max
 
     func apply(to settings: inout Settings) {
@@ -22,11 +24,11 @@ struct SessionReplay: Sendable {
   /// Why a line could not be replayed.
   enum Failure: Error {
     case commandRejected(CommandError)
-    /// The session recorded a hash at step `saved`, but the replay is at a different step.
+    /// The session file expects the simulation to be at step `saved`, but the replay has reached a
+    /// different step.
     case wrongStep(saved: Int)
     case hashMismatch(ReplayReport.Difference)
-    /// The session refers to the lesson's pause with this number, but the scenario has no such
-    /// pause.
+    /// The session file records a pause number greater than the number of pauses in the lesson.
     case missingStop(Int)
   }
 
@@ -35,14 +37,16 @@ struct SessionReplay: Sendable {
   let lessonPauseCount: Int
   private(set) var history: History
   private(set) var verifier: ReplayVerifier = ReplayVerifier()
+  /// Keeps the replay going after it has diverged from the saved run.
   private(set) var adapter: ReplayAdapter = ReplayAdapter()
   /// The number of session lines whose replay has begun.
   private(set) var startedLineCount: Int = 0
   private var recordedLessonPauses: [SessionWriter.Stop] = []
-  /// The current line's command while it is running; nil between lines.
+  /// The command being replayed, or nil if none is in progress.
   private var operation: ResumableOperation?
 
-  /// The approximate time needed to hash the simulation's state, measured in simulation steps.
+  /// The cost of hashing the simulation's state, which takes about as long as running this many
+  /// steps.
   private static let stateHashCostInSteps: Int = 100
 
   init(_ scenario: Scenario, plan: Plan, limit: Int, playedBy node: (any Node.Type)? = nil) {
@@ -56,7 +60,9 @@ struct SessionReplay: Sendable {
 
   var isFinished: Bool { startedLineCount == lines.count && operation == nil }
 
-  /// The most recently started line; valid only once the replay has begun.
+  /// The line of the session file that is being replayed.
+  ///
+  /// Call `advance(for:)` at least once before reading it.
   var currentLine: Session.Line { lines[startedLineCount - 1] }
 
   /// The points at which the lesson paused during the session, except those on deleted branches.
@@ -72,7 +78,8 @@ struct SessionReplay: Sendable {
 
   /// Continues replaying the current session line, or starts the next line.
   ///
-  /// The call runs at most `remainingSteps` steps, and subtracts the steps that it used.
+  /// `remainingSteps` is a work budget. Running steps, starting a line and hashing the state all
+  /// reduce it, possibly below zero.
   mutating func advance(for remainingSteps: inout Int) throws(Failure) {
     if operation == nil {
       startedLineCount += 1

@@ -20,20 +20,19 @@ enum CompareAction: TabAction {
 }
 
 extension CompareTab {
-  /// Returns the data needed to draw the protocol that the user has expanded to fill the tab.
+  /// Returns the scene for the protocol that the user has expanded to full size.
   ///
-  /// Returns nil if no protocol is expanded, or if the expanded protocol is that of the main
-  /// simulation.
+  /// Returns nil in the side-by-side layout. Also returns nil for the main simulation, which
+  /// `scene` already describes.
   func expandedScene(in scene: Scene) -> Scene? {
     guard isExpanded, mirroredSimulations.indices.contains(selectedIndex - 1) else { return nil }
     let history: History = mirroredSimulations[selectedIndex - 1].history
     return Scene(scene, showing: (history, logs[selectedIndex - 1], history.previousWorld))
   }
 
-  /// The protocols, other than the main simulation's, that have violated an invariant in the
-  /// side-by-side comparison.
+  /// The compared protocols that have violated an invariant, excluding the main simulation.
   ///
-  /// The list is empty while one protocol is expanded to fill the tab.
+  /// The list is empty unless the protocols are shown side by side.
   var protocolsWithViolations: [ReplicationProtocol] {
     !isExpanded
       ? mirroredSimulations.filter { !$0.world.violations.isEmpty }.map(\.protocol) : []
@@ -41,7 +40,8 @@ extension CompareTab {
 
   /// Returns an error message if `action` is not allowed at present.
   ///
-  /// The tab is read-only while a protocol other than the main simulation's fills it.
+  /// When the user expands one of the compared protocols, its display is read-only. The main
+  /// simulation has no such restriction.
   func rejection(of action: Action) -> String? {
     guard isExpanded, selectedIndex > 0 else { return nil }
     let isInspection: Bool =

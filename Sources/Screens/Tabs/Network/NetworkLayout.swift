@@ -3,8 +3,8 @@ internal import PBFT
 
 /// The screen positions of the network's nodes and links.
 ///
-/// A small cluster is drawn as a ring with all its links. Otherwise one replica is drawn as the
-/// hub, with a horizontal line to every other node.
+/// Three to six replicas are drawn as a ring if there is room. Otherwise one replica is drawn as
+/// the hub, with a horizontal line to each other node that fits.
 struct NetworkLayout {
   struct Node {
     let name: Principal

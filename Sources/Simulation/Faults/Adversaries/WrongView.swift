@@ -1,7 +1,7 @@
 internal import PBFT
 
-/// A primary of view v that puts view v + 1 in its proposals, although it is not the primary of v +
-/// 1.
+/// A Byzantine primary that sends its PRE-PREPAREs with the next view's number instead of the
+/// current one.
 struct WrongView: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let (prePrepare, _) = replica.ownProposal(in: message) else { return nil }

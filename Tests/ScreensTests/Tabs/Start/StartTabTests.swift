@@ -21,7 +21,7 @@ import Testing
     try expectGolden(driver.render(columns, rows), "start-ascii-80x24")
   }
 
-  @Test func `every row of the Start tab can be selected and seen at every size`()
+  @Test func `every Start tab row can be selected and is then visible, in small and large terminals`()
     throws
   {
     for (columns, rows) in Self.sizes + [(60, 18), (300, 100)] {
@@ -73,7 +73,7 @@ import Testing
     #expect(driver.shows("►n "), "\(driver.text)")
   }
 
-  @Test func `the Start tab lists the user's own open file first, and can reopen it`() throws {
+  @Test func `the Start tab lists the open file even if it is not a demo, and Enter reopens it`() throws {
     var driver = try ScreenDriver.onStartTab()
     driver.model.openFile = "/lectures/monday.pbft"
     #expect(driver.shows("The open file") && driver.shows("►/lectures/monday.pbft  open now"))
