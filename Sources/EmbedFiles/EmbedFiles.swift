@@ -4,7 +4,7 @@ import PackagePlugin
 /// A build plugin that embeds text files in a target, as `Embedded.files`.
 ///
 /// The executable gets the scenarios in `demos` and the hash of the current Git commit. A library
-/// gets the files in its `Assets` folder.
+/// gets the HTML, CSS and JavaScript files in its `Assets` folder.
 @main
 struct EmbedFiles: BuildToolPlugin {
   func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
@@ -29,8 +29,9 @@ struct EmbedFiles: BuildToolPlugin {
     ]
   }
 
-  /// Returns Git's reflog for HEAD, which changes with every commit and checkout, or nil if the
-  /// project has no Git history.
+  /// Returns the URL of Git's reflog for HEAD, or nil if that file does not exist.
+  ///
+  /// The file changes with every commit and checkout.
   private static func reflog(of project: URL) -> URL? {
     var folder = project.appending(path: ".git")
     // In a worktree, `.git` is a file that names the real Git directory: `gitdir: /…`.

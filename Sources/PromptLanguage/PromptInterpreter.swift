@@ -14,6 +14,7 @@ struct PromptInterpreter {
   }
 
   let line: String
+  /// The line, split into words, numbers and punctuation marks.
   let terms: [Term]
   let context: PromptContext
 
@@ -29,8 +30,8 @@ struct PromptInterpreter {
     if let command = try? PromptCommand(parsing: line, in: context.vocabulary) {
       return .commands([command])
     }
-    // Treat a line that is only a condition as an `expect` check, as the line-based `--plain` mode
-    // does. Otherwise `R0 crashed` could be taken as a command to crash R0.
+    // Check a bare condition, such as `R0 crashed`, as if it followed `expect`. Otherwise it could
+    // be mistaken for a command to crash R0. `--plain` mode does the same.
     if let condition = try? Condition(parsing: line, in: context.vocabulary) {
       return .commands([.statement(.expect(condition))])
     }
@@ -61,13 +62,13 @@ struct PromptInterpreter {
     return .commands(commands)
   }
 
-  /// The maximum number of informal arguments to rewrite in one line.
+  /// The maximum number of rewrites, such as `primary` to `R0`, in one line.
   private static let maxArgumentRewrites: Int = 12
 
-  /// Parses a line, rewriting each name or time that the parser rejects, such as `primary` in
-  /// `watch primary view`.
+  /// Parses a line that may contain informal names or times.
   ///
-  /// The parser accepts any key, value or quoted text, so those are never rewritten.
+  /// For example, `watch primary view` is rewritten as `watch R0 view`. Only arguments that the
+  /// parser rejects are rewritten, so keys, values and quoted text stay as typed.
   private func parseRewritingArguments(_ line: String) throws(LanguageError) -> PromptCommand {
     var line: String = line
     for _ in 0..<Self.maxArgumentRewrites {
@@ -116,8 +117,7 @@ extension PromptCommand {
     _ line: String, rejectedWith error: LanguageError, in context: PromptContext
   ) throws(LanguageError) -> [PromptCommand] {
     guard let interpreter = PromptInterpreter(line, in: context) else {
-      // The line could not be split into tokens, usually because of an unclosed quotation mark.
-      // Close it in order to find suggestions.
+      // A likely cause is an unclosed quotation mark. Close it in order to find suggestions.
       throw PromptInterpreter(line + "\"", in: context)?.addingSuggestions(to: error, at: error)
         ?? error
     }
@@ -149,7 +149,8 @@ extension Scenario.Statement {
       commands = try PromptCommand.interpreting(text, rejectedWith: rejection, in: context)
     } catch {
       var error: LanguageError = error
-      // Drop the suggestions that work only at the prompt.
+      // Keep only the suggestions that are simulation or history commands; others may work only at
+      // the prompt.
       error.suggestions.removeAll {
         switch try? Self(parsing: $0, in: context.vocabulary) {
         case .command, .time: false

@@ -21,8 +21,9 @@ package struct RunExporter {
   let options: ExportOptions
   let title: String
 
-  /// Creates an exporter for a history and its lesson; `name` is used as the title if the lesson
-  /// has none.
+  /// Creates an exporter for a history and an optional lesson.
+  ///
+  /// The export takes the lesson's title, or `name` if there is no title.
   package init(_ history: History, lesson: Lesson?, name: String, options: ExportOptions) {
     model = Model(history: history, lesson: lesson)
     title = lesson?.scenario.title.flatMap { $0.allSatisfy(\.isWhitespace) ? nil : $0 } ?? name
@@ -75,9 +76,7 @@ package struct RunExporter {
 
   /// Collects the messages to export.
   ///
-  /// The result has one array for each range of steps in `plan`, with one element for each
-  /// simulated cluster.
-  ///
+  /// - Returns: The messages, grouped first by range of steps (`plan.parts`) and then by cluster.
   /// - Throws: `ExportError` if `--seq` or `--view` selects nothing.
   func record(_ plan: ExportPlan, keepingContext: Bool) throws(ExportError) -> [[RecordedCluster]] {
     let parts: [[RecordedCluster]] = plan.parts.map {

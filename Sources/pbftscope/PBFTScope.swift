@@ -62,8 +62,8 @@ struct PBFTScope: ParsableCommand {
     } catch {
       let code = exitCode(for: error)
       let text = fullMessage(for: error)
-      // `--help` and `--version` are thrown as errors with a success code. Failing to print their
-      // text is a real error. Long lines are not shortened, because a shell may read the output.
+      // ArgumentParser reports `--help` and `--version` as errors with exit code 0. Print their
+      // text unchanged, because a shell may read it, and fail if it cannot be printed.
       if code.isSuccess,
         let problem = StandardStreams.writeUnescaped(text + "\n", on: STDOUT_FILENO)
       {

@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct `Conditions for accepting a message (§4.1 to §4.4)` {
   @Test(arguments: RejectedMessageCase.all)
-  func `a rejected message leaves the replica unchanged, and the failed rule is reported`(
+  func `a replica that rejects a message reports the reason and keeps its state`(
     testCase: RejectedMessageCase
   ) {
     var replica = RejectedMessageCase.fixture.replica(1)

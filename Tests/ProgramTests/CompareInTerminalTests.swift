@@ -7,7 +7,7 @@ extension RealProgram {
     /// Each screen of the real program is compared with the screen of an in-process model that
     /// received the same key presses.
     @Test(arguments: [(80, 24), (120, 36)])
-    func `the Compare tab steps forwards and back through the Byzantine-fault lesson`(
+    func `a lesson that compares the protocols is drawn correctly when stepping forwards and back`(
       columns: Int, rows: Int
     ) async throws {
       var mirror = try await MirroredTerminal.started(

@@ -26,10 +26,13 @@ import Testing
     for message in sampleMessages.values { checkVerification(of: message) }
   }
 
-  /// Checks the verification result for four differently signed copies of `message`.
+  /// Checks which of four copies of `message` pass verification.
   ///
-  /// One copy is signed correctly, one uses another replica's key, and one has corrupted signature
-  /// bytes. The signer of the fourth has erased its key for the message's membership epoch.
+  /// The copies are signed:
+  /// - correctly;
+  /// - with another replica's key;
+  /// - with corrupted signature bytes;
+  /// - by the author after a membership change, which erases its old voting key.
   private func checkVerification(of message: Message) {
     let signedVariantsByScheme = Scheme.allCases.map { scheme in
       let authorSigner = Signer(owner: message.author, seed: 1, scheme: scheme)

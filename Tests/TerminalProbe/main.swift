@@ -1,5 +1,5 @@
-// A helper program that the Terminal tests run in a real terminal. It draws a fixed screen and logs
-// every input. Typing certain capital letters makes it crash, exit or hang.
+// A helper program that the Terminal tests run in a real terminal. It draws a test screen and logs
+// its input. Typing certain capital letters makes it crash, exit or hang.
 
 import Cells
 import Terminal

@@ -30,8 +30,8 @@ private func openPipe(_ line: String) -> UnsafeMutablePointer<FILE>? {
   return popen("{ \(line)\n} 2>&1 < /dev/null", "r")
 }
 
-/// Installs an empty handler for each signal that this process ignores, such as SIGHUP under
-/// `nohup`.
+/// Installs an empty handler for each standard signal that this process ignores, such as SIGHUP
+/// under `nohup`.
 ///
 /// Child processes inherit ignored signals but not handlers. A test that sent an ignored signal to
 /// a child would wait forever.

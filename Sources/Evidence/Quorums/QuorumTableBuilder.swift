@@ -6,23 +6,23 @@ struct QuorumTableBuilder {
   let sequence: SequenceNumber
   let checkpoint: SequenceNumber
   let world: World
-  /// The settings for the membership that is responsible for the sequence number and its
-  /// checkpoint.
+  /// The settings in effect at `sequence`, including which replicas are members of the cluster.
   private let settings: Settings
-  /// The replica whose second running copy (its twin) is the recipient shown in the table; nil if
-  /// the table shows the original replicas.
+  /// The replica whose twin the table shows, or nil for an ordinary table.
+  ///
+  /// A twin is a second running copy of a replica, with the same ID and key.
   private let twinID: ReplicaID?
-  /// The messages in flight to the recipients: votes for the sequence number or its checkpoint, and
-  /// replies.
+  /// The in-flight messages that the table needs: votes for `sequence` or `checkpoint`, and replies
+  /// to clients.
   let inFlight: [Envelope]
-  /// The rejected or lost votes for the sequence number or its checkpoint, in order.
+  /// The votes for `sequence` or `checkpoint` that were rejected or lost, oldest first.
   private let uncountedVotes: [UncountedVote]
   /// The indices in `inFlight`, grouped by message kind, sender and recipient.
   ///
   /// The dictionary is never iterated, so its order does not matter.
   private var inFlightIndices: [Route: [Int]] = [:]
   private var uncountedVoteIndices: [Route: [Int]] = [:]
-  /// The replies that were received, rejected or lost.
+  /// The replies to clients that were accepted, ignored, rejected or lost.
   let replies: [UncountedVote]
 
   /// The kind, sender and recipient of a message.
@@ -40,8 +40,8 @@ struct QuorumTableBuilder {
     }
   }
 
-  /// A message and its outcome: either a vote that was rejected or lost, or a reply that is no
-  /// longer in flight.
+  /// What happened to a message that is no longer in flight, such as a lost vote or an accepted
+  /// reply.
   struct UncountedVote {
     let message: Message
     let to: Principal
@@ -115,7 +115,7 @@ struct QuorumTableBuilder {
     where result.verdict == .refused || isReply && result.verdict == .nothingNew:
       state = .copy(status)
     case .judged(let result) where isReply && result.verdict == .accepted: state = .counts(1)
-    // Skip all other votes: they are still in flight, or the recipient has logged them.
+    // Skip all other messages, such as votes that are in flight, logged or ignored as duplicates.
     default: return nil
     }
     return UncountedVote(message: event.message, to: event.to, state: state, time: event.time)
@@ -284,7 +284,8 @@ struct QuorumTableBuilder {
       || rulesOff.contains(.notFromPrimary)
   }
 
-  /// Whether the quorum was already complete when the sender's vote arrived.
+  /// Whether the quorum was already complete when the sender's PREPARE or COMMIT arrived; false for
+  /// other kinds of vote.
   private func isSurplus(
     _ kind: VoteKind, of sender: ReplicaID, in recipient: Replica, _ prePrepare: PrePrepare?
   ) -> Bool {
@@ -304,8 +305,10 @@ struct QuorumTableBuilder {
       .contains { $1 == sender }
   }
 
-  /// Whether the sender's own state shows that it sent a vote of this kind in `view`, disregarding
-  /// Byzantine faults.
+  /// Whether `sender` appears to have sent this kind of vote in `view`.
+  ///
+  /// The answer is inferred from the sender's log and low watermark, so it may be wrong for a
+  /// Byzantine sender.
   private func hasSent(_ kind: VoteKind, _ sender: Replica, in view: View) -> Bool {
     guard sender.enteredView == view else { return false }
     return sequence <= sender.lowWatermark
@@ -314,8 +317,10 @@ struct QuorumTableBuilder {
 
   // MARK: Requests
 
-  /// Every batch for the sequence number that appears in a log, or in an in-flight, rejected or
-  /// lost PRE-PREPARE.
+  /// The distinct request batches proposed for `sequence`.
+  ///
+  /// They are collected from the replicas and from PRE-PREPAREs that are in flight, rejected or
+  /// lost.
   var batches: [Batch] {
     var result: [Batch] = []
     for replica in twinID.flatMap({ world.twin(of: $0) }).map({ [$0] }) ?? Array(world.pbftReplicas)

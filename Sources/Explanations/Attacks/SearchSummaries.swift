@@ -56,8 +56,7 @@ extension NeededFaults {
     return "`\(condition.text)` \(needsPhrase) on this branch"
   }
 
-  /// Lines that list the faults needed to make the condition true, then the unnecessary faults,
-  /// each with its step.
+  /// The faults, one per line, under the headings "Needed" and "Not needed".
   package var lines: [String] {
     [("Needed:", true), ("Not needed:", false)].flatMap { (heading: String, isNeeded: Bool) in
       let rows: [String] = faults.filter { $0.isNeeded == isNeeded }.map {

@@ -13,9 +13,9 @@ extension Configuration {
     }
   }
 
-  /// The settings in scenario syntax, such as `n=7 seed=3`.
+  /// The settings as text, such as `n=7 seed=3`.
   ///
-  /// A scenario lists them after the keyword `world`.
+  /// In a scenario file, this text follows the `world` command, which creates the cluster.
   package var text: String {
     func assignmentText(_ setting: Setting) -> String? {
       setting.writtenValue(in: self).map { "\(setting.keyword)=\($0)" }
@@ -30,7 +30,7 @@ extension Configuration {
 extension Parser {
   /// Parses settings such as `n=7 seed=3` and applies them to `base`.
   ///
-  /// An error that belongs to no single setting is reported at `start`.
+  /// If an error cannot be traced to one setting, it points at the token `start`.
   mutating func settings(
     base: Configuration, at start: Token
   ) throws(LanguageError) -> Configuration {
@@ -70,8 +70,8 @@ extension Parser {
       try expect(sign: "=", "= after \(setting.keyword)")
       try set(setting, in: &configuration)
     }
-    // Unless the line sets the proposal window explicitly, limit it to the log size. The window is
-    // how far the primary may propose ahead of execution.
+    // `assignAhead` is how far the primary may propose ahead of execution. Limit it to the log
+    // size, unless the line sets it explicitly.
     if !settingTokens.contains(where: { Setting(named: $0.text) == .proposalWindow }) {
       let settings = configuration.settings
       configuration.settings.assignAhead = max(1, min(settings.assignAhead, settings.logSize))
@@ -92,7 +92,8 @@ extension Parser {
     return configuration
   }
 
-  /// Throws if a setting in `settingTokens` conflicts with another setting.
+  /// Throws if `requests=`, `key-refresh=` or `replies=` is given and conflicts with another
+  /// setting.
   ///
   /// If MACs are off, also resets the settings that apply only to MACs.
   private func reconcileOptimisations(
@@ -244,8 +245,8 @@ extension Parser {
     let validRangeText =
       "\(`protocol`.supportedSizes.lowerBound) to \(`protocol`.supportedSizes.upperBound)"
     let token = try word("\(validRangeText) replicas")
-    // Accept 3 replicas provisionally, because a later `without=` setting may disable the rule that
-    // requires 3f + 1 replicas.
+    // Three replicas are fewer than 3f + 1, but a later setting may disable that requirement.
+    // Accept them for now.
     if naturalNumber(token.text) == 3, Rule.clusterSize.applies(to: `protocol`) { return .three }
     guard let number = naturalNumber(token.text),
       let cluster = Cluster(replicaCount: number, of: `protocol`)
@@ -312,7 +313,9 @@ extension Parser {
     return (Duration(microseconds: minimum), Duration(microseconds: maximum))
   }
 
-  /// Splits the text at `..`; a text without `..` is returned as both bounds.
+  /// Splits the text at `..`, or returns nil if `..` occurs more than once.
+  ///
+  /// A text without `..` is returned as both bounds.
   private static func splitRange(_ text: String) -> (String, String)? {
     var parts: [String] = []
     var part = ""

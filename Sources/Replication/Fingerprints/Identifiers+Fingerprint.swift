@@ -33,7 +33,10 @@ extension Digest: Fingerprintable {
 }
 
 extension Signature: Fingerprintable {
-  /// Adds the verified signer, if any, and the MACs' receivers and key numbers to the fingerprint.
+  /// Adds the signature to the fingerprint, without its cryptographic bytes.
+  ///
+  /// The fingerprint covers the verified signer, if any. For each MAC, it covers the receiver and
+  /// which session key was used.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(Int(normalisedBits))
     if !storedAuthenticator.isEmpty { fingerprint.combine(storedAuthenticator) }

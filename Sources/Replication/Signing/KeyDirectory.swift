@@ -1,7 +1,9 @@
 /// Identifies a key pair.
 package struct KeyName: Hashable, Sendable {
   package let owner: Principal
-  /// The membership epoch in which a replica votes with this key, or nil for a long-term key.
+  /// The epoch in which a replica signs votes with this key, or nil for a long-term key.
+  ///
+  /// An epoch is the period between two changes of membership.
   package let epoch: Int?
 
   package init(_ owner: Principal, epoch: Int?) {

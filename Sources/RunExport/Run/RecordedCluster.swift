@@ -15,19 +15,19 @@ struct RecordedCluster {
 
   let source: DiagramSource
   let steps: ClosedRange<Int>
-  /// The state of the cluster at the end of `steps`.
+  /// The state of the cluster after the last exported step.
   let world: World
   let formatter: EventFormatter
   let options: ExportOptions
   /// The selected diagrams, in the order in which they begin.
   let diagrams: [RecordedDiagram]
-  /// A diagram with lines and headings only, for a run without messages.
+  /// A placeholder diagram without arrows, shown when there are no messages.
   let emptyDiagram: RecordedDiagram
 
-  /// Records the main cluster and each cluster that runs beside it for comparison.
+  /// Returns a recording of the main cluster, and one of each cluster that it is compared with.
   ///
-  /// With `keepingContext`, a diagram keeps the messages that arrived before the first step of
-  /// `part`.
+  /// If `keepingContext` is true, the diagrams also show messages that arrived before `part`
+  /// begins.
   static func recordAll(
     in part: ExportPlan.Part, of model: Model, _ options: ExportOptions, keepingContext: Bool
   ) -> [RecordedCluster] {
@@ -83,7 +83,9 @@ struct RecordedCluster {
     emptyDiagram = placeholderDiagram
   }
 
-  /// The steps in which the selected messages are sent and received; nil if there are none.
+  /// The range of steps covered by the messages that match `--seq` or `--view`; nil if none match.
+  ///
+  /// Without those options, this is the whole of `steps`.
   var selectedSteps: ClosedRange<Int>? {
     guard options.filtersMessages else { return steps }
     guard let first = diagrams.map(\.steps.lowerBound).min(),

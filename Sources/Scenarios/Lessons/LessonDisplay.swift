@@ -6,6 +6,7 @@ package import PBFT
 package struct LessonDisplay: Hashable, Sendable {
   package private(set) var tabSelection: TabSelection?
   package private(set) var selectedReplica: ReplicaID?
+  /// Whether to use the enlarged layout for projectors; nil if the lesson does not say.
   package private(set) var usesLargeLayout: Bool?
   /// The items highlighted on screen, which are cleared when the lesson continues.
   package private(set) var highlights: [HighlightTarget] = []

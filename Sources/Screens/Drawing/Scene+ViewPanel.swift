@@ -8,8 +8,8 @@ internal import Simulation
 extension Scene {
   /// The view to display for the whole cluster.
   ///
-  /// Normally this is the highest view that any replica has entered. If no quorum is active in that
-  /// view, it is the highest view that any replica has requested.
+  /// This is the highest view in which a correct replica is active, provided that a quorum is
+  /// active in it. Otherwise it is the highest view that a correct replica has requested.
   var prevailingView: View {
     let (requestedView, enteredView): (View, View?) = world.highestViews
     let activeCount: Int = world.members.replicas.count { id in
@@ -20,8 +20,8 @@ extension Scene {
       ? enteredView ?? requestedView : requestedView
   }
 
-  /// Returns two alternative panel widths for the view number: one for double-width block digits,
-  /// and one for single-width digits.
+  /// Returns the two possible widths of the panel that shows the view number: with wide digits,
+  /// then with narrow digits.
   func viewPanelWidths(_ view: View) -> [Int] {
     let widthInDots: Int = max(BlockLetters(view.name).width, 4)
     return [2 * widthInDots + 3, max(widthInDots + 2, 8)]

@@ -1,18 +1,22 @@
 internal import Language
 internal import Simulation
 
-/// The shared state that a tab or window can access while it handles an input.
+/// The application state that a tab or window can access while it handles an input.
 ///
-/// The handler can change the cursor, the display and the notice directly, and requests anything
-/// else as a ``FollowUp``.
+/// The handler can change properties such as `cursor` directly. For other changes, it passes a
+/// ``DeferredAction`` to `request`.
 struct ActionContext {
-  /// The shared state before the input.
+  /// A read-only snapshot of the application state, taken before the input is handled.
   let scene: Scene
+  /// The current tab, and the selections that all tabs share.
   var cursor: Cursor
+  /// The size of the screen, and how much is shown on it.
   var display: Display
   var notice: Notice?
-  /// The last step that the tab has read while scanning the history, shown as progress; `.max` if
-  /// the tab reports no scan.
+  /// How far the tab has read through the history, as a step number.
+  ///
+  /// Some tabs read a long history in chunks, and the screen shows their progress. Other tabs leave
+  /// this at `.max`.
   var scannedStep: Int = .max
   fileprivate var followUps: [FollowUp] = []
 
@@ -58,7 +62,7 @@ enum FollowUp {
 }
 
 extension Model {
-  /// Runs `body` on a tab's state, and then performs each `FollowUp` that `body` requested.
+  /// Runs `body` on a tab's state, and then performs the actions that `body` requested.
   @discardableResult
   mutating func update<Owner: TabDefinition>(
     _ owner: Owner.Type, _ body: (inout Owner, inout ActionContext) -> Void
@@ -66,10 +70,11 @@ extension Model {
     withContext { body(&$0.tabs[owner], &$1) }
   }
 
-  /// Runs `body` with a new `ActionContext`, then applies the changes and `FollowUp` requests made
-  /// through that context.
+  /// Runs `body` with a new `ActionContext`, then applies its changes and performs the actions that
+  /// it requested.
   ///
-  /// If `isPlain` is true, the context shows the state as the line-based `--plain` mode sees it.
+  /// If `isPlain` is true, `body` sees the display settings of `--plain` mode: line-based output
+  /// and ASCII symbols.
   @discardableResult
   mutating func withContext(
     isPlain: Bool = false, _ body: (inout Model, inout ActionContext) -> Void

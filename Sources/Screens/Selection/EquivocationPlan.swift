@@ -2,19 +2,19 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// The commands that make a replica equivocate when the user asks for it by key press or from the
-/// fault menu.
+/// The commands that make a replica equivocate, as requested by a key press or from the fault menu.
 ///
-/// A primary cannot invent requests, so the plan includes two client requests for it to propose. A
-/// backup equivocates by colluding with an equivocating primary.
+/// A primary cannot invent requests, so its plan may also send two client requests. A backup
+/// colludes with an equivocating primary if possible, and otherwise sends conflicting votes.
 struct EquivocationPlan {
   private(set) var commands: [Command] = []
   private(set) var explanation: String?
 
   /// Plans the equivocation of replica `id`.
   ///
-  /// `countsCommands` is true when the user's commands are counted, as in an exercise. The plan is
-  /// then a single command, and `requestHint` tells the user how to send the client requests.
+  /// Set `countsCommands` when the number of commands matters, as in an exercise. The plan then has
+  /// a single command and sends no client requests. `requestHint` is the text that tells the user
+  /// how to send them.
   init(for id: ReplicaID, in world: World, countsCommands: Bool, _ requestHint: String) {
     let equivocators: [ReplicaID] = world.machines.filter {
       !world.isCrashed($0) && world.equivocation(of: $0) != nil
@@ -33,8 +33,8 @@ struct EquivocationPlan {
       return
     }
     let accomplices: [ReplicaID] = equivocators.filter { $0 != primary && $0 != id } + [id]
-    // Divide the backups between the primary's two conflicting requests again, so that each request
-    // still reaches a correct backup.
+    // This backup is about to become faulty. If the primary has not yet sent its two conflicting
+    // proposals, regroup their recipients so that each still reaches a correct backup.
     if world.conflictingProposals(of: primary) == nil,
       let oldEquivocation = world.equivocation(of: primary),
       oldEquivocation.shares.count == 2
@@ -68,8 +68,8 @@ struct EquivocationPlan {
     let requestNames: [RequestName] = zip(clients, unproposedRequests).map {
       RequestName($0.id, $1?.timestamp ?? $0.lastTimestamp.next)
     }
-    // Without arguments, `equivocate` uses the first two waiting requests. If a waiting request has
-    // already been proposed, the plan names its two requests explicitly.
+    // By default, `equivocate` picks the first two waiting requests. One of those may already have
+    // been proposed; in that case, choose the two requests explicitly.
     let hasUnexecutedProposal: Bool =
       world.summary(of: id).lastLoggedSequence > world.lastExecuted(of: id)
     commands = [
@@ -83,9 +83,11 @@ struct EquivocationPlan {
       of: zip(clients, unproposedRequests).filter { $1 == nil && $0.queue.isEmpty }.map(\.0.id))
   }
 
-  /// Returns an equivocation that sends a different request to each half of the correct backups.
+  /// Returns an equivocation that sends a different request to each half of the non-colluding
+  /// backups.
   ///
-  /// Colluding backups receive the first request.
+  /// Colluding backups receive the first request. With fewer than two non-colluding backups,
+  /// returns the default equivocation.
   private static func split(
     _ requests: [RequestName], by primary: ReplicaID, with accomplices: [ReplicaID], in world: World
   )

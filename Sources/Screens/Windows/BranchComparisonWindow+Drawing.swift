@@ -157,8 +157,8 @@ struct BranchComparisonDrawing: Drawing {
           "h\(left.lowWatermark.number)-\(left.highWatermark.number)",
           "h\(right.lowWatermark.number)-\(right.highWatermark.number)"))
     }
-    // The states can differ in the last replies to clients, which this window does not show. Show
-    // the state digests if no visible value reveals the difference.
+    // Two states can differ only in their cached replies to clients, which this window does not
+    // show. In that case, show the state digests to make the difference visible.
     if left.stateDigest != right.stateDigest, left.lastExecuted == right.lastExecuted,
       left.storeEntries == right.storeEntries
     {
@@ -210,10 +210,10 @@ struct BranchComparisonDrawing: Drawing {
     return facts
   }
 
-  /// Returns a label such as `12B PC·`.
+  /// Returns a log slot's label, such as `12B PC·`.
   ///
   /// It consists of the sequence number (12), the request's label (B), and flags for prepared,
-  /// committed and executed.
+  /// committed and executed. VR and Multi-Paxos show the name of the phase instead of flags.
   private func slotLabel(
     _ n: SequenceNumber, _ slot: ReplicaFacts.LogSlot?, _ requestLabels: DigestList
   ) -> String {

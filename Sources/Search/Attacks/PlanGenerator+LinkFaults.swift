@@ -1,14 +1,16 @@
 internal import PBFT
 internal import Simulation
 
-/// Generates the link faults that lose, delay or duplicate the messages of one view.
+/// Generates link faults that lose, delay or duplicate messages.
 extension PlanGenerator {
   /// Adds random link faults to one stage of the attack plan; each stage covers one view.
   ///
-  /// - Returns: The replicas that are exempt when one kind of vote is blocked; empty if no kind of
-  ///   vote is blocked.
+  /// One possible fault stops a kind of vote, such as COMMIT, from reaching some or all replicas.
+  ///
+  /// - Returns: The replicas that still receive that vote, or an empty array if this fault was not
+  ///   added.
   mutating func addLinkFaults(in stage: Int) -> [ReplicaID] {
-    // The last view rarely gets faults, so that it can commit a request.
+    // After the last view change, block messages only rarely, so that a request can commit.
     let isLastView: Bool = stage == viewChangeCount && stage > 0
     var random: RandomSource = seeds[.proposalLoss, stage]
     let backups: [ReplicaID] = startingState.members.filter {
@@ -37,8 +39,8 @@ extension PlanGenerator {
     return unblockedReplicas
   }
 
-  /// Drops one kind of message on the links to `receivers`, or holds it back until the next view
-  /// change.
+  /// Drops one kind of message on the links to `receivers`, or holds it back until the plan's next
+  /// stage.
   private mutating func block(
     _ kind: Message.Kind, to receivers: [ReplicaID], in stage: Int, _ random: inout RandomSource
   ) {

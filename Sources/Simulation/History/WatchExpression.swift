@@ -2,10 +2,11 @@ public import PBFT
 
 /// A property of one replica, such as its view, whose value the user can watch over time.
 public struct WatchExpression: Hashable, Sendable {
+  /// The replica property to watch.
   public enum Quantity: Hashable, Sendable {
     /// The view that the replica is in or is changing to.
     case view
-    /// The watermarks *h* and *H*.
+    /// The low watermark *h* and the high watermark *H*.
     case low, high
     /// The last executed sequence number.
     case executed

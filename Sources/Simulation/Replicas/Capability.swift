@@ -2,14 +2,13 @@ internal import PBFT
 
 /// A feature that only some protocols support.
 public enum Capability: Hashable, Sendable, CaseIterable {
-  /// PBFT's quorum certificates: every replica counts votes, and view changes carry the
-  /// certificates.
+  /// PBFT's quorum certificates, which each replica builds from votes and sends in view changes.
   ///
   /// See ``World/pbft(_:)``.
   case certificates
   /// Checkpoints, watermarks and the repair of a corrupt state.
   case checkpoints
-  /// The guided tour and the generated quizzes.
+  /// Teaching material that the program generates: the guided tour and quizzes.
   case generatedLessons
   /// Inspection tools: watch expressions, branch comparison, and explanations of why a replica is
   /// waiting.
@@ -17,7 +16,7 @@ public enum Capability: Hashable, Sendable, CaseIterable {
   /// Byzantine behaviour, rules that are switched off, and altered timers.
   case faultInjection
 
-  /// Whether a built-in protocol has this capability; a custom ``Node`` has no capabilities.
+  /// Whether the given built-in protocol has this capability.
   fileprivate func isOffered(by protocol: ReplicationProtocol) -> Bool {
     switch self {
     case .certificates: `protocol`.hasCertificates
@@ -40,7 +39,8 @@ public enum Capability: Hashable, Sendable, CaseIterable {
 }
 
 extension World {
-  /// Whether the cluster's protocol has the capability.
+  /// Whether the cluster's protocol has the capability; always false for a custom protocol
+  /// implemented as a ``Node``.
   public func supports(_ capability: Capability) -> Bool {
     `protocol`.map(capability.isOffered) ?? false
   }

@@ -45,12 +45,11 @@ extension QuizSheet {
     return lines.joined(separator: "\n")
   }
 
-  /// Returns the XML that scores a response, shows the feedback for a wrong choice, and then shows
-  /// the explanation.
+  /// Returns the XML that scores an answer and selects the feedback to show.
   ///
-  /// The structure is dictated by the Canvas learning platform. Canvas finds a choice's feedback
-  /// only through a condition that names the choice and adds to `FEEDBACK`. It finds the
-  /// explanation by the identifier `general`.
+  /// The Canvas learning platform requires this structure. Each wrong choice needs its own
+  /// condition, which adds that choice's feedback to `FEEDBACK`. The question's explanation must
+  /// have the identifier `general`.
   private static func responseProcessingXML(_ item: QuizItem) -> [String] {
     func showFeedbackXML(_ identifier: String) -> String {
       "<setOutcomeValue identifier=\"FEEDBACK\"><multiple><variable identifier=\"FEEDBACK\"/>"

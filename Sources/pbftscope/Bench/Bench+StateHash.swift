@@ -3,10 +3,10 @@ internal import Simulation
 
 /// A benchmark for hashing the state of a simulation.
 extension Bench {
-  /// Measures the microseconds per step to hash a state, and to compare it with an equal state
-  /// computed separately.
+  /// Measures how long it takes to hash a simulation state and to compare two equal states.
   ///
-  /// The cluster is under load, with a crashed primary and lossy links.
+  /// The states come from two separate runs of a cluster under load, with a crashed primary and
+  /// lossy links. Times are in microseconds.
   func measureStateHash(_ name: String, replicas: Int) throws {
     guard isSelected(name), let cluster = Cluster(replicaCount: replicas)
     else { return }

@@ -2,20 +2,22 @@ internal import Language
 internal import Platform
 internal import Screens
 
-/// The file `solved` in the journal folder, which lists the solved exercises one per line.
+/// The file that lists the user's solved exercises, one per line.
+///
+/// It is named `solved`, and is in the same folder as the autosave files.
 struct SolvedExercisesFile {
   private let path: String
   /// The solved exercises that were last read from the file or passed to `save`.
   private var storedExercises: SolvedExercises
-  /// The reason why the file must not be overwritten, such as a newer format version; nil if
-  /// overwriting is safe.
+  /// The reason why the file must not be overwritten, such as a newer format version; nil if no
+  /// reason was found.
   private(set) var readError: String?
 
   private static let formatVersion = 1
   /// The maximum number of bytes that are read; a valid file is far shorter.
   private static let maxBytes = 100_000
 
-  /// Reads the file; a missing file is not an error.
+  /// Reads the file; a missing or unreadable file gives an empty list and no error.
   init(in folder: StateFolder) {
     path = "\(folder.path)/solved"
     storedExercises = SolvedExercises()

@@ -13,7 +13,8 @@ struct DigestLabeller {
       labelledDigests: requestLabels, cluster: configuration.settings.cluster)
   }
 
-  /// Assigns a label to the digest of each proposal that is sent in the events.
+  /// Assigns a label to the digest of each proposal that is sent in the events, except for null
+  /// requests.
   ///
   /// Call this before printing any of the events. A primary logs a request before it sends the
   /// proposal, and that earlier event already needs the label.

@@ -80,8 +80,11 @@ struct GradeCommand: ParsableCommand {
     StandardStreams.writeMessage(notes.map { "pbftscope: \($0)" }.joined(separator: "\n"))
   }
 
-  /// Returns whether all files must be treated as one student's upload, because the output can hold
-  /// only one result.
+  /// Returns whether to grade all files as one student's submission.
+  ///
+  /// This is necessary when the output can hold only one result, as a Gradescope file does.
+  ///
+  /// - Throws: If that output is stdout and several students appear to have submitted answers.
   private func mustMergeStudents(_ students: [Student], _ exercise: Exercise) throws -> Bool {
     guard format.isSingleSubmission, students.count > 1 else { return false }
     if let output {
@@ -169,8 +172,9 @@ struct GradeCommand: ParsableCommand {
     try file.finishAndReport()
   }
 
-  /// The submission's metadata, from the environment variables that the autograding service
-  /// Classroom 50 sets.
+  /// The submission's metadata for a `classroom50` report; empty for other formats.
+  ///
+  /// "Classroom 50" is an autograding service, which passes the metadata in environment variables.
   private var classroomMetadata: GradeReport.Context {
     guard format == .classroom50 else { return [] }
     let environment = ProcessInfo.processInfo.environment

@@ -107,7 +107,7 @@ import Testing
   @Test(arguments: [
     "upload -o results.json", "upload/* -o results.json", "upload > results.json",
   ])
-  func `an upload with extra files still gives a single Gradescope results file`(arguments: String)
+  func `one student's submission of several files produces one Gradescope results file`(arguments: String)
     throws
   {
     try createFiles([
@@ -134,13 +134,13 @@ import Testing
     }
   }
 
-  @Test func `a submission cannot disable a rule through a protocol-specific command`() throws {
+  @Test func `a submission cannot disable a protocol rule by prefixing the command with "in pbft"`() throws {
     try createFiles(["rule-by-in.txt": "in pbft rule quorum off\n"])
     let output = try run("grade exercises/19-stuck-at-high-watermark rule-by-in.txt").output
     #expect(output.contains("0 of 4") && output.contains("rules cannot be changed here"))
   }
 
-  @Test func `a session from an earlier release is graded and counts as a solved exercise`() throws
+  @Test func `a correct solution saved by an earlier release still gets full marks`() throws
   {
     let session = "Tests/Released/07f9d94/sessions/exercise-two-and-two.pbft"
     #expect(try Program.run("grade \(Self.exercise) \(session)").output.contains("5 of 5"))
@@ -160,7 +160,7 @@ import Testing
     #expect(results.count == 2 && results.allSatisfy { $0.hasSuffix(",5") }, "\(results)")
   }
 
-  @Test func `validating an exercise warns if a student could earn points just by waiting`() throws
+  @Test func `the check command warns about an exercise that awards points for doing nothing`() throws
   {
     try createFiles(["wait.pbft": "request alice get x\ntask \"Wait.\"\ngoal R1 prepared 1\n"])
     let result = try run("check wait.pbft")

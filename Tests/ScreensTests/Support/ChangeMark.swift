@@ -90,7 +90,8 @@ enum Demo: String, CaseIterable {
     return Lesson(scenario)
   }
 
-  /// Returns a driver that has played the demo to its end.
+  /// Returns a driver that has played the demo up to its first question, or to its end if it has
+  /// none.
   func driverAtEnd() throws -> ScreenDriver {
     var driver = try ScreenDriver(lesson: lesson)
     for _ in 0..<30 { driver.press(.character(" ")) }

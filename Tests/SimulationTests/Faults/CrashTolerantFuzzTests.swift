@@ -4,8 +4,8 @@ import Search
 @testable import Simulation
 import Testing
 
-/// Tests that no message makes a VR or Multi-Paxos replica trap, although these replicas validate
-/// their input only lightly.
+/// Tests that random messages do not make a VR or Multi-Paxos replica trap, although these replicas
+/// validate their input only lightly.
 @Suite struct `Fuzzing VR and Multi-Paxos replicas` {
   @Test(arguments: [ReplicationProtocol.vr, .paxos])
   func `fuzzed VR and Multi-Paxos replicas never trap or execute beyond the end of their log`(
@@ -18,8 +18,8 @@ import Testing
           settings: Settings(of: replicationProtocol), seed: seed, clientCount: 2, scheme: .ideal))
       _ = try world.perform(.load(every: .milliseconds(200)))
       _ = try world.perform(.run(.seconds(1)))
-      // The fuzzer needs a PBFT cluster as a template. The fuzzed sequence numbers and views are
-      // either extreme or close to the values in that cluster.
+      // The fuzzer requires a PBFT cluster even for these protocols. It picks sequence numbers and
+      // views that are either close to that cluster's or extreme.
       var fuzzer = Fuzzer(TestCluster().world, as: r1, RandomSource(seed))
       for _ in 0..<150 {
         let message = fuzzer.crashTolerantMessage()

@@ -4,10 +4,12 @@ import Testing
 @testable import PBFT
 @testable import Simulation
 
-/// Checks which stored properties affect equality, the state hash and the search key (a hash that
-/// ignores time and the order of events).
+/// Checks which stored properties affect equality and hashing.
 ///
-/// The tests replace one property at a time with its value from another step of a random run.
+/// There are two hashes. The state hash identifies an exact state. The search key ignores time and
+/// the order of events, so that a search can recognise equivalent states.
+///
+/// Most tests replace one property at a time with its value from another step of the same run.
 @Suite struct `Equality and hashing of simulation states` {
   /// The successive states of each sample run: random PBFT runs with optional features, a VR run,
   /// and a run with rules disabled.
@@ -39,7 +41,7 @@ import Testing
       }
   }
 
-  @Test func `a replica's hashes cover every stored property, apart from known exceptions`() {
+  @Test func `a replica's hash depends on every stored property that is not explicitly exempt`() {
     let fields: [Field<Replica>] = [
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
       Field("reporting", \.reporting), Field("lastExecuted", \.lastExecuted),
@@ -75,14 +77,16 @@ import Testing
     #expect(
       fields.unlistedProperties(of: samples[0][0]) == []
         && epochFields.unlistedProperties(of: samples[0][0].epochState) == [])
-    // The hash ignores three properties. `reporting` is constant during a run, and `epochEnd`
-    // follows from `state`. `lastExecutionView` is hashed only for compatibility with release 0.1.
+    // Three properties never change the hash in this test:
+    // - `reporting` is hashed, but is constant during a run.
+    // - `epochEnd` is derived from `state`.
+    // - `lastExecutionView` is hashed only when emulating release 0.1.
     #expect(
       (fields + epochFields).ignoredFields(in: samples, by: hash) == [
         "reporting", "epochEnd", "lastExecutionView",
       ])
-    // The search key, which identifies equivalent states, additionally ignores clocks, timeout
-    // counts and timer tokens.
+    // `situation` is the hash by which a search recognises equivalent states. It also ignores the
+    // clock, the timeout count and the last timer token.
     #expect(
       (fields + epochFields).ignoredFields(in: samples, by: \.situation) == [
         "reporting", "epochEnd", "lastExecutionView", "consecutiveTimeouts", "lastTimerToken",
@@ -106,8 +110,8 @@ import Testing
     #expect(
       fields.ignoredFields(
         in: [Self.statesByRun.map { $0[0].settings } + [firstReleaseSettings]], by: hash) == [])
-    // `cluster`, `rulesOff` and `primaries` are checked separately below, because setting any of
-    // them also updates the derived vote thresholds and membership.
+    // `cluster`, `rulesOff` and `primaries` are tested separately below. Their setters update
+    // derived properties, so they cannot be replaced in isolation.
     #expect(
       fields.unlistedProperties(of: firstReleaseSettings) == [
         "cluster", "rulesOff", "primaries", "voteThresholds", "members",
@@ -119,7 +123,7 @@ import Testing
     #expect(Set(settingsVariants.map(hash)).count == settingsVariants.count)
   }
 
-  @Test func `a log slot's hash depends on every property except its derived vote counts`() {
+  @Test func `a log slot's hash depends on every stored property except the cached vote counts`() {
     let fields: [Field<Slot>] = [
       Field("sequence", \.sequence), Field("prePrepare", \.prePrepare), Field("batches", \.batches),
       Field("prepareVotes", \.prepareVotes), Field("commitVotes", \.commitVotes),
@@ -132,7 +136,7 @@ import Testing
     #expect(fields.ignoredFields(in: samples, by: hash) == [])
   }
 
-  @Test func `a client's hashes cover every stored property, apart from known exceptions`() {
+  @Test func `a client's hash depends on every stored property except its signer`() {
     let fields: [Field<Client>] = [
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
       Field("outstandingRequest", \.outstandingRequest), Field("replies", \.replies),
@@ -146,18 +150,17 @@ import Testing
     ]
     let samples = Self.statesByRun.map { $0.flatMap(\.clients) }
     #expect(fields.unlistedProperties(of: samples[0][0]) == [])
-    // The state hash and the search key (a hash that identifies equivalent states) both ignore
-    // `signer`, which is derived from the client's ID. The search key also ignores the last
-    // accepted reply, the timer token and `settings`. The replicas' hashes already cover the
-    // settings.
+    // The hash ignores `signer`, which is derived from the client's ID.
     #expect(fields.ignoredFields(in: samples, by: hash) == ["signer"])
+    // `situation` is the hash by which a search recognises equivalent states. It can ignore
+    // `settings` because the replicas' hashes include them.
     #expect(
       fields.ignoredFields(in: samples, by: \.situation) == [
         "signer", "settings", "lastAcceptedReply", "retryTimerToken",
       ])
   }
 
-  @Test func `comparing or hashing simulations ignores only the expected properties`() {
+  @Test func `a simulation's equality and hash depend on its nodes, network, disks and faults`() {
     let fields: [Field<World>] = [
       Field("now", \.now), Field("step", \.step), Field("replicas", \.replicas),
       Field("nodes", \.nodes), Field("clients", \.clients), Field("eventQueue", \.eventQueue),

@@ -2,8 +2,8 @@
 extension Replica {
   /// Restores a crashed replica from its disk alone.
   ///
-  /// The replica repeats the votes recorded on the disk. It never becomes active again in a view
-  /// that it has left.
+  /// The replica repeats the votes recorded on the disk. If the disk records that it left a view,
+  /// it does not become active in that view again.
   public init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
     telling reporting: ReportingOptions = .everything
@@ -62,8 +62,9 @@ extension Replica {
     }
   }
 
-  /// Restores the latest membership period (epoch) whose starting checkpoint the disk records as
-  /// stable.
+  /// Restores the replica's epoch, which is the period between two changes of membership.
+  ///
+  /// The replica enters a newer epoch only if the checkpoint that starts that epoch is stable.
   private mutating func resumeEpoch() {
     if let latestMembers = state.memberships.last(where: { $0.since <= stableProof.sequence }),
       latestMembers.epoch > view.epoch
@@ -134,8 +135,10 @@ extension Replica {
 }
 
 extension StableStorage {
-  /// Returns a violation for each view, vote, checkpoint or execution that `replica` has in memory
-  /// but has not written to this disk.
+  /// Returns violations for state that `replica` should have written to this disk but has not.
+  ///
+  /// The check covers its view, its own votes and checkpoints, its prepared certificates and its
+  /// executed batches.
   public func durabilityViolations(of replica: Replica) -> [RuleResult] {
     var results: [RuleResult] = []
     if view < replica.view || (view == replica.view && isActive != replica.isActive) {

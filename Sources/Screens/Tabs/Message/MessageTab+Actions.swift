@@ -58,7 +58,7 @@ extension MessageTab {
     syncInFlightSelection(&context)
   }
 
-  /// Scrolls the details pane by `distance` lines.
+  /// Scrolls the details pane by `distance` lines, or shows an error if that would pass either end.
   mutating func scrollDetails(by distance: Int, _ context: inout ActionContext) {
     let maxScroll = MessageDrawing(scene: context.scene, tab: self).maxDetailsScroll
     let newOffset = min(scrollOffset, maxScroll) + distance
@@ -133,8 +133,9 @@ extension MessageTab {
     context.cursor.selectedMessageID = messageID
   }
 
-  /// Reloads the selected message and its effects from the history if they are out of date; called
-  /// after every input.
+  /// Reloads the selected message and its effects from the history if they are out of date.
+  ///
+  /// Called after every input, but does nothing unless the Message tab is open.
   mutating func refresh(_ context: inout ActionContext) {
     guard context.cursor.tab == .message else { return }
     if messageID == nil { messageID = defaultMessage(in: context.scene) }
@@ -174,9 +175,9 @@ extension MessageTab {
     }
   }
 
-  /// Opens the window for altering the displayed message.
+  /// Opens the window for altering the displayed message, if that message is in flight.
   ///
-  /// If the message has not been sent yet, jumps to the step that sends it.
+  /// If a later step sends the message, jumps to that step instead. Otherwise shows an error.
   mutating func beginAltering(_ context: inout ActionContext) {
     if sentMessage == nil, let futureSendStep {
       return context.request(.time(.goTo(step: futureSendStep, branch: nil)))
@@ -187,8 +188,8 @@ extension MessageTab {
         selection(in: context.scene).copies.first.map(context.scene.notInFlightReason)
           ?? "no message has been sent; \(context.scene.hint(.request))")
     }
-    // Preselect the first available alteration. If the sender is not faulty, that is `corrupt`,
-    // which comes last in the list.
+    // Preselect the first alteration that is allowed. A message from a correct sender allows only
+    // the last one in the list: corruption by the network.
     let firstAvailableIndex =
       context.world.alterations(of: envelope).firstIndex { $0.unavailableReason == nil } ?? 0
     context.request(

@@ -2,8 +2,8 @@ internal import Simulation
 
 /// The history's branches in display order, each below the branch that it forked from.
 ///
-/// Among siblings, the latest fork comes first, so that the line from a parent down to a child
-/// never crosses another branch's bar.
+/// Branches with the same parent are listed latest fork first. This keeps the connecting lines from
+/// crossing other branches.
 struct BranchTree {
   struct Row: Hashable {
     let branch: Int
@@ -35,6 +35,6 @@ struct BranchTree {
     }
   }
 
-  /// The row of a branch.
+  /// Returns the row index of a branch, or 0 if the branch is unknown.
   func row(of branch: Int) -> Int { rows.firstIndex { $0.branch == branch } ?? 0 }
 }

@@ -67,7 +67,7 @@ import Testing
         && driver.model.display.isZoomed)
   }
 
-  @Test func `the zoom key is inactive while a window or a searchable list is open`() throws {
+  @Test func `pressing z does not zoom while a pop-up window or list is open`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("?"), .escape, .character("p"), .character("z"))
     #expect(!driver.model.display.isZoomed && driver.shows("press Esc to close it"))
