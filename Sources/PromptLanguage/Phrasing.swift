@@ -11,16 +11,17 @@ internal import Language
 /// ``PromptContext``, and `;` separates commands. If a slot or variable has several values, the
 /// command is repeated for each value.
 struct Phrasing: Sendable {
-  /// The name of the command whose help is shown for this phrasing's verbs.
+  /// The command that `help` describes when the user asks about one of `verbs`.
   let helpTopic: String
   /// The accepted verbs, without hyphens.
   ///
   /// A matching line must contain one of them, unless the list is empty.
   let verbs: [String]
   let verbsByFirstByte: [UInt8?: [String]]
-  /// Whether the verb must start the line and no filler word, such as `the`, may be skipped.
+  /// Whether matching is strict: the verb must come first, and filler words such as `the` are not
+  /// skipped.
   ///
-  /// Commands that can contain free text need this strict matching.
+  /// Commands that can contain free text need strict matching.
   let requiresExactWording: Bool
   /// Filler words, such as `the` and `please`, that are skipped during matching.
   let ignoredWords: Set<String>
@@ -44,7 +45,8 @@ struct Phrasing: Sendable {
     self.init(helpTopic, verbs, Set(Self.commonFillerWords + Self.words(ignoredWords)), patterns)
   }
 
-  /// Creates a phrasing whose verb, if any, must start the line, and in which no word is skipped.
+  /// Creates a phrasing that is matched strictly: the verb, if any, must come first, and filler
+  /// words are not skipped.
   init(_ helpTopic: String, leading verbs: String = "", _ patterns: KeyValuePairs<String, Meaning>)
   {
     self.init(helpTopic, verbs, [], patterns)
@@ -71,7 +73,7 @@ struct Phrasing: Sendable {
 enum Meaning: Sendable, ExpressibleByStringLiteral {
   /// Runs the commands that this template expands to.
   case commands(String)
-  /// Starts a new cluster that differs from the current one only in these settings.
+  /// Starts a new cluster with the current configuration, changed by the settings in this template.
   case settings(String)
   /// Runs nothing and shows an error.
   ///
@@ -111,10 +113,10 @@ struct CommandPattern: Sendable {
     choice.utf8.first.map { $0 >= UInt8(ascii: "A") && $0 <= UInt8(ascii: "Z") } == true
   }
 
-  /// Removes the hyphens from a pattern's word, because they are also removed from the user's
-  /// input.
+  /// Returns the word without hyphens, so that it matches user input, whose hyphens are also
+  /// removed.
   ///
-  /// Symbols such as `->` are unchanged.
+  /// A token that does not start with a letter, such as `->`, is unchanged.
   static func removingHyphens(_ word: String) -> String {
     word.first?.isLetter == true ? word.filter { $0 != "-" } : word
   }

@@ -1,11 +1,11 @@
 internal import Language
 package import PBFT
 
-/// A command that controls the program or its display.
+/// A command that controls the program or its display, rather than the cluster.
 ///
-/// It does not affect the cluster, and is not allowed in a scenario file.
+/// It is not allowed in a scenario file.
 package enum ScreenCommand: Hashable, Sendable {
-  /// A part of the display that is on or off.
+  /// A user-interface setting that can be turned on or off.
   package enum DisplayOption: String, Sendable, CaseIterable {
     case ascii, mouse, motion, details
   }
@@ -15,7 +15,7 @@ package enum ScreenCommand: Hashable, Sendable {
     case play, pause, replay, faster, slower, zoom, redraw, picture
     case faults, invariants, legend, tour, demos, exercises, quit
     case whereAmI = "where"
-    /// Quit if the session is autosaved.
+    /// `wq`: quits if the session is autosaved, and shows an error otherwise.
     case saveAndQuit = "wq"
   }
 
@@ -36,7 +36,7 @@ package enum ScreenCommand: Hashable, Sendable {
   package static let themes: [String] = ["dark", "light", "high-contrast", "mono"]
   package static let paces: [String] = ["x1/5", "x1/2", "x1", "x2", "x6", "x75"]
 
-  /// Parses a screen command; nil if the line does not start with the keyword of one.
+  /// Parses a line; returns nil if its first word is not the name of a `ScreenCommand`.
   init?(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     var parser: Parser = try Parser(text, in: vocabulary)
     if parser.consume("help") {

@@ -1,10 +1,10 @@
 package import PBFT
 package import Simulation
 
-/// A randomised run of VR or Multi-Paxos with every fault except Byzantine ones.
+/// A run of VR or Multi-Paxos with random non-Byzantine faults.
 ///
-/// Messages are reordered, duplicated and lost, timers fire at any moment, and up to f replicas at
-/// once crash, restart or recover lost state.
+/// Messages are reordered, duplicated and lost, the network is partitioned, and timers fire at any
+/// moment. Up to f replicas at once crash, restart or recover lost state.
 package struct CrashTolerantWalk: Sendable {
   private var trial: Trial
   private var randomSource: RandomSource
@@ -42,8 +42,10 @@ package struct CrashTolerantWalk: Sendable {
     world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
   }
 
-  /// A partition that separates the leader and some clients from the other nodes, so that the
-  /// leader keeps acting as leader.
+  /// A command that cuts the leader off from the other replicas.
+  ///
+  /// A random subset of the clients stays connected to the leader, so that it can keep proposing
+  /// requests.
   private var leaderPartition: Command {
     mutating get {
       let leader = world.machines.last { world.summary(of: $0).isLeader } ?? ReplicaID(0)
@@ -108,9 +110,10 @@ package struct CrashTolerantWalk: Sendable {
 
 /// The liveness check for VR and Multi-Paxos after the faults have stopped.
 extension Trial {
-  /// Submits requests until no client is waiting, then waits for all correct replicas to catch up.
+  /// Runs the cluster until every request is answered and all correct replicas have caught up.
   ///
-  /// Records a liveness failure if that takes too long.
+  /// Records a liveness failure if that takes too much simulated time. Gives up without a failure
+  /// at the step limit, or when `isOver` returns true.
   mutating func checkCrashTolerantLiveness(until isOver: () -> Bool) {
     // A recovering replica cannot lead, so several views in a row may fail, and each failure
     // doubles the timeout.
@@ -124,9 +127,9 @@ extension Trial {
       isAbandoned = world.step >= Self.maxSteps || isOver()
       if isAbandoned { return }
       attempt(.run(.seconds(1)))
-      // Keep sending requests while any client is waiting, because a lagging replica notices
-      // missing entries only when another request arrives. No further request is needed after that,
-      // because the leader announces the final commit by itself.
+      // Stop sending new requests once no client is waiting. Until then they are needed, because
+      // only a new request makes a lagging replica notice its missing entries. The leader announces
+      // the final commit without a further request.
       if isLoadRunning, world.clients.allSatisfy({ $0.outstandingRequest == nil }) {
         attempt(.load(every: nil))
         isLoadRunning = false

@@ -46,8 +46,8 @@ extension RealProgram {
       async throws
     {
       var mirror = try await MirroredTerminal.started()
-      // The test skips the keys s (write files) and S (list demos). It predicts the screen with an
-      // in-process model, and that model cannot perform those two actions.
+      // The test skips q (quit), s (write files) and S (list demos). It predicts the screen with an
+      // in-process model, which cannot write files or list demos.
       let letters = "abcdefghijklmnoprtuvwxyzABCDEFGHIJKLMNOPQRTUVWXYZ"
       for letter in letters {
         try mirror.type(String(letter))

@@ -7,21 +7,20 @@ import Testing
 
 @testable import pbftscope
 
-/// Runs the first seeds of the `soak --mixed` command.
+/// Performs the same random runs as `pbftscope soak --mixed`, for a limited number of seeds.
 ///
-/// Each seed gives a random run with several optional protocol features enabled at once.
+/// Each run enables a random combination of optional protocol features.
 @Suite struct `Random runs that combine optional protocol features` {
   @Test(arguments: 0..<2)
   func `random runs that combine optional protocol features stay safe and live`(
     part: Int
   ) {
     var reconfiguredClusters: [(settings: Settings, size: Int)] = []
-    // These are regression seeds. With the first, a replica falls behind while it holds a
-    // conflicting proposal. With the second, a replica falls behind with a conflicting vote.
+    // Regression seeds in which a replica falls behind while it holds a conflicting proposal
+    // (22_038) or a conflicting vote (5_021_215).
     let conflictSeed: UInt64 = part == 0 ? 22_038 : 5_021_215
-    // These regression seeds cover two rare cases. In the first, a proposal arrives so late that
-    // its timestamp differs too much from the receiver's clock. In the second, only one correct
-    // replica has executed a batch.
+    // Two more regression seeds. With 44_464, a proposal arrives so late that its timestamp is too
+    // far from the receiver's clock. With 41_439, only one correct replica has executed a batch.
     let rareCaseSeed: UInt64 = part == 0 ? 44_464 : 41_439
     for seed in Seeds.part(part, of: 2, outOf: 300) + [conflictSeed, rareCaseSeed] {
       var walk = RandomWalk(seed: seed, mixed: true, optimised: seed != conflictSeed)
@@ -46,7 +45,7 @@ import Testing
   }
 
   @Test
-  func `a random run detects a stalled view change when an old bug is switched back on`()
+  func `a random run that emulates release 0.3 detects that release's stalled view change`()
     throws
   {
     var legacyWalk = RandomWalk(seed: 13, mixed: true, like: .third)

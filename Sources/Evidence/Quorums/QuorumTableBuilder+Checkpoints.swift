@@ -10,8 +10,8 @@ extension QuorumTableBuilder {
       guard proof.sequence == checkpoint,
         let vote = proof.checkpoints.first(where: { $0.replica == voteStatus.sender })
       else {
-        // The proof of a stable checkpoint keeps only the CHECKPOINTs that it needs; the others are
-        // discarded.
+        // Only the CHECKPOINTs in the proof of the last stable checkpoint survive garbage
+        // collection.
         voteStatus.state = .discarded
         return
       }

@@ -1,7 +1,8 @@
 package import PBFT
 package import Simulation
 
-/// One row of a sequence diagram: a message to all its recipients, or an event at one node.
+/// One row of a sequence diagram: a message to all its recipients, an event, or a collapsed group
+/// of STATUS messages.
 package struct SequenceDiagramRow: Sendable {
   package enum Content: Sendable {
     case message(Message)
@@ -71,7 +72,6 @@ package struct DeliveryOutcome: Hashable, Sendable {
 }
 
 extension TraceEvent.Kind {
-  /// Whether the event happened at the second copy (the twin) of a Byzantine replica that runs
-  /// twice.
+  /// Whether the event happened at a twin: a second running copy of a Byzantine replica.
   package var isAtTwin: Bool { if case .ofTwin = self { true } else { false } }
 }

@@ -3,7 +3,7 @@ internal import Language
 package import PBFT
 internal import Simulation
 
-/// Describes the MAC of a message for each receiver (§5.2).
+/// Describes a message's authenticator, which holds one MAC per receiver (§5.2).
 extension DeliveryFormatter {
   /// One entry of an authenticator.
   package struct MACEntry: Hashable, Sendable {
@@ -29,8 +29,8 @@ extension DeliveryFormatter {
   /// Whether the message has MACs instead of a signature.
   package var hasMACs: Bool { !sentCopy.message.authenticator.isEmpty }
 
-  /// The key number and validity of the MAC for this recipient; nil if the message has no MAC for
-  /// it.
+  /// The status of the recipient's MAC, and the number of the session key used for it; nil if the
+  /// message has no MAC for the recipient.
   package var recipientMAC: (keyNumber: Int, status: MACEntry.Status)? {
     entries(of: sentCopy.message, computesTags: false).first { $0.receiver == sentCopy.to }
       .map { ($0.keyNumber, $0.status) }
@@ -85,8 +85,8 @@ extension DeliveryFormatter {
     guard case .newView(let newView) = sentCopy.message, case .replica(let id) = sentCopy.to else {
       return nil
     }
-    // Skip the recipient's own VIEW-CHANGE, and the primary's, which is authenticated by the
-    // NEW-VIEW's MAC.
+    // Two VIEW-CHANGEs need no check: the recipient's own and the primary's. The MAC of the
+    // NEW-VIEW already authenticates the primary's.
     let otherViewChanges: [ViewChange] = newView.viewChanges.filter {
       $0.replica != id && $0.replica != newView.replica
     }
@@ -124,9 +124,10 @@ extension DeliveryFormatter {
       tag: Self.hexadecimal(tag))
   }
 
-  /// Returns whether the receiver had already replaced `key` when the message arrived.
+  /// Returns whether the receiver rejected the message because it had already replaced `key`.
   ///
-  /// If the message has not arrived, `key` is compared with the receiver's current key.
+  /// If the receiver has not processed the message, returns whether `key` differs from the
+  /// receiver's current key.
   private func isOldKey(_ key: Int, of message: Message, at receiver: Principal) -> Bool {
     // The keys of clients never change.
     guard case .replica = message.author, case .replica(let id) = receiver else { return false }

@@ -33,8 +33,8 @@ extension Narrator {
     return multicasts
   }
 
-  /// Returns a long and a short description of an equivocation; nil if all recipients are sent the
-  /// same request.
+  /// Returns a long and a short description of an equivocation; nil if no faulty node equivocates
+  /// in its own name.
   ///
   /// An example is `R0 equivocates: seq 1 is A for R1 and R2, B for R3`.
   func equivocationDescriptions(in stepEvents: [TraceEvent]) -> [String]? {
@@ -91,8 +91,8 @@ extension Narrator {
     } + withheldMessages.map { "withholds \($0.kind.rawValue) from \(names($0.recipients))" }
   }
 
-  /// Returns a phrase such as ` with an invalid MAC for R1`; empty if every recipient's MAC is
-  /// valid.
+  /// Returns a phrase such as ` with an invalid MAC for R1`; empty if no replica gets an invalid
+  /// MAC, or if the sender is forged.
   private func invalidMACPhrase(in multicast: Multicast) -> String {
     guard !multicast.message.authenticator.isEmpty, multicast.message.isFromClaimedSender else {
       return ""
@@ -109,7 +109,7 @@ extension Narrator {
     nodes.count > 4 ? "\(nodes.count) replicas" : EventFormatter.list(nodes.map(\.description))
   }
 
-  /// Describes a message, including every field that a faulty sender may have changed.
+  /// Describes a message with the main fields that a faulty sender may have changed.
   private func contentText(_ message: Message) -> String {
     func entriesText(_ pairs: [(SequenceNumber, Digest)]) -> String {
       pairs.isEmpty
@@ -141,8 +141,10 @@ extension Narrator {
     return "\(message.kind.rawValue) (\(fields.joined(separator: ", ")))"
   }
 
-  /// Names a defect in a message's attached requests or state, which the displayed digest would not
-  /// reveal.
+  /// Returns a label such as `forged request` if the requests or state attached to a message are
+  /// invalid.
+  ///
+  /// The message's digest alone would not show the user such a defect.
   private func attachmentDefects(in message: Message) -> [String] {
     switch message {
     case .prePrepare(let proposal, let batch?):

@@ -5,8 +5,7 @@ internal import Simulation
 
 /// Sentences that explain why a request is waiting or a sequence number has not advanced.
 extension EventFormatter {
-  /// Explains in one line why a request is waiting, giving each reason with any command that would
-  /// help.
+  /// Explains in one line why a request is waiting, and suggests commands that would help.
   package func sentence(_ waiting: WaitingRequest) -> String {
     "\(waiting.request) is waiting: \(sentence(waiting.reason))"
   }
@@ -65,8 +64,7 @@ extension EventFormatter {
     clauses(of: reason, under: nil).map { String(repeating: "  ", count: $0.depth) + $0.text }
   }
 
-  /// Flattens a reason and its causes into clauses, omitting any repeated reason together with its
-  /// causes.
+  /// Flattens a reason and its causes into clauses, omitting clauses that add no information.
   private func clauses(of reason: Reason, under parent: Reason.Fact?) -> [Clause] {
     var clauses: [Clause] = []
     add(reason, under: parent, depth: 0, to: &clauses)
@@ -78,8 +76,8 @@ extension EventFormatter {
   private func add(
     _ reason: Reason, under parent: Reason.Fact?, depth: Int, to clauses: inout [Clause]
   ) {
-    // Omit the clause "has not reached this phase" if its only cause is too few votes, because the
-    // vote count already says so.
+    // Omit a clause such as "R1 has not prepared seq 1" if its only cause is too few votes. The
+    // vote count already implies it.
     if case .notYet(let replica, _, _) = reason.fact, reason.causes.count == 1,
       case .votes(_, _, replica, _, _) = reason.causes[0].fact
     {
@@ -89,7 +87,7 @@ extension EventFormatter {
     if let suggestedCommand = reason.remedy, Self.isWorthSuggesting(suggestedCommand) {
       text += " (try `\(suggestedCommand.text)`)"
     }
-    // Skip a repeated clause, unless it has causes here and had none where it appeared before.
+    // Repeat a clause only to list causes that its earlier occurrence lacked.
     guard !clauses.contains(where: { $0.text == text && ($0.isExplained || reason.causes.isEmpty) })
     else { return }
     clauses.append((text, depth, !reason.causes.isEmpty))
@@ -114,7 +112,8 @@ extension EventFormatter {
       (missingCount, recipient) = (requiredCount - receivedCount, replica)
     case .viewChanges(_, _, _, let receivedCount, let requiredCount):
       missingCount = requiredCount - receivedCount
-      // Views never decrease, so a replica in a later view will not request this view.
+      // Leave out replicas that are already in a later view. Views never decrease, so they will not
+      // send the missing VIEW-CHANGE.
       causes.removeAll { if case .elsewhere = $0.fact { true } else { false } }
     default: return ""
     }
@@ -127,11 +126,12 @@ extension EventFormatter {
       : "; any \(missingCount) of \(senderList) would be enough"
   }
 
-  /// Returns the replica whose missing vote `cause` explains; nil for other causes, such as a vote
-  /// for another request.
+  /// If `cause` explains why a replica's vote is missing, returns that replica.
+  ///
+  /// Returns nil for other causes, such as a vote for a different request.
   private static func missingVoter(_ cause: Reason, to recipient: ReplicaID?) -> ReplicaID? {
     switch cause.fact {
-    // The voter has not yet received the message that it would vote on.
+    // `recipient` sent the message to be voted on, but `voter` has not received it.
     case .message(_, .replica(recipient), .replica(let voter), _): voter
     case .message(_, .replica(let replica), _, _), .down(let replica), .recovering(let replica),
       .misbehaves(let replica, _),
@@ -291,8 +291,8 @@ extension EventFormatter {
 
   /// Describes a missing message.
   ///
-  /// If the enclosing reason `parent` already names the recipient, the text omits the recipient, as
-  /// in `R2's COMMIT`.
+  /// The text may omit the recipient, as in `R2's COMMIT`, if the enclosing reason `parent` already
+  /// names it.
   private func clause(
     _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ problem: Reason.DeliveryProblem,
     under parent: Reason.Fact?

@@ -16,7 +16,7 @@ package struct ViewChangeFormatter: Sendable {
   /// The settings of the epoch (membership period) that the view belongs to.
   let settings: Settings
 
-  /// The symbols that replace words where space is short.
+  /// The symbols that stand for "done", "refused" and "faulty" where space is short.
   package struct Symbols: Sendable {
     let done, refused, faulty: String
 
@@ -58,8 +58,8 @@ package struct ViewChangeFormatter: Sendable {
   /// The calculation that selects this view's primary, such as `1 mod 4`.
   package var primaryFormula: String {
     if view.epoch > 0 {
-      // After a reconfiguration, the primary is not chosen by replica number. It is chosen by
-      // position in a list that starts with the members kept from the previous configuration.
+      // After a reconfiguration, the members take turns as primary in the order of a list, not by
+      // replica number. The list starts with the replicas that were already members.
       return "position \(view.numberInEpoch % members.count + 1) in "
         + spaceSeparatedNames(settings.members.primaryOrder)
     }

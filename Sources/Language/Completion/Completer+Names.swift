@@ -33,8 +33,7 @@ extension Completer {
     ]
   }
 
-  /// The arguments of the `timers` command, which makes the running view-change timers expire
-  /// together or in turn.
+  /// The completions for the `timers` command, which reschedules the running view-change timers.
   var timerSpreadOptions: [Completion] {
     [
       Completion("tie", "the timers all expire at the same instant"),

@@ -32,9 +32,10 @@ extension Session {
 }
 
 extension Session.Entry {
-  /// Returns whether `line`, the text of this session entry, is certain to be complete.
+  /// Returns true if this entry's source text, `line`, cannot be a truncated form of a longer line.
   ///
-  /// For example, the result is false for `step 1`, which could be a truncated `step 12`.
+  /// For example, the result is false for `step 1`, which could be the start of `step 12`. It is
+  /// also false when in doubt.
   package func isComplete(as line: String, in vocabulary: Vocabulary) -> Bool {
     switch self {
     // These lines would not parse if they were truncated. For example, a hash has a fixed length,

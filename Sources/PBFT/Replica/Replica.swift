@@ -9,7 +9,8 @@ public struct Replica: Hashable, Sendable {
   public internal(set) var settings: Settings
   /// The replica's private keys.
   public internal(set) var signer: Signer
-  /// The kinds of event that the replica reports to observers through its effects.
+  /// The optional events, such as executions and disk writes, that the replica reports to
+  /// observers.
   public package(set) var reporting: ReportingOptions
 
   /// The view, log, CHECKPOINTs and VIEW-CHANGEs (§4.2), grouped because a reconfiguration replaces
@@ -19,23 +20,29 @@ public struct Replica: Hashable, Sendable {
   public internal(set) var lastExecuted = SequenceNumber.zero
   /// The service's state and the last-reply table after `lastExecuted`.
   public internal(set) var state = Snapshot()
-  /// The newest unexecuted request of each client, in order of receipt.
+  /// The requests that are waiting to execute, in order of receipt.
+  ///
+  /// Normally only the newest request of each client is kept.
   public internal(set) var waitingRequests: [WaitingRequest] = []
 
   /// The proof of the last stable checkpoint.
   public internal(set) var stableProof = StableProof.initial
-  /// The proof of the latest stable checkpoint, kept here instead of being applied while garbage
-  /// collection is disabled.
+  /// The proof of a stable checkpoint that has not moved the watermarks, because garbage collection
+  /// is disabled.
+  ///
+  /// The watermarks move when garbage collection is enabled again.
   var deferredStableProof: StableProof?
-  /// The replica's own checkpoints, in order from the last stable checkpoint.
+  /// The replica's own checkpoints, oldest first.
+  ///
+  /// Those before the last stable checkpoint are garbage-collected.
   public internal(set) var ownCheckpoints: [OwnCheckpoint] = []
 
   /// Messages of views not yet entered, in order of arrival.
   public internal(set) var bufferedMessages: [Message] = []
   /// The last view in which the replica executed a new request.
   ///
-  /// In the compatibility mode for PBFTScope 0.1, the view-change timeout doubles with every later
-  /// view.
+  /// When PBFTScope 0.1 is emulated, the view-change timeout doubles once for each view after this
+  /// one.
   var lastExecutionView: View = View(0)
 
   /// The state transfer in progress, if any.
@@ -89,7 +96,7 @@ public struct Replica: Hashable, Sendable {
   public struct Transfer: Hashable, Sendable {
     public let sequence: SequenceNumber
     public let digest: Digest
-    /// The replicas that vouch for the digest.
+    /// The replicas that may be asked for the state; initially those that vouch for the digest.
     public private(set) var sources: [ReplicaID]
     /// The zero-based number of the current fetch attempt.
     public internal(set) var attempt: Int
@@ -99,16 +106,17 @@ public struct Replica: Hashable, Sendable {
     /// afterwards (not in the paper).
     ///
     /// If some sources are silent, asking one at a time could take longer than the view-change
-    /// timeout.
+    /// timeout. The legacy behaviour `askingOneSourceAtATime` does so anyway.
     package func sourcesToAsk(under settings: Settings) -> [ReplicaID] {
       attempt == 0 || settings.usesLegacy(.askingOneSourceAtATime)
         ? [source] : [source] + sources.filter { $0 != source }
     }
 
-    /// Advances to the next source, and adds `members` to the sources.
+    /// Picks the next replica to ask for the state, and adds the cluster's current `members` to the
+    /// candidates.
     ///
-    /// The original sources may have left the cluster, in which case the current members hold the
-    /// state.
+    /// A reconfiguration may have removed the original candidates, in which case the current
+    /// members hold the state.
     mutating func advanceSource(adding members: [ReplicaID]) {
       attempt += 1
       for member in members where !sources.contains(member) { sources.append(member) }
@@ -122,8 +130,7 @@ public struct Replica: Hashable, Sendable {
       case request(Request)
       /// The timer waits for the NEW-VIEW of the view that the replica is changing to.
       case newView
-      /// The timer waits for the next sequence number to execute while a reconfiguration is
-      /// pending.
+      /// A reconfiguration is pending, and the timer waits for the next sequence number to execute.
       case change
     }
     let token: Int
@@ -175,15 +182,19 @@ public struct Replica: Hashable, Sendable {
   /// Returns the phase of a sequence number at this replica in the current view.
   public func phase(of n: SequenceNumber) -> Phase { log[n]?.phase(in: settings) ?? .empty }
 
-  /// Whether h < n ≤ H (§4.2); disabled rules can remove either bound.
+  /// Whether h < n ≤ H (§4.2).
+  ///
+  /// H is ignored if garbage collection is disabled. Both h and H are ignored if the watermark
+  /// check is disabled.
   @inline(__always)
   func isWithinWatermarks(_ n: SequenceNumber) -> Bool {
     log.contains(n)
       || (settings.ignoresHighWatermark && n > (isOff(.withinWatermarks) ? .zero : lowWatermark))
   }
 
-  /// Replaces the signer with another of the same owner, to continue a simulation under a different
-  /// signature scheme.
+  /// Switches the replica to a different signature scheme during a simulation.
+  ///
+  /// `signer` must belong to this replica.
   public mutating func use(_ signer: Signer) {
     self.signer = signer.advanced(toEpoch: self.signer.epoch).withSessionKeys(of: self.signer)
   }
@@ -193,8 +204,10 @@ public struct Replica: Hashable, Sendable {
     return lastTimerToken
   }
 
-  /// Returns whether an expiry with this token is valid: it belongs to the running timer, or the
-  /// user triggered it.
+  /// Returns whether to act on a timer expiry, rather than ignore it as stale.
+  ///
+  /// The result is true if the token is the running timer's, if the user fired the timer, or if
+  /// this check is disabled.
   func isCurrentTimer(_ token: Int, running: Int?) -> Bool {
     satisfies(.timerCurrent, token == running || token == Self.forcedToken)
   }

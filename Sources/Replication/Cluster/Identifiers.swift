@@ -16,7 +16,7 @@ public struct ReplicaID: Hashable, Comparable, Sendable, CustomStringConvertible
   @inlinable public static func < (lhs: Self, rhs: Self) -> Bool { lhs.number < rhs.number }
 }
 
-/// One of the clients *c*, written by name: `alice`, `bob`, ….
+/// The ID of a client (*c* in the paper), displayed as a name such as `alice` or `bob`.
 public struct ClientID: Hashable, Comparable, Sendable, CustomStringConvertible {
   /// The client's zero-based number.
   ///
@@ -37,8 +37,7 @@ public struct ClientID: Hashable, Comparable, Sendable, CustomStringConvertible 
   /// Whether this client may change the cluster's membership.
   public var isAdministrator: Bool { number & 0x80 != 0 }
 
-  /// The client's zero-based number without its top bit, which marks the client that may
-  /// reconfigure the cluster.
+  /// The client's zero-based index: `number` with the `isAdministrator` bit cleared.
   ///
   /// Equality and order depend only on this index.
   @inlinable public var index: Int { Int(number & 0x7F) }
@@ -99,6 +98,8 @@ public struct View: Hashable, Comparable, Sendable, CustomStringConvertible {
   public init(_ numberInEpoch: Int, in epoch: Int) { number = epoch << 40 | numberInEpoch }
 
   /// The membership epoch that the view belongs to, 0 until the first reconfiguration.
+  ///
+  /// In Multi-Paxos, this is the ballot's round number instead.
   public var epoch: Int { number < 0 ? 0 : number >> 40 }
 
   @inlinable public var numberInEpoch: Int { number < 0 ? number : number & (1 << 40 - 1) }

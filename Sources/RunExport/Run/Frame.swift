@@ -5,7 +5,7 @@ internal import Simulation
 
 /// One simulation step as shown in an exported web page or screen recording.
 struct Frame {
-  /// The index of the range of exported steps, in `ExportPlan.parts`, that contains this frame.
+  /// The index in `ExportPlan.parts` of the step range that contains this frame.
   let partIndex: Int
   let moment: Moment
   /// The index of the lesson pause that this frame shows, if any.
@@ -16,7 +16,7 @@ struct Frame {
 }
 
 extension RunExporter {
-  /// A summary of each pause in the lesson, or an empty array if all the summaries are empty.
+  /// One summary for each point at which the lesson pauses; empty if no pause has anything to show.
   var lessonPauseSummaries: [StopSummary] {
     let summaries: [StopSummary] = model.lesson?.stopSummaries(in: model.history) ?? []
     return summaries.allSatisfy(\.isEmpty) ? [] : summaries
@@ -33,8 +33,8 @@ extension RunExporter {
 
   /// Calls `body` for each frame of an export plan, with the model moved to the frame's step.
   ///
-  /// As when the user steps with the arrow keys, steps with only routine background traffic are
-  /// skipped, unless the export options include them.
+  /// By default, steps with no effect on the protocol are skipped, as they are by the arrow keys.
+  /// Steps with a note, and the first and last step of each range, always get a frame.
   func visitFrames(
     of plan: ExportPlan, _ clusters: [[RecordedCluster]], hasStops: Bool,
     _ body: (Frame, Model) -> Void
@@ -71,10 +71,10 @@ extension RunExporter {
     Set(clusters.flatMap(\.diagrams).flatMap { $0.arrowHistories.joined().map(\.step) })
   }
 
-  /// Returns whether the history's current step gets a frame.
+  /// Returns whether the history's current step passes the export's filters.
   ///
-  /// `selectedSteps` holds the steps of the messages that `--seq` or `--view` selects, and is nil
-  /// without those options.
+  /// With `--seq` or `--view`, `selectedSteps` holds the steps that involve a matching message.
+  /// Otherwise it is nil.
   private func showsCurrentStep(_ history: History, _ selectedSteps: Set<Int>?) -> Bool {
     let isDelivery: Bool = history.recentEvents.last?.first?.kind.messageWithID != nil
     if isDelivery, selectedSteps?.contains(history.step) == false { return false }

@@ -11,8 +11,9 @@ struct RecordedDiagram {
   let arrowHistories: [ArrowHistory]
   /// The steps from the diagram's first message to the last change of any of its arrows.
   let steps: ClosedRange<Int>
-  /// The last step whose crashes and restarts the diagram shows; normally the step before the next
-  /// diagram begins.
+  /// The step up to which the diagram shows crashes and restarts.
+  ///
+  /// This is normally the step before the next diagram begins.
   var lastShownStep: Int
   /// The view that the diagram belongs to.
   ///
@@ -41,10 +42,10 @@ struct RecordedDiagram {
         && view.epoch == requestedView.numberInEpoch
   }
 
-  /// The step at which the replicas begin to order the request, or the diagram's first step if it
+  /// The step of the first ordering message, such as a PRE-PREPARE; the diagram's first step if it
   /// shows no ordering.
   ///
-  /// Ordering begins with the first message that is not a REQUEST, a READ or a reply to a READ.
+  /// Any message counts except a REQUEST, a READ or a reply to a READ.
   var proposalStep: Int {
     guard case .sequence = diagram.subject else { return steps.lowerBound }
     let firstOrderingArrow: ArrowHistory? = arrowHistories.first {
@@ -56,6 +57,8 @@ struct RecordedDiagram {
 
   /// Returns the kinds of the messages that are in flight at a step, or whose status changes at
   /// that step.
+  ///
+  /// Messages to a node for which `isDown` returns true are left out.
   func activeMessageKinds(at step: Int, excluding isDown: (Principal) -> Bool) -> [Message.Kind] {
     arrowHistories.compactMap { arrowHistory in
       guard let state = arrowHistory.last(where: { $0.step <= step }),

@@ -22,8 +22,8 @@ extension Model {
     if topic == "commands" { return Self.commandList }
     let firstWord: String = String(topic.prefix { $0 != " " })
     let guide: CommandGuide? = CommandGuide(meaning: topic) ?? CommandGuide(meaning: firstWord)
-    // If the topic is both a command alias and the name of a key binding that has no command, show
-    // help for the key binding. The line-based `--plain` mode shows help for the command instead.
+    // Show help for a key binding if no command matches the topic. Outside `--plain` mode, a key
+    // binding that has no command also takes priority over a command alias of the same name.
     if guide?.name != topic, !display.isPlainMode || guide == nil,
       let binding = keyBinding(named: topic),
       binding.command == nil || guide == nil
@@ -46,7 +46,8 @@ extension Model {
     "there is no help for \(topic); try `help \(CommandGuide.nearestVerb(to: topic) ?? "commands")`"
   }
 
-  /// Finds a key binding by name, among those that work on the current tab.
+  /// Finds a key binding by name, among those that work on the current tab, except the one that
+  /// opens the command palette.
   ///
   /// `words` may be the binding's on-screen hint or its name in the settings file.
   func keyBinding(named words: String) -> KeyBinding? {

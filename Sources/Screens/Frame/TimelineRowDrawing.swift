@@ -69,7 +69,7 @@ struct TimelineRowDrawing: ClickableDrawing {
   ) {
     guard region.columns > 0 else { return }
     let firstCell = bar.cell(of: steps.lowerBound)
-    // The first cell shows the start of the line, so event symbols that would fall there move to
+    // The first cell is reserved for the symbol that starts the timeline, so event symbols begin in
     // the second cell.
     let firstMarkCell = min(firstCell + 1, region.columns - 1)
     let lastCell = max(bar.cell(of: steps.upperBound), firstMarkCell)
@@ -105,17 +105,18 @@ struct TimelineRowDrawing: ClickableDrawing {
     }
   }
 
-  /// Returns the range of steps that one cell of the timeline bar represents.
+  /// Returns the steps whose events are shown in one cell of the timeline bar; nil if there are
+  /// none.
   ///
-  /// The cell `firstMarkCell` also represents the steps of the preceding cell, because that cell
-  /// shows the line's start symbol.
+  /// The timeline's first cell cannot show events, so its steps are added to the second cell,
+  /// `firstMarkCell`.
   private func stepRange(
     of cell: Int, _ firstMarkCell: Int, _ bar: TimelineBar, _ steps: ClosedRange<Int>,
     isBranch: Bool
   ) -> ClosedRange<Int>? {
     let cellSteps = bar.steps(of: cell)
     guard cell == firstMarkCell else { return cellSteps }
-    // A branch begins with the step after its fork.
+    // The step at which a branch forks belongs to the parent branch, so skip it.
     let firstStep = steps.lowerBound + (isBranch ? 1 : 0)
     let lastStep = min(
       cellSteps?.upperBound ?? bar.steps(of: cell - 1)?.upperBound ?? 0, steps.upperBound)

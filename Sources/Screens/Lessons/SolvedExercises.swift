@@ -28,12 +28,12 @@ package struct SolvedExercises: Hashable, Sendable {
 }
 
 extension Model {
-  /// Whether the task on the screen is solved.
+  /// Whether the open lesson or exercise is showing a graded task that the user has solved.
   var hasSolvedTask: Bool {
     lesson?.attempt.map { $0.attempt.assignment.isTask && $0.attempt.isSolved } == true
   }
 
-  /// Whether an exercise is open that the user has never solved, regardless of the current step.
+  /// Whether the open scenario is an exercise that the user has not solved, either now or earlier.
   var isExerciseUnsolved: Bool {
     lesson?.scenario.exercise != nil && !hasSolvedTask
       && openExercise.flatMap { library.solvedExercises.fewestCommands(for: $0) } == nil
@@ -41,7 +41,8 @@ extension Model {
 
   private var exercises: [DemoFile] { library.demos.filter { $0.kind == .exercise } }
 
-  /// The exercise that is open, from its own file or from a saved session.
+  /// The exercise that the user is working on, whether opened directly or resumed from a saved
+  /// session.
   private var openExercise: DemoFile? {
     if let file = exercises.first(where: { $0.path == openFile }) { return file }
     guard let identity = lesson.flatMap({ ExerciseIdentity($0.scenario) }) else { return nil }
@@ -66,8 +67,9 @@ extension Model {
       ?? unsolvedExercises.first
   }
 
-  /// Records that a task is solved, and shows how many commands the user needed, next to the
-  /// shortest known solution.
+  /// Shows a success message with the user's command count and the shortest known solution.
+  ///
+  /// If an exercise is open, also marks it as solved. Does nothing for an ungraded assignment.
   mutating func recordSolvedTask(_ attempt: Attempt) {
     guard attempt.assignment.isTask else { return }
     if let openExercise {
@@ -107,15 +109,15 @@ extension Model {
       : Notice(error: "solve the task first to see the solution; \(hint(.hints))")
   }
 
-  /// Restarts the exercise, as if it had never been solved.
+  /// Marks the open exercise as unsolved and restarts it.
+  ///
+  /// On the Start tab, marks the selected exercise as unsolved without opening it.
   mutating func resetExercise() -> UpdateEffect {
     guard let exercise = tab == .start ? chosenExercise : openExercise else {
       showError("no exercise is open; \(hint(.demos))")
       return .none
     }
     library.solvedExercises.markUnsolved(exercise.name)
-    // If the user resets an exercise from the list on the Start tab, mark it as unsolved without
-    // opening it.
     if tab == .start {
       notice = Notice("\(exercise.name) is now marked as unsolved")
       return .none
@@ -123,7 +125,8 @@ extension Model {
     return .open(exercise.path)
   }
 
-  /// Opens the Start tab and selects the next unsolved exercise.
+  /// Opens the Start tab and selects the next unsolved exercise, or the first exercise if all are
+  /// solved.
   mutating func showExercises() {
     cursor.tab = .start
     guard let exercise = nextExercise ?? exercises.first else {

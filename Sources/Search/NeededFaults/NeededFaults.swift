@@ -24,7 +24,7 @@ package struct NeededFaults: Sendable {
 
   private let initialWorld: World
   private var recordedRun: RecordedRun
-  /// The replay in progress; nil while the original branch is still being recorded.
+  /// The latest replay; nil until `recordedRun` is complete.
   private var replay: PartialReplay?
   /// The delta-debugging search that shrinks the list of faults; nil until a replay with all faults
   /// has met the condition.
@@ -32,10 +32,12 @@ package struct NeededFaults: Sendable {
   /// Each fault is an index into `recordedRun.entries`.
   private var faultMinimiser: DeltaDebugger<Int>?
 
-  /// Prepares to examine the current branch: up to the current step if the condition holds there,
-  /// otherwise to its end.
+  /// Creates a search over the faults on the history's current branch.
   ///
-  /// - Throws: `CommandError` if the condition is invalid for this simulation.
+  /// If the condition holds at the current step, later steps are ignored.
+  ///
+  /// - Throws: `CommandError` if the condition is invalid for this simulation, or the protocol does
+  ///   not support fault injection.
   package init(for condition: Condition, in history: History) throws(CommandError) {
     try history.world.require(.faultInjection)
     try history.world.validate(condition)
@@ -45,7 +47,7 @@ package struct NeededFaults: Sendable {
     recordedRun = RecordedRun(history.recordedActions(upTo: lastStep), from: initialWorld)
   }
 
-  /// All faults of the branch, in order.
+  /// The faults in the examined part of the branch, in order.
   package var faults: [Fault] {
     let neededIndices: Set<Int> = Set(faultMinimiser?.shortestPassing ?? faultIndices)
     return faultIndices.compactMap { index in
@@ -60,9 +62,9 @@ package struct NeededFaults: Sendable {
     recordedRun.entries.indices.filter { recordedRun.entries[$0].command?.isFault ?? false }
   }
 
-  /// Advances the search by about `steps` simulation steps.
+  /// Continues the search for about `steps` simulation steps.
   ///
-  /// - Throws: `CommandError` if the condition does not become true on the branch.
+  /// - Throws: `CommandError` if `condition` stays false even in the replay that keeps every fault.
   package mutating func proceed(for steps: Int) throws(CommandError) {
     guard !isOver else { return }
     guard replay != nil else {

@@ -1,8 +1,8 @@
 public import PBFT
 
-/// Replica accessors that are safe under every protocol.
+/// Replica accessors that can be called whether the cluster runs PBFT, VR or Multi-Paxos.
 ///
-/// Other modules use them instead of ``World/replicas``.
+/// Prefer them to ``World/replicas``, which is empty unless the cluster runs PBFT.
 extension World {
   /// The replicas, behind a protocol-independent interface.
   var allReplicas: any ReplicaCollection {
@@ -23,6 +23,8 @@ extension World {
 
   /// The highest view that a correct replica has requested, and the highest view in which a correct
   /// replica is active.
+  ///
+  /// If no replica is correct, all replicas count.
   package var highestViews: (requested: View, entered: View?) {
     var statuses: [ViewStatus] = (correctReplicas.isEmpty ? machines : correctReplicas).compactMap(
       viewStatus)
@@ -38,10 +40,12 @@ extension World {
 
   /// All PBFT replicas; empty under another protocol.
   ///
-  /// The opaque type prevents indexing by replica number.
+  /// The type is opaque so that callers cannot subscript this possibly empty collection with a
+  /// replica number.
   package var pbftReplicas: some BidirectionalCollection<Replica> { replicas }
 
-  /// Returns a non-PBFT replica's summary with its last `count` log rows; nil under PBFT.
+  /// Returns a non-PBFT replica's summary with its last `count` log rows; nil under PBFT, or if
+  /// there is no such replica.
   package func nodeSummary(of replica: ReplicaID, last count: Int) -> NodeSummary? {
     node(replica)?.truncatedSummary(ofLast: count)
   }

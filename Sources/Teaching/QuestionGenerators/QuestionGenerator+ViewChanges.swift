@@ -133,8 +133,8 @@ extension QuestionGenerator {
       AnswerValue.proposals(rows.map { AnswerValue.Proposal($0.0, trialFormatter.name(of: $0.1)) })
         .text
     }
-    // If two certificates for one sequence number conflict, the higher view wins, so the question
-    // must show views.
+    // Show each certificate's view if two certificates conflict, because the answer then depends on
+    // which view is higher.
     let certificates = viewChanges.flatMap(\.prepared)
     let hasConflictingCertificates = certificates.contains { certificate in
       certificates.contains {
@@ -235,7 +235,7 @@ extension QuestionGenerator {
     else { return nil }
     var remainingReplicas = activeReplicas.map(\.id)
     let recipient = remainingReplicas.remove(at: randomSource.integerBelow(remainingReplicas.count))
-    // Skip the primary of the next view, which does more than join the view change.
+    // Do not ask about the next view's primary, because it might also send the NEW-VIEW.
     guard settings.primary(of: View(view.number + 1)) != recipient else { return nil }
     let senderCount = randomSource.number(1...min(cluster.weakQuorum, remainingReplicas.count))
     var trialWorld = world
@@ -251,7 +251,8 @@ extension QuestionGenerator {
       guard let envelope, (try? trialWorld.perform(.deliver(.number(envelope.id)))) != nil else {
         return nil
       }
-      // The recipient rejects a VIEW-CHANGE whose MAC uses an outdated key.
+      // Drop the question if the recipient rejected the VIEW-CHANGE, as it does when the MAC uses
+      // an outdated key.
       guard
         !settings.usesMACs
           || trialWorld.pbft(recipient)?.viewChanges.contains(where: { $0.replica == sender })

@@ -40,8 +40,8 @@ extension Bench {
     if isSelected(searchKeyName) { Self.print(searchKeyName, timeWithKeys - timeWithoutKeys, "us") }
   }
 
-  /// Returns a typical starting state for a search: default settings, some executed requests and
-  /// twelve messages in flight.
+  /// Returns a typical starting state for a search, with some executed requests and twelve messages
+  /// in flight.
   private static func typicalSearchStart() throws -> World {
     var world = World(Configuration(scheme: .ideal), observing: [])
     _ = try world.perform(.load(every: .milliseconds(300)))

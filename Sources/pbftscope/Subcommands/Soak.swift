@@ -6,7 +6,8 @@ internal import Platform
 internal import Search
 internal import Simulation
 
-/// `pbftscope soak`: runs simulations with random faults until one fails or the time is up.
+/// `pbftscope soak`: runs simulations with random faults until one fails, or a limit on time or
+/// seeds is reached.
 struct Soak: ParsableCommand {
   static let configuration = CommandConfiguration(
     abstract: "Search for protocol violations with random faults.",

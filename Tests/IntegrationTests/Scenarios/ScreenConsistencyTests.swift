@@ -19,7 +19,7 @@ import Testing
 
   /// Runs each scenario several times, with a different extra rule disabled in each run.
   @Test(arguments: 0..<shardCount)
-  func `displayed text matches the cluster's state in any scenario with any rule disabled`(
+  func `displayed text matches the cluster's state even when a protocol rule is disabled`(
     shard: Int
   ) throws {
     var (formulaLineCount, timerLineCount) = (0, 0)
@@ -36,7 +36,8 @@ import Testing
         configuration.settings.rulesOff.insert(rule)
         var output = RenderedOutput(History(configuration))
         let commands = scenario.commands
-        // Check the output after two of the scenario's commands, chosen differently for each rule.
+        // Check the output after up to two of the scenario's commands. The choice depends on the
+        // rule.
         let checkedCommandIndices = [0, 1].map {
           (Int(rule.rawValue) / 2 + $0 * commands.count / 2) % commands.count
         }
@@ -104,7 +105,7 @@ private struct ConsistencyCheck {
 
   init(_ world: World) {
     self.world = world
-    // A cluster that starts with three replicas still uses f = 1.
+    // Before any reconfiguration, f is at least 1, even with fewer than four replicas.
     f = max((world.cluster.replicaCount - 1) / 3, world.members.epoch == 0 ? 1 : 0)
   }
 
@@ -124,7 +125,9 @@ private struct ConsistencyCheck {
     }
   }
 
-  /// Checks a line's claims that a replica has no view-change timer running or no request waiting.
+  /// If the line says that a replica's view-change timer is off, checks that this is true.
+  ///
+  /// Also checks the stated reason, if it is that no request is waiting.
   private func timerProblems(_ line: String) -> [String] {
     guard line.contains("timer"),
       let match = line.firstMatch(of: noTimerPattern) ?? line.firstMatch(of: stoppedTimerPattern),
@@ -149,7 +152,8 @@ private struct ConsistencyCheck {
 
   /// Checks that each rule that the line calls disabled really is disabled.
   ///
-  /// Also checks that the line does not describe a disabled rule as taking effect.
+  /// For some view-change rules, also checks that the line does not describe a disabled rule as
+  /// taking effect.
   private func disabledRuleProblems(_ line: String) -> [String] {
     var problems: [String] = []
     for match in line.contains(" is disabled") ? line.matches(of: disabledRulePattern) : [] {

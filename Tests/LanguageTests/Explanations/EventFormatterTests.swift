@@ -19,7 +19,7 @@ private func prepare(_ digest: Digest) -> Message {
 
 @Suite struct `Formatting events as sentences` {
   @Test(arguments: Rule.allCases)
-  func `every rule outcome is formatted as one line, even if no numbers were recorded for it`(
+  func `every protocol check's result is formatted as one line, even with missing values`(
     rule: Rule
   ) {
     let values: [Values] = [
@@ -78,7 +78,7 @@ private func prepare(_ digest: Digest) -> Message {
       "the timeout doubles with each consecutive view change and is 4s for view 2"
     ),
   ])
-  func `the sentence for a rule check includes the values that were checked`(
+  func `the description of a protocol check includes the values checked, such as vote counts`(
     result: RuleResult, sentence: String
   ) {
     #expect(formatter.sentence(result) == sentence)
@@ -126,7 +126,7 @@ private func prepare(_ digest: Digest) -> Message {
       ])
   }
 
-  @Test func `every event of a run with faults and a view change has a sentence`() throws {
+  @Test func `the formatter can describe every event of a run with faults and a view change`() throws {
     let scenario = try Scenario(
       parsing: """
         request alice append x 1
@@ -218,7 +218,7 @@ private func prepare(_ digest: Digest) -> Message {
     #expect(formatter.traceLine(traceEvent).hasSuffix(line))
   }
 
-  @Test func `the formatter describes disk writes, state lost in a restart, and timer commands`()
+  @Test func `the formatter describes disk writes, data lost in a restart, and rescheduled timers`()
     throws
   {
     let prePrepare = PrePrepare(
@@ -261,7 +261,7 @@ private func prepare(_ digest: Digest) -> Message {
     )
   }
 
-  @Test func `a replica restarted with an empty disk is called faulty in PBFT, but not in VR`()
+  @Test func `a replica that restarts with an empty disk is described as faulty in PBFT but not in VR`()
     throws
   {
     func sentences(_ protocolName: String) throws -> [String] {
@@ -281,7 +281,7 @@ private func prepare(_ digest: Digest) -> Message {
     #expect(!vrSentences.contains { $0.contains("faulty") }, "\(vrSentences)")
   }
 
-  @Test func `a message's fields are listed, and a forged sender is pointed out`() {
+  @Test func `the "signed by" field of a formatted message reveals a forged sender`() {
     let fields = formatter.fields(prepare(digestA))
     #expect(
       fields.map(\.name) == ["type", "v view", "n sequence", "d digest", "sender", "signed by"])

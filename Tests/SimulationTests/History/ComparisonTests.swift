@@ -16,7 +16,7 @@ import Testing
     return history
   }
 
-  @Test func `a step compares equal to itself, and two branches compare equal at their fork`()
+  @Test func `comparing a step with itself, or two branches where they fork, finds no difference`()
     throws
   {
     let history = try Self.history()
@@ -31,7 +31,7 @@ import Testing
   }
 
   @Test
-  func `comparing two branches just after their fork shows a crash that only one of them has`()
+  func `a comparison of two branches shows that a replica has crashed on only one of them`()
     throws
   {
     let history = try Self.history()
@@ -87,7 +87,7 @@ import Testing
     }
   }
 
-  @Test func `swapping the two sides mirrors the comparison`() throws {
+  @Test func `swapping a comparison's inputs swaps its left and right results`() throws {
     let history = try Self.history()
     let moments = Comparison.moments(history, branches: 0, 1, after: nil)
     let original = Comparison(history, moments.left, moments.right)
@@ -98,7 +98,7 @@ import Testing
     #expect(original.replicas.map(\.left) == swappedComparison.replicas.map(\.right))
   }
 
-  @Test func `the event categories of a range of steps are the union of those of each step`()
+  @Test func `querying a range of steps finds the same kinds of event as querying each step in turn`()
     throws
   {
     let history = try Self.history()

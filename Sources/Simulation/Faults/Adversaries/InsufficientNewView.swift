@@ -4,11 +4,11 @@ internal import PBFT
 /// VIEW-CHANGEs.
 struct InsufficientNewView: Adversary {
   enum Flaw: String, Hashable, Sendable, CaseIterable {
-    /// V holds 2f VIEW-CHANGEs.
+    /// The NEW-VIEW holds one VIEW-CHANGE too few: 2f instead of 2f + 1.
     case few
-    /// V holds 2f + 1 VIEW-CHANGEs, but two are from the same sender.
+    /// The NEW-VIEW holds 2f + 1 VIEW-CHANGEs, but one of them appears twice.
     case twice
-    /// The set V holds 2f + 1 VIEW-CHANGEs, but the primary's own VIEW-CHANGE is for the next view.
+    /// The NEW-VIEW for view v holds 2f + 1 VIEW-CHANGEs, but the primary's is for view v + 1.
     case other
   }
 

@@ -43,7 +43,7 @@ import Testing
     }
   }
 
-  @Test func `a VIEW-CHANGE is logged with its view, and a crashed replica is dimmed`() throws {
+  @Test func `after the primary crashes, its pane is dimmed and a backup's pane shows VIEW-CHANGEs`() throws {
     let driver = try ScreenDriver("", "crash R0", "step 46")
     #expect(
       driver.words(of: "R2").contains("VIEW-CHANGE v1 R1")
@@ -65,7 +65,7 @@ import Testing
     }
   }
 
-  @Test func `after an equivocation, big mode shows which request each replica accepted`()
+  @Test func `the enlarged layout shows which request each replica accepted after an equivocation`()
     throws
   {
     var driver = try ScreenDriver(
@@ -84,7 +84,7 @@ import Testing
     }
   }
 
-  @Test func `the Cluster tab shows more detail on a larger screen or at the press of a key`()
+  @Test func `the Cluster tab shows more detail on a larger screen, or when # is pressed`()
     throws
   {
     var driver = try ScreenDriver("", "run 400ms", "request bob append x b", "step 9")

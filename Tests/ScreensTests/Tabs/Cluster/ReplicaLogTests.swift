@@ -25,8 +25,8 @@ import Testing
     )
     .map(\.spans.text).filter { $0.hasPrefix("sent VIEW-CHANGE") }
     .map { $0.firstMatch(of: #/ x(\d+)$/#).flatMap { Int($0.1) } ?? 1 }
-    // Count the multicasts by counting the messages sent to R0. Every multicast includes R0, but R0
-    // has crashed and so requests no individual resends.
+    // Each multicast sends exactly one message to R0, so count those messages. R0 gets no extra
+    // retransmissions, because it has crashed and cannot ask for any.
     let multicastCount = driver.traceEvents.count {
       guard case .send(_, .viewChange, let from, let to, _) = $0.kind else { return false }
       return from == .replica(ReplicaID(2)) && to == .replica(ReplicaID(0))
@@ -36,7 +36,7 @@ import Testing
       "\(repeatCounts)")
   }
 
-  @Test func `asking for more log lines does not change the newest ones`() throws {
+  @Test func `a log limited to n lines shows the newest n lines of the full log`() throws {
     let scene: Scene = try ScreenDriver("", "crash R0", "crash R1", "run 20s").scene
     func lines(_ count: Int) -> [String] {
       ClusterDrawing(scene: scene).logLines(of: .replica(ReplicaID(2)), width: 18, atMost: count)
@@ -46,7 +46,7 @@ import Testing
     for count in 1...allLines.count { #expect(lines(count) == Array(allLines.prefix(count))) }
   }
 
-  @Test func `on a wide screen, a replica's log flags a vote for a conflicting request`() throws {
+  @Test func `on a wide screen, the log marks a PREPARE that conflicts with the accepted request`() throws {
     var driver = try ScreenDriver("")
     driver.resize(120, 36)
     driver.keys("e")
