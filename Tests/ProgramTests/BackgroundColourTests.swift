@@ -11,7 +11,7 @@
       private static let backgroundQuery = "\u{1B}]11;?\u{1B}\\\u{1B}[c"
       /// A terminal's reply to the device-attributes query.
       ///
-      /// Every terminal supports that query, which the program sends right after the colour query.
+      /// The program sends this widely supported query right after the colour query.
       private static let deviceAttributesReply = "\u{1B}[?62;22c"
       private static let (darkBackgroundCode, lightBackgroundCode) = ("48;5;234m", "48;5;231m")
 
@@ -88,7 +88,7 @@
         #expect(terminal.read(for: Tmux.timeout, until: "=="))
       }
 
-      /// A temporary folder that is deleted when the test ends.
+      /// A temporary folder that is deleted when this object is released.
       private final class TemporaryFolder {
         let path = FileManager.default.temporaryDirectory
           .appendingPathComponent(UUID().uuidString).path

@@ -6,7 +6,7 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `Launching the program` {
-    @Test func `launching without arguments shows four replicas and what they are waiting for`()
+    @Test func `launching without arguments shows a primary and three backups`()
       async throws
     {
       let mirror = try await MirroredTerminal.started()
@@ -24,7 +24,7 @@ extension RealProgram {
       ("NO_COLOR=1", "[1m"), ("TERM=xterm", "[33m"), ("TERM=vt100", "[1m"),
       ("TERM=screen-256color", "38;5;"),
     ])
-    func `each terminal type shows the same text in the colours that it supports`(
+    func `the program adapts its colours to the terminal type without changing the text`(
       environment: String, escapeSequence: String
     ) async throws {
       var mirror = try await MirroredTerminal.started(environment: environment)

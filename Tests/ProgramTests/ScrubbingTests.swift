@@ -6,7 +6,7 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `Scrubbing the timeline` {
-    @Test func `dragging the timeline back and adding a fault creates a branch to compare`()
+    @Test func `dragging the timeline back and injecting a fault creates a second history branch`()
       async throws
     {
       var mirror = try await MirroredTerminal.started(

@@ -58,7 +58,7 @@ import Testing
     #expect(Set(macValues).count == 4 * 3 * Authenticator.keyCount)
   }
 
-  @Test func `a MAC does not verify for other bytes`() {
+  @Test func `a MAC fails verification if the message is altered`() {
     let name = SessionKeyName(
       sender: KeyName(.replica(replicas[0]), epoch: nil), receiver: .replica(replicas[1]),
       keyNumber: 0
@@ -68,7 +68,7 @@ import Testing
     #expect(!key.verifies(key.mac(over: [1, 2]), over: [1, 3]))
   }
 
-  @Test func `a sender in a 16-replica cluster makes 15 MACs for its peers, or one for a client`() {
+  @Test func `with 16 replicas, a multicast carries 15 MACs and a message to a client carries one`() {
     let allReplicas = (0..<16).map { ReplicaID($0) }
     var signer = Signer(owner: .replica(allReplicas[15]), seed: 1, scheme: .ideal).usingMACs(
       for: allReplicas)

@@ -31,7 +31,7 @@ import Testing
 
   @Test
   mutating func
-    `after one request, replicas refresh their MAC keys exactly once and then stay idle`()
+    `replicas refresh their MAC keys once after a request, but not again while idle`()
     throws
   {
     try perform(.run(.seconds(30)), writeRequest, .run(.seconds(9)))
@@ -63,7 +63,7 @@ import Testing
     #expect(history.world.holds(.executed(1, by: r3)))
   }
 
-  @Test mutating func `requests keep executing when the numbering of MAC keys wraps around`() throws
+  @Test mutating func `requests keep executing after so many key refreshes that key IDs are reused`() throws
   {
     try perform(.load(every: .milliseconds(900)), .run(.seconds(200)), .load(every: nil))
     try perform(.run(.seconds(30)))

@@ -14,7 +14,8 @@ extension Message {
     if case .reply(let reply) = self { reply.kind } else { nil }
   }
 
-  /// Whether the message refers to sequence number `n`, or carries a proof or log entry for it.
+  /// Whether the message is for sequence number `n`, or carries a prepared request, proposal or log
+  /// entry for it.
   package func concerns(_ n: SequenceNumber) -> Bool {
     switch self {
     case .viewChange(let message): message.preparedDigests.contains { $0.sequence == n }

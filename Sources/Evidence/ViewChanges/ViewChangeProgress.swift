@@ -7,13 +7,17 @@ package enum ViewChangeProgress: Hashable, Sendable {
   /// The replica is changing to a higher view, or is active in one.
   case inHigherView(View, isActive: Bool)
   case active(since: Instant?, leads: Bool)
-  /// The replica is in a lower view, and has `have` of the `need` VIEW-CHANGEs that would make it
-  /// join the view change.
+  /// The replica is still in a lower view.
+  ///
+  /// The counts are the VIEW-CHANGEs that it has received and that it needs to join the view
+  /// change.
   case inLowerView(View, isActive: Bool, have: Int, need: VoteRequirement)
-  /// The replica is the new primary, and has `have` of the `need` VIEW-CHANGEs for its NEW-VIEW.
+  /// The replica is the new primary, and is collecting the VIEW-CHANGEs for its NEW-VIEW.
   case collectingViewChanges(have: Int, need: VoteRequirement)
-  /// With MACs: the replica is the new primary and has enough VIEW-CHANGEs, but cannot use them
-  /// yet.
+  /// The new primary has enough VIEW-CHANGEs but still lacks something else, such as their
+  /// acknowledgements.
+  ///
+  /// This happens only with MACs.
   case cannotBuildNewView(NewViewObstacle)
   /// With MACs: the replica has the NEW-VIEW, but cannot verify the included VIEW-CHANGEs of these
   /// replicas.
@@ -52,10 +56,11 @@ extension ViewChangeRecord {
         have: replica.viewChanges.count { $0.view == view },
         need: settings.voteRequirement(for: .newView))
     }
-    // The wait for the NEW-VIEW starts with 2f + 1 VIEW-CHANGEs for this view or higher ones (§4.5.2).
+    // A backup starts its NEW-VIEW timer once it has 2f + 1 VIEW-CHANGEs for this or a higher view
+    // (§4.5.2).
     let viewChangeCount = replica.viewChanges.count { $0.view >= view }
-    // Prefer a NEW-VIEW that was really sent to this replica over one that a faulty primary
-    // withheld.
+    // Report the last NEW-VIEW sent to this replica. If there is none, report one that a faulty
+    // primary withheld.
     let deliveryRecords = newViews.filter { !$0.isWithheld }.map { $0.deliveryRecord(at: id) }
     let newViewDelivery =
       deliveryRecords.last { $0.status != .unsent }
@@ -106,7 +111,9 @@ extension ViewChangeRecord {
     }.map(\.replica).uniqued().sorted()
   }
 
-  /// How many VIEW-CHANGE-ACKs the new primary needs for another replica's VIEW-CHANGE: 2f - 1.
+  /// Returns how many VIEW-CHANGE-ACKs the new primary needs for another replica's VIEW-CHANGE.
+  ///
+  /// This is normally 2f - 1, or 0 if the rule that requires them is disabled.
   package func acknowledgementsNeeded(in world: World) -> Int {
     let step: Int = newViews.first?.step ?? world.step
     return rulesOff(at: step, in: world).contains(.viewChangeAck)
@@ -130,8 +137,10 @@ extension ViewChangeRecord {
       + fromBackups.prefix(max(settings.voteThresholds.newView - fromPrimary.count, 0))
   }
 
-  /// Returns the VIEW-CHANGEs that the new primary holds, or had received before it crashed or left
-  /// for a higher view.
+  /// Returns the new primary's VIEW-CHANGEs for this view.
+  ///
+  /// If the primary has since crashed or moved to a higher view, they are taken from the record of
+  /// delivered messages.
   package func viewChangesHeldByPrimary(in world: World) -> [ViewChange] {
     guard let replica = newPrimary(in: world) else { return [] }
     let primary: ReplicaID = replica.id
@@ -150,8 +159,10 @@ extension ViewChangeRecord {
     return result
   }
 
-  /// Whether no replica other than `id` has entered the view, because the NEW-VIEW was rejected and
-  /// is not in flight any more.
+  /// Whether a rejected NEW-VIEW has left replica `id` alone in this view.
+  ///
+  /// This means that no other replica has entered the view, at least one rejected the NEW-VIEW, and
+  /// no copy is still in flight.
   package func isAloneInView(_ id: ReplicaID, in world: World) -> Bool {
     let otherReplicas = world.settings(of: view).members.replicas.filter { $0 != id }
     let deliveryCategories = otherReplicas.flatMap { other in

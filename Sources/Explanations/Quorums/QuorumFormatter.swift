@@ -18,7 +18,8 @@ package struct QuorumFormatter: Sendable {
 
   // MARK: A vote
 
-  /// Describes the status of a vote at the replica that the column represents.
+  /// Returns a sentence about one vote as `column.replica` sees it: counted, buffered, lost and so
+  /// on.
   package func sentence(_ voteStatus: VoteStatus, at column: QuorumColumn) -> String {
     let n = voteStatus.kind == .checkpoint ? table.checkpoint : table.sequence
     let viewText: String =

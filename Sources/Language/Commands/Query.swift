@@ -3,7 +3,8 @@ package import Simulation
 
 /// A `why` question about the simulation.
 ///
-/// It changes nothing and cannot appear in a scenario.
+/// It changes nothing. A scenario can contain one only as the explanation of a quiz answer, after
+/// `because`.
 package enum Query: Hashable, Sendable {
   /// `why`: asks what each pending request is waiting for.
   case progress

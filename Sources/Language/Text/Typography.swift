@@ -1,4 +1,5 @@
-/// The characters that word processors, chat programs and input methods put in place of ASCII.
+/// Recognises and converts the characters that word processors, chat programs and input methods put
+/// in place of ASCII.
 package enum Typography {
   /// Whether a scalar separates words: a tab or any kind of space.
   static func isSpace(_ scalar: Unicode.Scalar) -> Bool {
@@ -19,7 +20,8 @@ package enum Typography {
     scalar.value >= 0x201C && scalar.value <= 0x201F
   }
 
-  /// The ASCII form of an arrow, a dash or a full-width punctuation mark.
+  /// Returns the ASCII replacement for a symbol such as an arrow, a dash or a full-width comma; nil
+  /// if there is none.
   static func asciiPunctuation(_ scalar: Unicode.Scalar) -> String? {
     switch scalar {
     // Microsoft Word turns `-->` into U+F0E0, an arrow in the Wingdings font.
@@ -32,7 +34,8 @@ package enum Typography {
     case "。": "."
     case "…", "‥": ".."
     case "│", "¦": "|"
-    // U+FE0F only selects the emoji form of the preceding arrow.
+    // Drop the variation selector U+FE0F, which only makes the preceding character display as an
+    // emoji.
     case "\u{FE0F}": ""
     default: asciiFromFullWidth(scalar).flatMap { $0.isLetter || $0.isNumber ? nil : String($0) }
     }

@@ -13,10 +13,12 @@ public struct Log: Hashable, Sendable {
 
   init(windowSize: Int) { self.windowSize = windowSize }
 
-  /// *H = h + L*; the 1999 paper calls the log size *k* instead of *L* (§4.3).
+  /// The high watermark *H*: the low watermark plus the window size (§4.3).
+  ///
+  /// The window size is written *L*, or *k* in the 1999 paper.
   public var highWatermark: SequenceNumber { lowWatermark + windowSize }
 
-  /// Whether h < n <= H (§4.2).
+  /// Whether n is between the watermarks, h < n ≤ H, even if it has no slot (§4.2).
   @inline(__always)
   public func contains(_ n: SequenceNumber) -> Bool { n > lowWatermark && n <= highWatermark }
 
@@ -78,7 +80,7 @@ public struct Log: Hashable, Sendable {
     lowWatermark = stableSequence
   }
 
-  /// Keeps the certificate of each slot that has prepared, for later VIEW-CHANGEs (§4.4).
+  /// Saves the certificate of each prepared slot, for later VIEW-CHANGEs (§4.4).
   mutating func keepCertificates(in settings: Settings) {
     for index in slots.indices { slots[index].keepCertificate(in: settings) }
   }

@@ -1,7 +1,7 @@
 /// The number of votes that each protocol step needs.
 ///
-/// The thresholds are computed only here, whenever the cluster or the set of disabled rules
-/// changes.
+/// The thresholds are recomputed whenever the cluster or the set of disabled rules changes. The
+/// formulas below assume 3f + 1 replicas, with every rule enabled.
 public struct Thresholds: Hashable, Sendable {
   /// The number of PREPAREs needed, with the PRE-PREPARE, to become *prepared*: *2f* (§4.2).
   public var prepares: Int { Int(counts.prepares) }
@@ -11,15 +11,17 @@ public struct Thresholds: Hashable, Sendable {
   public var weakQuorum: Int { Int(counts.weakQuorum) }
   /// The number of CHECKPOINTs that make a checkpoint stable (§4.3).
   public var stableCheckpoint: Int { Int(counts.stableCheckpoint) }
-  /// The number of matching CHECKPOINTs needed before a replica fetches that state (TOCS 2002,
-  /// §4.4).
+  /// The number of matching CHECKPOINTs that a lagging replica needs before it fetches the
+  /// checkpoint's state (TOCS 2002, §4.4).
   public var stateTransfer: Int { Int(counts.stateTransfer) }
   /// The number of VIEW-CHANGEs from other replicas that make a replica join a view change
   /// (§4.5.2).
   public var joinViewChange: Int { Int(counts.joinViewChange) }
   /// The number of VIEW-CHANGEs that a NEW-VIEW needs (§4.4).
   public var newView: Int { Int(counts.newView) }
-  /// The number of matching replies that a client needs to accept a result (§4.1).
+  /// The number of matching replies that a client normally needs to accept a result (§4.1).
+  ///
+  /// Some optimisations require a full quorum instead.
   public var replies: Int { Int(counts.replies) }
 
   /// The thresholds, stored in one byte each because they are passed around for every message.

@@ -79,6 +79,7 @@ public struct Batch: Hashable, Sendable {
   @usableFromInline final class Content: Sendable {
     @usableFromInline let requests: [Request]
     @usableFromInline let digest: Digest
+    // The primary's clock reading, in milliseconds.
     @usableFromInline let clock: Int?
 
     init(_ requests: [Request], _ clock: Int?) {
@@ -93,7 +94,7 @@ public struct Batch: Hashable, Sendable {
   @usableFromInline let content: Content
 
   @inlinable public var requests: [Request] { content.requests }
-  /// The batch's digest D(m), computed over the digests of its requests.
+  /// The batch's digest D(m), computed over the digests of its requests and any clock reading.
   @inlinable public var digest: Digest { content.digest }
   /// The primary's clock reading for this batch, in milliseconds; nil unless the cluster is
   /// configured to timestamp batches.

@@ -4,7 +4,8 @@ internal import Simulation
 
 /// Playback of saved sessions and timeline commands.
 extension ScenarioPlayer {
-  /// Replays a saved session and checks that the replay reproduces the hashes in the file.
+  /// Replays a saved session and, unless `isControlRun` is set, checks the replay against the
+  /// hashes in the file.
   ///
   /// Each check is recorded as a pass or a failure.
   mutating func play(
@@ -13,8 +14,8 @@ extension ScenarioPlayer {
     var scenarioToReplay: Scenario = scenario
     scenarioToReplay.configuration = history.world.configuration
     if isControlRun {
-      // This run keeps every protocol rule enabled, so it may differ from the saved run. Remove the
-      // `rule` commands and the hash checks.
+      // A control run repeats the session with every protocol rule enabled. Remove the `rule`
+      // commands, and also the saved hashes, which may no longer match.
       scenarioToReplay.session?.lines.removeAll {
         if case .command(.rule) = $0.entry { true } else { $0.entry.checkedStep != nil }
       }
@@ -88,11 +89,11 @@ extension ScenarioPlayer {
     if history.stepCount > previousStepCount || !history.keepsPast { onEvents(line, traceEvents) }
   }
 
-  /// Handles a command that the simulation rejected, normally by throwing a scenario error.
+  /// Throws an error for a command that the simulation rejected, except in two cases.
   ///
-  /// There are two exceptions. A control run, which keeps every protocol rule enabled, records the
-  /// command as skipped. After a failed `run until`, later commands are likely to fail too, so the
-  /// rejection is only recorded as another failure.
+  /// If the scenario is being rerun with every protocol rule enabled (`isControlRun`), the command
+  /// is recorded as skipped. If an earlier `run until` failed, the rejection is probably a
+  /// consequence, so it is recorded as one more failure.
   mutating func handleRejection(_ rejection: CommandError, _ line: Scenario.Line)
     throws(LanguageError)
   {
@@ -110,9 +111,9 @@ extension ScenarioPlayer {
 }
 
 extension History {
-  /// Calls `body` with the events of each step added since the history had `count` steps.
+  /// Calls `body` with the events of each new step; `count` is the earlier value of `stepCount`.
   ///
-  /// The new steps are at the end of the current branch.
+  /// The new steps must be at the end of the current branch.
   fileprivate func visitSteps(addedSince count: Int, _ body: ([TraceEvent]) -> Void) {
     let addedStepCount: Int = stepCount - count
     if addedStepCount > 0 { visit((end - addedStepCount + 1)...end, body) }

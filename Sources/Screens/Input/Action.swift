@@ -6,11 +6,11 @@ package enum Action: Hashable, Sendable {
   // Navigation in time
   /// Steps forward or back by exactly one event.
   case forward, back
-  /// Steps to the next (1) or previous (-1) event that changes protocol state.
+  /// Steps forward (1) or back (-1), skipping routine events such as STATUS messages.
   case stepToSignificantEvent(Int)
-  /// `goToStart` returns to the step at which the scenario opened, or to step 0 if already there.
+  /// Jumps to the start or the end of the history.
   ///
-  /// `goToEnd` goes to the last step.
+  /// If a file was opened at a later step than 0, `goToStart` stops there first on the way back.
   case goToStart, goToEnd
   /// Goes to the next (1) or previous (-1) pause in the lesson; outside a lesson, steps by one
   /// event.
@@ -20,18 +20,19 @@ package enum Action: Hashable, Sendable {
   /// Moves through the history by this many screen columns of the timeline bar; a negative count
   /// moves back.
   case scrub(Int)
-  /// Goes to the next pause in the lesson; outside a lesson, starts or pauses playback.
+  /// Continues the lesson or tour, or moves on from a solved exercise; otherwise starts or pauses
+  /// playback.
   case advance
-  /// Goes back to the previous pause in the lesson.
+  /// Goes back to the previous pause in the lesson or tour.
   case previousLessonStop
-  /// Undoes a user command.
+  /// Reruns the simulation without one of the user's commands.
   ///
-  /// If the user has rewound to just before a command, the run continues without that command.
-  /// Otherwise the user chooses an earlier fault to undo.
+  /// If the next recorded step is a command, that command is left out. Otherwise the user picks
+  /// from a list of the faults injected earlier.
   case retract
-  /// Opens the window that compares two branches side by side.
+  /// Opens or closes the window that compares two branches side by side.
   case compareBranches
-  /// Opens the menu of events to jump to.
+  /// Opens or closes the menu of events to jump to.
   case jumpMenu
   /// Opens the list of invariants.
   case invariants
@@ -39,7 +40,7 @@ package enum Action: Hashable, Sendable {
   case searchForAttack
   /// Opens a list of the selected replica's variables, from which the user can choose one to watch.
   case watchExpressions
-  /// Asks a quiz question about the current step, or prompts for the answer to the open question.
+  /// Shows a new quiz question or, if one is still unanswered, prompts for its answer.
   case askOrAnswer
   /// Opens the list of exercises.
   case exercises

@@ -11,12 +11,11 @@ struct InvariantChecker: Equatable, Sendable {
   var serviceChecker: ServiceInvariantChecker
   /// The checker for ``Invariant/linearizable``.
   ///
-  /// It is nil in a run that discards old records, unless the settings require that invariant.
+  /// It is nil if that invariant is not checked and the simulation is set to discard old records.
   var linearizabilityChecker: LinearizabilityChecker?
-  /// The first linearizability violation, stored here when the settings exclude that invariant from
-  /// reports.
+  /// The first linearizability violation found while reporting of that invariant is turned off.
   ///
-  /// A scenario can still test for the violation with the condition `violated linearizable`.
+  /// It is kept so that the scenario condition `violated linearizable` still works.
   var unreportedViolation: Violation?
   /// The phases that each replica has reached, by sequence number.
   var phaseRecords: SequenceTable<VoteRecord>
@@ -24,24 +23,25 @@ struct InvariantChecker: Equatable, Sendable {
   var lowWatermarks: [SequenceNumber]
   /// The contents of each distinct NEW-VIEW that a correct replica has accepted, oldest first.
   private var acceptedNewViews: [NewViewContents] = []
-  /// The log with which each VR view started.
+  /// The log with which each view started, in Viewstamped Replication.
   var viewStarts: [ViewStart] = []
-  /// For each restarted replica, the statements made in the messages that it sent before crashing.
+  /// The votes, views, checkpoints and replies that each restarted replica sent before it crashed.
   ///
   /// The array is indexed by replica, and is empty until a replica restarts.
   var preCrashStatements: [PreCrashStatements?] = []
 
-  /// The checkpoint and proposals that a NEW-VIEW carries into its view, read from the message
-  /// itself.
+  /// The parts of a NEW-VIEW that the checker needs: its view, starting checkpoint and
+  /// PRE-PREPAREs.
   private struct NewViewContents: Equatable {
     let view: View
-    /// The paper's min-s: the latest checkpoint in V that 2f + 1 replicas have signed.
+    /// The paper's min-s: the latest stable checkpoint that the NEW-VIEW's VIEW-CHANGEs prove.
     ///
-    /// With MACs, it is chosen from the checkpoints that the VIEW-CHANGEs list.
+    /// With MACs there are no proofs, so it comes from `latestGenuineCheckpoint`.
     let minS: SequenceNumber
     let proposals: [PrePrepare]
 
-    /// Returns the digest that O proposes at n; if there are several, the last one counts.
+    /// Returns the digest in the NEW-VIEW's last PRE-PREPARE for this view and sequence number n,
+    /// if any.
     func digest(at n: SequenceNumber) -> Digest? {
       proposals.last { $0.sequence == n && $0.view == view }?.digest
     }
@@ -97,8 +97,8 @@ struct InvariantChecker: Equatable, Sendable {
               [.init(replica, digest), .init(witness, otherAgreement.digest)]), &violations)
         }
       }
-      // If a request commits after later views have already started, their NEW-VIEWs must contain
-      // it (invariant I3).
+      // A request may commit after later views have started. Their NEW-VIEWs must contain it,
+      // unless their checkpoints cover it (invariant I3).
       if isCommitted(agreement, at: n) {
         for laterView in acceptedNewViews where laterView.view > view {
           check(agreement, at: n, in: laterView, &violations)
@@ -131,18 +131,17 @@ struct InvariantChecker: Equatable, Sendable {
       .meetsEveryQuorum(ReplicaSet(mask: agreement.phaseMasks.prepared & ~faultyMask))
   }
 
-  /// Whether the paper's committed(m, v, n) holds: f + 1 correct replicas have prepared the request
-  /// (§4.2).
+  /// Whether the paper's committed(m, v, n) holds: enough correct replicas have prepared the
+  /// request (§4.2).
   ///
-  /// A cluster larger than 3f + 1 may need more. The view and the sequence number must also belong
-  /// to the same epoch (period between reconfigurations).
+  /// With 3f + 1 replicas, f + 1 are enough; a larger cluster may need more. The result is false if
+  /// a reconfiguration separates view v from sequence number n.
   @inline(__always)
   private func isCommitted(_ agreement: VoteRecord.Agreement, at n: SequenceNumber) -> Bool {
     isPreparedInEveryQuorum(agreement) && memberHistory.members(at: n).epoch == agreement.view.epoch
   }
 
-  /// Records the step at which the first correct replica switched to a new membership, which starts
-  /// the next epoch.
+  /// Records the step at which a reconfiguration first took effect at a correct replica.
   mutating func recordEpochStart(at step: Int) { memberHistory.recordEpochStart(at: step) }
 
   /// Updates the membership history if a correct replica has executed a reconfiguration request.
@@ -154,8 +153,8 @@ struct InvariantChecker: Equatable, Sendable {
     }
   }
 
-  /// Records that a replica accepted a NEW-VIEW, and checks that the message re-proposes all
-  /// committed requests.
+  /// Records a NEW-VIEW that a correct replica accepted, and checks that it re-proposes the
+  /// committed requests above min-s.
   ///
   /// With MACs, `chosenCheckpoint` is the checkpoint that the replica selected from those listed in
   /// the VIEW-CHANGEs.

@@ -80,7 +80,7 @@ extension GradeReport {
           .array(
             grade.goals.map { goal in
               .object([
-                // Classroom 50 shows the test name in a Markdown table, so escape it.
+                // The grading platform shows the test name in a Markdown table, so escape it.
                 ("test-name", .string(goal.text.escapedForMarkdown)),
                 ("passed", .bool(goal.isReached)),
                 ("score", .number(goal.isReached ? goal.points : 0)),
@@ -120,7 +120,7 @@ extension GradeReport {
     ])
   }
 
-  /// The Common Test Report Format of ctrf.io.
+  /// The grades in the Common Test Report Format (ctrf.io).
   var ctrf: JSON {
     let goals = grades.flatMap { grade in grade.goals.map { (grade, $0) } }
     let passedCount = goals.count { $0.1.isReached }

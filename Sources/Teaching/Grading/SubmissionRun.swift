@@ -12,8 +12,8 @@ struct SubmissionRun {
   private(set) var problem: Grade.Problem?
   /// Whether the submission is a saved session.
   ///
-  /// If so, it is not an error for the simulation to run out of events, because the session may
-  /// have been recorded with another random seed.
+  /// A session recorded with another random seed may ask for more steps than this simulation has.
+  /// That is not treated as an error.
   private let isSavedSession: Bool
   private var stepsLeft: Int = Exercise.maxSteps
   private var commandsLeft: Int = Submission.maxCommands
@@ -26,7 +26,7 @@ struct SubmissionRun {
 
   /// Runs the submission's lines until one fails.
   ///
-  /// If the submission is a saved session, the run also stops as soon as the exercise is solved.
+  /// A saved session also stops once it has run a command and the exercise is solved.
   mutating func play(_ lines: [Submission.Line]) {
     for line in lines {
       if problem != nil || (isSavedSession && attempt.isSolved && !attempt.commands.isEmpty) {
@@ -70,12 +70,11 @@ struct SubmissionRun {
     }
   }
 
-  /// Returns an error if the command forges a sequence number so high that a view change could run
-  /// out of memory.
+  /// Returns an error if the command forges a message with a sequence number that is too high to
+  /// simulate.
   ///
-  /// A view change fills every gap below that number. Watermarks normally limit the gap, so the
-  /// check applies only if the protocol has no watermarks, or if they are disabled or the student
-  /// may disable them.
+  /// A view change fills every gap below that number, which could exhaust memory. No limit is
+  /// needed if the replicas enforce watermarks and the student cannot disable them.
   private func sequenceGapError(for command: Command) -> String? {
     guard let forgedSequence = command.highestForgedSequence else { return nil }
     let world: World = history.world

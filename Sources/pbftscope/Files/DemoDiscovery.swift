@@ -6,8 +6,8 @@ internal import Screens
 /// Lists the scenarios that the app offers: those in the opened file's folder, followed by the
 /// demos.
 ///
-/// The demos come from a `demos` folder beside the opened file or in the current folder. If there
-/// is none, the built-in demos are used.
+/// The demos folder is looked for near the opened file, then at `./demos`. It must have scenarios
+/// in a `rules` subfolder. If there is no such folder, the built-in demos are used.
 func findDemos(beside file: String?) -> [DemoFile] {
   let fileFolder = file.map(folder(of:))
   var candidateFolders = ["demos"]
@@ -54,8 +54,8 @@ extension DemoFile {
   }
 }
 
-/// Returns the path under which a file is listed among the demos, or `path` unchanged if it is not
-/// listed.
+/// Returns the path of the demo that is the same file as `path`, or `path` itself if no demo
+/// matches.
 func demoPath(of path: String, among demos: [DemoFile]) -> String {
   let resolvedPath = SessionFile.absolutePath(of: path)
   return demos.first { SessionFile.absolutePath(of: $0.path) == resolvedPath }?.path ?? path
@@ -63,9 +63,9 @@ func demoPath(of path: String, among demos: [DemoFile]) -> String {
 
 /// The maximum number of scenario files listed from one folder.
 private let maxScenariosPerFolder = 200
-/// The size of the largest file that is read to get its title.
+/// The size limit for reading a file to find its title.
 ///
-/// A larger file is assumed to be a saved session.
+/// Larger files are assumed to be saved sessions, and are listed without a title.
 private let maxDemoBytes = 100_000
 
 private func resolvedFolder(_ folder: String) -> String { SessionFile.absolutePath(of: folder) }
@@ -79,7 +79,7 @@ func joinPath(_ folder: String, _ name: String) -> String {
   folder == "." ? name : folder.hasSuffix("/") ? folder + name : "\(folder)/\(name)"
 }
 
-/// Returns the sorted names of the scenario files in a folder.
+/// Returns the sorted names of a folder's scenario files, up to `maxScenariosPerFolder` of them.
 private func scenarioFileNames(in folder: String) -> [String] {
   let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
   return Array(

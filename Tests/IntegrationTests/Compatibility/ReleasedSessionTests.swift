@@ -18,7 +18,7 @@ import Testing
   }
 
   @Test(arguments: releases)
-  func `old sessions replay with the messages and executions that their release recorded`(
+  func `replaying an old session sends the same messages and executes the same requests`(
     release: String
   ) throws {
     let folder = "Tests/Released/\(release)"
@@ -51,7 +51,7 @@ import Testing
       migratedSession.history.branches.map(\.notes) == oldSession.history.branches.map(\.notes))
   }
 
-  @Test func `an old session keeps the branches and notes created after the network was healed`()
+  @Test func `an old session keeps its branches and notes when it includes a network repair`()
     throws
   {
     let history = try read("4009fe6/sessions/heal-then-branch").history
@@ -64,11 +64,12 @@ import Testing
         == [Note(step: 61, text: "before"), Note(step: 51, text: "no link was touched here")])
   }
 
+  // Under the rule `reconnect`, replicas exchange STATUS messages when a link recovers.
   @Test(arguments: [
     ("4009fe6/sessions/partition-heal", true), ("07f9d94/sessions/partition-heal", false),
     ("4009fe6/sessions/primary-restart", false), ("4009fe6/corrected/demo-stable-checkpoint", true),
   ])
-  func `an old session has the "reconnect" rule disabled only if its replay requires that`(
+  func `catching up after a reconnection is disabled only for old sessions that need it off`(
     name: String, isOff: Bool
   ) throws {
     #expect(try read(name).history.world.rulesOff.contains(.reconnect) == isOff)
@@ -96,7 +97,7 @@ import Testing
   @Test(arguments: [
     "4009fe6/sessions/cut-heal", "4009fe6/sessions/cut", "07f9d94/sessions/vr-branches",
   ])
-  func `a resumed old session's file is unchanged until a new command is appended to it`(
+  func `resuming an old session changes its file only by appending to it`(
     name: String
   )
     throws

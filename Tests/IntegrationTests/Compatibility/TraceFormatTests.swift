@@ -136,7 +136,7 @@ import Testing
     #expect(try comparisonTrace == traceText("world protocol=\(name)\n" + failoverCommands))
   }
 
-  @Test func `asking to trace a multi-protocol scenario lists the protocols that can be traced`()
+  @Test func `tracing a scenario with several protocols tells the user how to choose one`()
     throws
   {
     let arguments =
@@ -157,7 +157,7 @@ import Testing
       try Program.run("diff \(oldPathStem).jsonl \(oldPathStem).pbft").output == "same: 2 steps\n")
   }
 
-  /// If you update these checksums because the simulation's events have changed, also increase
+  /// If a change to the simulator alters the traced events, update these checksums and increase
   /// `engineRevision`.
   @Test(arguments: [
     ("world protocol=vr", "3939950711 34383"), ("world protocol=paxos", "88808417 33817"),
@@ -166,7 +166,7 @@ import Testing
       "world spare=2 compat=93a83adb\nrequest admin members 0: +R4 -R3\nrun 3s", "3699977611 334637"
     ),
   ])
-  func `traces match their pinned checksums`(setupLines: String, checksum: String) throws {
+  func `the traces of fixed scenarios have the expected checksums`(setupLines: String, checksum: String) throws {
     _ = try traceText(setupLines + "\n" + failoverCommands)
     #expect(try Program.shell("(tail -n +2 \(scratch.path)/out | cksum)").output == checksum + "\n")
   }

@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// Tests every option that writes a file, with output paths that are new, existing files, links,
-/// pipes or devices.
+/// Tests writing traces, screenshots and sessions to new files, existing files, links, pipes and
+/// devices.
 @Suite struct `Writing output files` {
   private let scratch: ScratchDirectory
   private let scenarioPath: String
@@ -38,8 +38,9 @@ import Testing
       }
     }
 
-    /// The exit code when the file cannot be written: 2 for a command-line option, but 0 for the
-    /// interactive `save` command, because the session continues.
+    /// The exit code when the file cannot be written.
+    ///
+    /// It is 0 for the interactive `save` command, because the session continues after the error.
     var exitCodeOnError: Int32 { self == .save ? 0 : 2 }
   }
 
@@ -124,7 +125,7 @@ import Testing
   }
 
   @Test(arguments: OutputKind.allCases)
-  func `a directory or unwritable target is reported and leaves no file behind`(kind: OutputKind)
+  func `writing to a directory or an unwritable path reports an error and creates no file`(kind: OutputKind)
     throws
   {
     for target in [scratch.path, "/nowhere/x", "/proc/x", "/dev/full"] {
@@ -194,7 +195,7 @@ import Testing
     #expect(try fileNames() == ["page.pbft"])
   }
 
-  @Test func `the "soak" command saves a scenario under a new name rather than overwrite a file`()
+  @Test func `random fault testing saves a failing scenario without overwriting an existing file`()
     throws
   {
     func soak(_ seed: String) throws -> String {

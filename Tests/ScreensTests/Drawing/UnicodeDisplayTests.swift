@@ -48,7 +48,7 @@ import Testing
     #expect(driver.model.overlay == nil)
   }
 
-  @Test func `the prompt limits the length of pasted combining characters`() throws {
+  @Test func `pasting a huge number of combining accents cannot exceed the prompt's length limit`() throws {
     var driver = try driver()
     driver.type(":")
     driver.press(.character("e"))

@@ -6,7 +6,7 @@ import Simulation
 import Testing
 
 @Suite struct `User notes, breakpoints and lesson progress in the history` {
-  @Test func `a note is shown only at its own step, at every screen size`() throws {
+  @Test func `when stepping manually, a note is shown only at the step where it was added`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 5)
     try driver.addNote("R2 votes first")
@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test
-  func `a user's note stays visible after playback has passed the step that it annotates`() throws {
+  func `during playback, a note stays on screen after its step has passed`() throws {
     for key: Key in [.character("."), .character(",")] {
       for speed in 0...3 {
         var driver = try GoldenState.changed.driver()
@@ -64,7 +64,7 @@ import Testing
     }
   }
 
-  @Test func `an invariant violation is shown above the user's note`() throws {
+  @Test func `the screen lists an invariant violation first and the user's note below it`() throws {
     var driver = try ScreenDriver()
     driver.command("rule committed off")
     driver.command("rule prepared off")
@@ -157,7 +157,7 @@ import Testing
     """
 
   @Test(arguments: 0...3)
-  func `a lesson restored from its recorded progress continues like the original`(
+  func `a resumed lesson shows the same screens as one that was never interrupted`(
     _ reachedStopCount: Int
   ) throws {
     let scenario = try Scenario(parsing: Self.lessonSource)
@@ -182,7 +182,7 @@ import Testing
   }
 
   @Test
-  func `a lesson can jump to a recorded pause unless its history branch was deleted`()
+  func `a lesson's saved position survives the deletion of an unrelated history branch`()
     throws
   {
     var history = History(Configuration(scheme: .ideal))
@@ -211,7 +211,7 @@ import Testing
   }
 
   @Test
-  func `history commands report their result, or why they failed`() throws {
+  func `the note, breakpoint and branch commands show a confirmation or an error`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 6)
     driver.command("note \"look\"")
@@ -230,7 +230,7 @@ import Testing
   }
 
   @Test
-  func `a lesson halts at the user's breakpoint, then continues to its own next pause`()
+  func `a breakpoint interrupts a lesson, and Space resumes it`()
     throws
   {
     var withoutBreakpoint = try ScreenDriver(
@@ -252,12 +252,12 @@ import Testing
     #expect(driver.model.history.breakpoints.count == 1 && driver.model.history.branches.count == 1)
   }
 
-  @Test func `moving to a lesson pause whose history branch was deleted shows an error`() throws {
+  @Test func `continuing a lesson shows an error if its saved position is on a deleted branch`() throws {
     let scenario = try Scenario(parsing: Self.lessonSource)
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     driver.press(.character(" "), .character(" "))
     let history = driver.model.history
-    // The lesson's recorded pauses refer to a branch that does not exist.
+    // Put the lesson's saved positions on branch 7, which does not exist.
     let stopPositions = [1, 2].map { Simulation.Moment(branch: 7, step: history.end + $0) }
     driver.model = Model(history: history, lesson: Lesson(scenario, reachedStops: stopPositions))
     driver.press(.home, .character(" "))

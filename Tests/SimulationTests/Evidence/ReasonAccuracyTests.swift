@@ -8,11 +8,11 @@ import Testing
 
 /// Tests the explanations of why a request or replica is waiting.
 ///
-/// Each stated fact is checked against the replicas' state, independently of the code that builds
-/// the explanations.
+/// The kinds of fact listed in `isTrue` are checked against the simulation's state, independently
+/// of the code that builds the explanations.
 @Suite struct `Explaining why requests wait, with reconfiguration, VR and Multi-Paxos` {
   @Test(arguments: FaultyCluster.allCases)
-  func `an explanation of why a request is waiting states only true facts`(cluster: FaultyCluster) {
+  func `the reasons given for a waiting request agree with the state of the cluster`(cluster: FaultyCluster) {
     var topics: Set<Reason.Topic> = []
     // With seed 302 a faulty replica is the first to execute a request.
     for seed in Seeds.part(0, of: 1, outOf: 120) + [302] {

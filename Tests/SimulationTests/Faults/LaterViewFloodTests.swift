@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct `A flood of messages for higher and higher views` {
   @Test
-  func `a replica flooded with VIEW-CHANGEs stores only those for the next and the highest view`()
+  func `after VIEW-CHANGEs for views 1 to 200, a replica keeps only the first and the last`()
     throws
   {
     var settings = Settings()

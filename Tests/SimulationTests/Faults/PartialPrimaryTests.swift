@@ -34,7 +34,7 @@ import Testing
   }
 
   @Test
-  func `the primary can block a commit by withholding its COMMITs and one backup's PRE-PREPARE`()
+  func `a request stalls if the primary sends no COMMITs and one backup gets no PRE-PREPARE`()
     throws
   {
     var testCluster = TestCluster(clientTimeout: .seconds(10))
@@ -134,16 +134,17 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `executing another client's request does not restart a backup's timer`() throws {
+  @Test func `a backup waiting for one request does not restart its timer when another executes`() throws {
     var testCluster = TestCluster(clientTimeout: .seconds(100))
     try testCluster.misbehave(r0, .slow, .time(.milliseconds(1_800)))
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
-    // Only bob broadcasts to the backups, and the primary orders his request second.
+    // Make bob resend his request to all replicas, so that the backups start their timers for it.
+    // The primary orders it after alice's request.
     try testCluster.perform(.fire(.client(bob), .retry))
     try testCluster.run(until: .and(.accepted(alice), .accepted(bob)))
-    // Alice's request executes in time but restarts no timer. Bob's request would take 3.6 s, which
-    // exceeds the timeout.
+    // The timers keep running when alice's request executes. They expire before bob's request,
+    // which the primary would delay by 3.6 s in total.
     #expect(testCluster.phase(r1, 1, in: 0) == "committed alice/1")
     #expect(
       Set(testCluster.replicas(thatTriggered: .timeout)).isSubset(of: [r1, r2, r3])

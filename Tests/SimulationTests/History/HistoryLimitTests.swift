@@ -12,7 +12,7 @@ import Testing
     return history
   }
 
-  @Test func `turning off step recording stores no steps and does not change the run`() throws {
+  @Test func `a simulation runs identically whether or not its history stores past steps`() throws {
     let fullHistory = try history(steps: 12_000)
     let recordingOptions: [World.Records] = [.everything, .everything.subtracting(.memory)]
     for records in recordingOptions {
@@ -67,7 +67,7 @@ import Testing
     #expect(store["count"].flatMap(Int.init) ?? 0 > 300)
   }
 
-  @Test func `short branches count towards the history's step limit but store no snapshots`() throws
+  @Test func `short history branches count towards the size limit but store no state snapshots`() throws
   {
     // The branches fork just before a step at which a snapshot is taken.
     let forkStep = 2 * History.snapshotInterval - 2
@@ -89,8 +89,7 @@ import Testing
     }
     #expect(branchCount > 100 && branchCount <= remainingSteps / Branch.overheadInSteps)
     #expect(history.branches.map(\.snapshots.count).reduce(0, +) == snapshotCount)
-    // Each branch has a unique name by which it can be found. Repeating the command that created a
-    // branch, at the same step, switches to that branch.
+    // Branches get unique names. Repeating a command at the same step reuses the existing branch.
     #expect(
       history.branches[1...].map(\.name) == ["delay"] + (2...branchCount).map { "delay-\($0)" })
     #expect(history.index(named: "DELAY-77") == 77)
@@ -107,7 +106,7 @@ import Testing
     #expect(history.branches[history.branch].name == "delay-5")
   }
 
-  @Test func `a long branch stores snapshots and can reconstruct its steps`() throws {
+  @Test func `a long history branch stores periodic snapshots and restores past states exactly`() throws {
     var history = try history(steps: 2_000)
     for forkStep in [1_000, 1_500, 1_600] {
       history.go(to: 0, step: forkStep)

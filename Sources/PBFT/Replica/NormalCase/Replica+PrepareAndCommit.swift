@@ -31,13 +31,15 @@ extension Replica {
     if log[at: n].hasVote(from: i, in: round), let result = checkSecondVote(vote, in: round) {
       return result
     }
-    // A vote may arrive before its PRE-PREPARE, and stays in the log until the PRE-PREPARE arrives.
+    // A vote that arrives before its PRE-PREPARE is kept in the log, unless the rule
+    // `vote-before-proposal` is disabled.
     if isOff(.voteBeforeProposal), log[at: n].prePrepare.isNil { return .earlyVoteDropped(n) }
     log[at: n].add(vote, in: round, settings)
     guard let acceptedDigest = log[at: n].prePrepare?.digest else {
       return .earlyVoteKept(n, have: log[at: n][round].count)
     }
-    // A vote matches the PRE-PREPARE if it has the same digest; the slot holds only votes for this v and n.
+    // The view and sequence number have already been checked, so only the digest is compared with
+    // the PRE-PREPARE.
     if isOn(.voteForOtherDigest), d != acceptedDigest {
       return .voteDigestMismatch(n, logged: acceptedDigest, received: d)
     }
@@ -48,10 +50,10 @@ extension Replica {
       need: round == .prepare ? voteThresholds.prepares : voteThresholds.quorum)
   }
 
-  /// Rejects a sender's second vote, or returns nil if the vote may count.
+  /// Returns a rejection if the sender has already voted, or nil if this vote may count.
   ///
-  /// If the rule of one PRE-PREPARE per sequence number is disabled, a sender may vote once for
-  /// each digest.
+  /// Disabling the rule `onePrePrepare` allows one vote per digest. Disabling `oneVote` allows any
+  /// number of votes.
   private mutating func checkSecondVote(_ vote: Vote, in round: Round) -> RuleResult? {
     let earlierVote: Vote? = log[at: vote.sequence][round].first {
       $0.replica == vote.replica && (isOn(.onePrePrepare) || $0.digest == vote.digest)
@@ -61,10 +63,10 @@ extension Replica {
       from: vote.replica, vote.sequence, logged: earlierVote.digest, received: vote.digest)
   }
 
-  /// Acts once on each phase (pre-prepared, prepared, committed) that sequence number n has newly
-  /// reached.
+  /// Takes the next protocol steps if sequence number n has just become pre-prepared, prepared or
+  /// committed.
   ///
-  /// ``Slot/phase(in:)`` implements the paper's predicates for these phases.
+  /// Each phase is handled once. ``Slot/phase(in:)`` implements the paper's predicates.
   @inline(__always)
   mutating func advancePhase(of n: SequenceNumber, _ effects: inout [Effect]) {
     if let phase = log[at: n].unhandledPhase(in: settings) { handlePhase(phase, of: n, &effects) }
@@ -86,9 +88,9 @@ extension Replica {
     reportGap(below: n, &effects)
   }
 
-  /// Advances the phase of every log slot.
+  /// Calls `advancePhase` for each slot in the log.
   ///
-  /// A checkpoint may become stable during the loop, and the slots that it discards are skipped.
+  /// Slots that a new stable checkpoint discards during the loop are skipped.
   mutating func advanceAllPhases(_ effects: inout [Effect]) {
     for n in log.sequenceNumbers where log.hasSlot(n) { advancePhase(of: n, &effects) }
   }

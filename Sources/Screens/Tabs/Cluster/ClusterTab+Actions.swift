@@ -5,9 +5,12 @@ internal import Simulation
 
 /// A key or click action specific to the Cluster tab.
 enum ClusterAction: TabAction {
-  /// Switches the area below the replicas between the network and the sequence diagram.
+  /// Switches the area below the replicas between the network and the sequence diagram, if there is
+  /// room for just one of them.
   case swapNetworkAndDiagram
-  /// A click on the line of a replica's log that describes the message with this ID.
+  /// Handles a click on a message in a replica's log.
+  ///
+  /// The click selects the replica, or opens the message if the replica is already selected.
   case logLine(ReplicaID, message: Int)
 
   func perform(on tab: inout ClusterTab, _ context: inout ActionContext) {
@@ -29,7 +32,8 @@ enum ClusterAction: TabAction {
   }
 }
 
-/// Maps a click inside a replica's box to a sequence number, its phase, or a log line.
+/// Maps a click inside a replica's box to a sequence number, a phase, a log line or the replica
+/// itself.
 extension ClusterDrawing {
   func target(at position: Position, in card: ReplicaCard) -> ClickTarget {
     let row: Int = position.y - card.sequencesRegion.y
@@ -52,17 +56,19 @@ extension ClusterDrawing {
   }
 }
 
-/// The scroll position of a replica's log, valid only at one step of the history.
+/// How far the user has scrolled a replica's log.
+///
+/// The position is reset when the simulation moves to another step or history branch.
 struct LogScroll: Hashable {
   let replica: ReplicaID
-  /// The number of newest lines that are scrolled out of view at the bottom.
+  /// The number of lines by which the log is scrolled up from its end.
   let offset: Int
   /// The stable ID of the branch on which the log was scrolled.
   let branch: Int
   let step: Int
 }
 
-/// Scrolls the replica log under the pointer with the mouse wheel.
+/// Mouse wheel handling, which scrolls a replica's log or moves through the in-flight messages.
 extension ClusterTab {
   mutating func handleWheel(by distance: Int, at position: Position, _ context: inout ActionContext)
     -> Bool

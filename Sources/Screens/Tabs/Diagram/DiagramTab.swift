@@ -5,7 +5,9 @@ internal import PBFT
 /// The Diagram tab: a message diagram in the style of the PBFT paper, for one request or view
 /// change of the run.
 struct DiagramTab: TabDefinition {
-  /// The request or view change that the user selected; nil shows the current one.
+  /// The request or view change that the user chose to display.
+  ///
+  /// If it is nil, the diagram follows the simulation.
   var selectedSubject: MessageDiagram.Subject?
 
   static let title: String = "Diagram"

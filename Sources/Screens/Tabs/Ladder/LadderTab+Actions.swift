@@ -7,7 +7,7 @@ enum LadderAction: TabAction {
   case move(Int)
   /// Selects the in-flight message with this ID.
   case selectMessage(Int)
-  /// Selects this row, or the nearest one before it.
+  /// Selects the diagram row at this position or, if there is none, the nearest earlier row.
   case selectRow(SequenceDiagramIndex)
   /// Opens the filter window.
   case openFilter
