@@ -19,10 +19,10 @@ package struct DeliveryGlyphs: Hashable, Sendable {
   package var withheld: Unicode.Scalar
   /// The symbol for a message that the network is holding back.
   package var held: Unicode.Scalar
-  /// The arrowhead of a message in flight to the right.
+  /// The right-pointing arrowhead for a message that is still in flight.
   package var inFlightRight: Unicode.Scalar
   package var inFlightLeft: Unicode.Scalar
-  /// The symbol that shows how far along its arrow a message in flight has travelled.
+  /// The marker that moves along an arrow to show how far the message has travelled.
   package var inFlightPosition: Unicode.Scalar
   /// The symbol for a message whose delivery status has not been looked up yet.
   package var unknown: Unicode.Scalar
@@ -30,8 +30,9 @@ package struct DeliveryGlyphs: Hashable, Sendable {
   package var duplicateStart: Unicode.Scalar
   /// The line of the arrow for a message that the network duplicated.
   package var duplicatePath: Unicode.Scalar
-  /// The symbol before a right-pointing arrowhead if the message was overtaken by a later one on
-  /// the same link.
+  /// The mark for a message that was overtaken by a later message on the same link.
+  ///
+  /// It is drawn just before a right-pointing arrowhead.
   package var overtakenRight: Unicode.Scalar
   package var overtakenLeft: Unicode.Scalar
 

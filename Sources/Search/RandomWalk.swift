@@ -1,13 +1,13 @@
 package import PBFT
 package import Simulation
 
-/// A randomised PBFT run: a phase in which every kind of fault is injected, then a phase without
-/// faults.
+/// A randomised PBFT run: random faults are injected, and then the cluster must recover.
 ///
 /// The seed determines the configuration, at most f Byzantine replicas and every action, so the
 /// same seed gives the same run in every process.
 package struct RandomWalk: Sendable {
   package let seed: UInt64
+  /// The simulation, with a record of the commands performed on it.
   package internal(set) var trial: Trial
   /// The source of the run's random choices.
   package var randomSource: RandomSource
@@ -22,9 +22,12 @@ package struct RandomWalk: Sendable {
 
   /// Sets up a randomised run without starting it.
   ///
-  /// The protocol rules in `rulesOff` are disabled. If `mixed` is true, the run combines optional
-  /// protocol features. These may include MACs and the optimisations of §5, unless `optimised` is
-  /// false. If `release` is given, the replicas behave as they did in that PBFTScope release.
+  /// The protocol rules in `rulesOff` are disabled.
+  ///
+  /// If `mixed` is true, a random combination of optional protocol features is enabled. Set
+  /// `optimised` to false to exclude MACs and the optimisations of §5 from that combination.
+  ///
+  /// If `release` is given, the replicas behave as they did in that PBFTScope release.
   package init(
     seed: UInt64, rulesOff: RuleSet = [], changingMembers changesMembers: Bool = false,
     mixed isMixed: Bool = false, optimised mayOptimise: Bool = true, like release: Release? = nil,
@@ -74,7 +77,7 @@ package struct RandomWalk: Sendable {
 
   /// Creates a randomised run that continues the simulation in `trial`.
   ///
-  /// Its Byzantine replicas stay Byzantine. If there are none, the primary becomes Byzantine.
+  /// Replicas that are already Byzantine stay so. If there are none, the primary becomes Byzantine.
   init(attacking trial: Trial) {
     self.trial = trial
     seed = trial.world.configuration.seed
@@ -109,8 +112,9 @@ package struct RandomWalk: Sendable {
   /// The default number of rounds of fault injection.
   package static let roundCount = 150
 
-  /// Performs the randomised run for `seed` until it ends or `isOver` returns true, and returns the
-  /// outcome.
+  /// Performs the randomised run for `seed` and returns the outcome.
+  ///
+  /// The final check that the cluster recovers is abandoned if `isOver` returns true.
   package static func outcome(
     of seed: UInt64, rulesOff: RuleSet = [], changingMembers: Bool = false, mixed: Bool = false,
     until isOver: () -> Bool = { false }
@@ -133,8 +137,8 @@ package struct RandomWalk: Sendable {
   /// Whether the run also injects faults that affect only one message kind, one part of a message
   /// or one replica's timeout.
   ///
-  /// Only every fifth seed uses such faults, so that the other seeds still reproduce their known
-  /// runs.
+  /// These faults change the run that a seed produces. They are limited to every fifth seed, so
+  /// that results recorded for the other seeds stay reproducible.
   var usesFineGrainedFaults: Bool { seed % 5 == 4 }
 
   package var outcome: WalkOutcome { WalkOutcome(trial, seed: seed) }
@@ -201,7 +205,7 @@ extension RandomWalk {
   }
 }
 
-/// Random membership changes, chosen so that at most f members are ever faulty.
+/// Random membership changes, chosen so that at most f of the new members are Byzantine.
 extension RandomWalk {
   mutating func changeMembers() {
     guard let administrator = world.clients.last, administrator.id.isAdministrator,

@@ -2,7 +2,7 @@ import PBFT
 import Testing
 
 @Suite struct `Paper citations of the rules` {
-  @Test func `each rule from the 2002 paper names its section`() {
+  @Test func `each rule taken from the 2002 journal paper on PBFT cites the right section`() {
     let expectedSections: [Rule: String] = [
       .requestVouched: "TOCS 4.3", .ownCheckpoint: "TOCS 4.4", .checkpointVouched: "TOCS 4.4",
       .prePreparedSet: "TOCS 4.5", .claimsInWindow: "TOCS 4.5", .viewChangeAck: "TOCS 4.5",

@@ -65,7 +65,7 @@ extension RealProgram {
     }
 
     @Test(arguments: [("TERM", 143), ("HUP", 129)])
-    func `a signal ends a long run, and the steps already shown are autosaved`(
+    func `SIGTERM or SIGHUP ends a long run, and the steps already shown are autosaved`(
       signal: String, status: Int
     ) async throws {
       let mirror = try await startLongRun()
@@ -94,8 +94,8 @@ extension RealProgram {
         !$0.hasSuffix("pbftscope")
       }
       try Tmux.shell("kill -INT \(processID); kill -CONT \(processID)")
-      // A process stopped by SIGSTOP leaves the terminal in raw mode, where Enter does not end a
-      // line, so press Ctrl-J.
+      // Submit `fg` with Ctrl-J. Enter would not work, because SIGSTOP leaves the terminal in raw
+      // mode.
       try mirror.terminal.type("fg")
       try mirror.terminal.press("C-j")
       try await mirror.terminal.waitForText("stopped at step")
@@ -153,7 +153,7 @@ extension RealProgram {
     }
 
     @Test(arguments: ["", "resume "])
-    func `cancelling the loading of a session file at launch exits and leaves the file unchanged`(
+    func `pressing Esc while a file loads at launch quits the program without changing the file`(
       command: String
     ) async throws {
       let terminal = try Tmux(columns: 160)

@@ -1,8 +1,11 @@
 public import PBFT
 
-/// Why a new primary that uses MACs sends no NEW-VIEW, although it holds enough VIEW-CHANGEs (TOCS 2002, §4.5).
+/// The reason why a new primary cannot send its NEW-VIEW yet, although it holds enough
+/// VIEW-CHANGEs.
+///
+/// This applies to the view change with MACs, in §4.5 of the PBFT journal paper (TOCS 2002).
 public enum NewViewObstacle: Hashable, Sendable {
-  /// Too few of the VIEW-CHANGEs have been acknowledged.
+  /// Too few VIEW-CHANGEs have been confirmed by VIEW-CHANGE-ACKs from other replicas.
   case acknowledgements(have: Int, need: Int)
   /// No checkpoint qualifies as the start of the new view.
   ///
@@ -49,9 +52,7 @@ extension Replica {
     unconfirmedNewViews.filter { $0.view == view }.flatMap(unconfirmedViewChanges)
   }
 
-  /// The sequence number of the checkpoint from which the replica's view starts.
-  ///
-  /// With MACs, this checkpoint can be above the low watermark.
+  /// The low watermark or, with MACs, the checkpoint chosen by the NEW-VIEW if that is higher.
   package var startOfView: SequenceNumber {
     guard settings.usesMACs, let newView else { return lowWatermark }
     let decision: ClaimDecision = ClaimDecision(

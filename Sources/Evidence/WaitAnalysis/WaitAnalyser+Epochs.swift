@@ -19,8 +19,8 @@ extension WaitAnalyser {
 
   /// Explains why no replica has begun the next membership epoch.
   ///
-  /// The explanation is for replica `id` if it is a running member, and otherwise for the correct
-  /// member that has executed the most.
+  /// It examines replica `id` if that replica is a running member. Otherwise it examines the
+  /// running correct member with the highest executed sequence number.
   mutating func whyEpochHasNotEnded(at lastSequence: SequenceNumber, seenFrom id: ReplicaID? = nil)
     -> Reason
   {
@@ -75,11 +75,11 @@ extension WaitAnalyser {
       ])
   }
 
-  /// Explains how a lagging replica or client will next make contact with a replica that can prove
-  /// the new membership.
+  /// Explains why a lagging replica or client has not yet heard from a replica that can prove the
+  /// new membership.
   ///
-  /// A client must retry its request. Between two replicas, the one that knows of the other must
-  /// send a STATUS message.
+  /// A client makes contact by retrying its request. A replica makes contact by sending a STATUS
+  /// message, but only to the members that it knows about.
   private func nextContact(
     between laggingNode: Principal, in knownMembers: Membership, and proofHolders: [Principal]
   )

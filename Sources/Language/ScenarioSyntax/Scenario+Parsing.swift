@@ -5,8 +5,9 @@ extension Scenario {
   /// The longest text of a title, a narration or a caption, in bytes of UTF-8.
   package static let maxTextLength = 1_000
 
-  /// Parses a scenario file, including any saved session, and throws the first error with its
-  /// position.
+  /// Parses a scenario file, including the recorded user session at its end, if there is one.
+  ///
+  /// It throws the first error in the file, with that error's position.
   package init(
     parsing text: String, advice: @escaping ScenarioParser.Advice = { error, _, _ in error }
   ) throws(LanguageError) {
@@ -28,8 +29,8 @@ extension Scenario.Statement {
   }
 }
 
-/// The keywords that can start a line of a scenario, but not a line of the saved session that
-/// follows the scenario.
+/// The keywords that are valid in a scenario, but not in the part of a file that records a user's
+/// session.
 let scenarioOnlyKeywords =
   ["title", "world", "compare", "beside", "expect", "control", "say", "stop"] + metadataWords
   + lessonWords
@@ -45,8 +46,9 @@ extension Parser {
     if let next, next.kind == .word {
       try rejectSessionKeyword(next)
       let word = next.text.lowercased()
-      // `compare` followed by protocol names is a header line. Without names it compares two
-      // timeline branches, and the command prompt handles it.
+      // `compare` has two meanings. `compare vr` compares protocols, and is allowed only at the top
+      // of a file. A bare `compare` compares two history branches, and is handled by the command
+      // prompt.
       if word == "compare", let name = secondToken,
         ReplicationProtocol(rawValue: name.text.lowercased()) != nil
       {

@@ -1,5 +1,6 @@
-/// A client *c*, which sends one request at a time and accepts a result once f + 1 replicas agree
-/// on it (§4.1).
+/// A PBFT client *c* (§4.1).
+///
+/// By default, it sends one request at a time and accepts a result once f + 1 replicas agree on it.
 public struct Client: Hashable, Sendable {
   public let id: ClientID
   public internal(set) var settings: Settings
@@ -21,11 +22,12 @@ public struct Client: Hashable, Sendable {
   /// The number of times that the client has retransmitted the outstanding request.
   public private(set) var retryCount = 0
   private(set) var retryTimerToken = 0
-  /// The membership after each reconfiguration whose proof the client has verified, oldest first.
+  /// The cluster's membership after each reconfiguration that the client has verified, oldest
+  /// first.
   public internal(set) var memberships: [Membership] = []
-  /// The highest membership epoch whose proof the client has requested.
+  /// The latest reconfiguration, by epoch number, that the client has asked the replicas to prove.
   ///
-  /// The value is reset when the client retransmits a request.
+  /// The value is reset to 0 when the client retransmits a request.
   var requestedEpoch = 0
   /// Whether the outstanding request was sent as a read-only request (§5.1) and has not yet been
   /// retried as an ordinary request.
@@ -37,6 +39,7 @@ public struct Client: Hashable, Sendable {
     self.signer = settings.requestsUseMACs ? signer.usingMACs(for: settings.machines) : signer
   }
 
+  /// Replaces the client's signer, but keeps the current session keys.
   public mutating func use(_ signer: Signer) {
     self.signer = signer.withSessionKeys(of: self.signer)
   }
@@ -99,9 +102,10 @@ public struct Client: Hashable, Sendable {
     }
   }
 
-  /// Handles a REPLY or an EPOCH (reconfiguration proof) message, and rejects any other kind.
+  /// Handles a message, and returns whether it was accepted and by which rule.
   ///
-  /// The verdict on the message is returned instead of being appended to `effects`.
+  /// The client rejects everything except a REPLY or an EPOCH, which proves a reconfiguration. The
+  /// result is not appended to `effects`.
   public mutating func receive(_ message: Message, into effects: inout [Effect]) -> RuleResult {
     switch message {
     case .reply(let reply): receive(reply, &effects)
@@ -118,8 +122,8 @@ public struct Client: Hashable, Sendable {
     )
   }
 
-  /// Retransmits the outstanding requests to all replicas, because the replies did not arrive in
-  /// time (§4.1).
+  /// Handles the expiry of the retry timer, normally by retransmitting the outstanding requests to
+  /// all replicas (§4.1).
   private mutating func retry(_ token: Int, _ effects: inout [Effect]) {
     guard let request = outstandingRequest,
       token == self.retryTimerToken || token == Replica.forcedToken

@@ -3,13 +3,14 @@ internal import PBFT
 internal import Simulation
 
 extension ScenarioPlayer {
-  /// Suggests edits for a scenario that failed only because it relies on the behaviour of an
-  /// earlier release.
+  /// Suggests edits for a scenario that fails because it was written for an earlier release.
   ///
-  /// Release 0.1 had different timers, and its replicas sent no STATUS message when a link
-  /// recovered (the `reconnect` rule). In that release, a client joined the first group of a
-  /// partition if no group listed the client. An edit is suggested only if it makes the scenario
-  /// pass.
+  /// An edit is suggested only if it makes the scenario pass. Files with a recorded session get no
+  /// suggestions.
+  ///
+  /// The edits cover three differences in release 0.1. Its timers were different. Its replicas sent
+  /// no STATUS message when a link recovered (the `reconnect` rule). A client not listed in a
+  /// `partition` command joined the first group.
   package func upgradeAdvice() -> [String] {
     guard scenario.session == nil else { return [] }
     let uneditedScenario: EditedScenario = EditedScenario(scenario: scenario)

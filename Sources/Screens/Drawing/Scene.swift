@@ -17,15 +17,18 @@ final class Scene: SharedState {
   let display: Display
   private(set) var cursor: Cursor
   let teachingAids: TeachingAids
+  /// The scenarios that the user can open, and the one that is open.
   let library: Library
+  /// Cached results of scanning the simulation's history.
   private(set) var lookups: Lookups
   let glyphs: Glyphs
   /// Whether to highlight the selected replica; false while the selection is another item, such as
   /// a message.
   let highlightsReplica: Bool
 
-  /// The simulation one step earlier; at the first step it equals `world`, so that nothing is
-  /// marked as new.
+  /// The simulation one step earlier, used to highlight what the last step changed.
+  ///
+  /// At the first step it equals `world`, so nothing is highlighted.
   private(set) lazy var previousWorld: World = lookups.previousWorld ?? world
   private(set) lazy var formatter: EventFormatter = EventFormatter(world, roundsTimes: true)
   private(set) lazy var inFlight: [Envelope] = world.inFlight
@@ -37,13 +40,15 @@ final class Scene: SharedState {
   /// The displayed time, which lies between two events during an animation.
   private(set) lazy var now: Instant = shownInstant ?? world.now
 
-  /// The simulation of another protocol, which a scene can draw in place of the main simulation.
+  /// A simulation that runs a different protocol for comparison.
+  ///
+  /// A scene can draw it in place of the main simulation.
   typealias ComparedSimulation = (history: History, messages: MessageLog, previousWorld: World?)
 
   /// Creates a scene.
   ///
-  /// `requestLabels` lists the digests to label A, B and so on. If it is nil, the simulation's own
-  /// labels are used.
+  /// Requests are shown as letters: the first digest in `requestLabels` is A, the second is B, and
+  /// so on. If `requestLabels` is nil, the simulation's own letters are used.
   init(
     _ state: some SharedState, highlightsReplica: Bool = true,
     showing comparedSimulation: ComparedSimulation? = nil,
@@ -106,8 +111,9 @@ final class Scene: SharedState {
     Instant(microseconds: max(instant.microseconds - world.now.microseconds, 0)).roundedSecondsText
   }
 
-  /// Draws lines from the top of a region downwards, truncating any line that is too wide with an
-  /// ellipsis.
+  /// Draws as many lines as fit in a region, starting at the top.
+  ///
+  /// A line that is too wide is cut off and ends in an ellipsis.
   func put(_ buffer: inout CellBuffer, _ lines: [[Span]], in region: Region) {
     for (row, line) in lines.prefix(region.rows).enumerated() {
       buffer.put(
@@ -145,8 +151,8 @@ final class Scene: SharedState {
     }
   }
 
-  /// Returns a sentence that names an in-flight message, its sender, its recipient and its arrival
-  /// time.
+  /// Returns a sentence that names an in-flight message, its sender and its recipient, and says
+  /// when it arrives or that it is held back.
   func description(_ envelope: Envelope) -> String {
     let arrivalText: String =
       envelope.due.map { "arrives at \($0.roundedSecondsText) s" } ?? "is held back"

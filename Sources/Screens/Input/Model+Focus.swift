@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// Moves the selection, which decides the replica or message that a key acts on.
+/// Methods that change which replica or message is selected.
 extension Model {
   var selection: SelectedItem { tabs[tab].selection(in: Scene(self)) }
 
@@ -21,8 +21,10 @@ extension Model {
     if wasAlreadySelected { showError("\(replica) is already selected") }
   }
 
-  /// Selects a replica, and switches to the Cluster tab if the current tab cannot highlight the
-  /// replica.
+  /// Selects a replica.
+  ///
+  /// If the current tab cannot highlight the replica and no window is open, this also switches to
+  /// the Cluster tab.
   mutating func showReplica(_ id: ReplicaID) {
     selectReplica(id)
     if overlay == nil, selection != .replica(id) { cursor.tab = .cluster }

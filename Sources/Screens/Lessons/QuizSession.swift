@@ -40,8 +40,10 @@ struct QuizSession: Sendable {
 }
 
 extension Model {
-  /// Opens the answer prompt if a question is unanswered; otherwise asks a quiz question about the
-  /// current simulation state.
+  /// Asks a quiz question about the current simulation state.
+  ///
+  /// If a question is still unanswered, this opens the answer prompt instead, or does nothing in
+  /// `--plain` mode.
   mutating func askOrAnswer() {
     if let activeQuestion, !activeQuestion.isRevealed {
       if !display.isPlainMode { openPrompt("answer ") }
@@ -50,7 +52,7 @@ extension Model {
     if let unavailableReason = Quiz.unavailableReason(in: world) {
       return showError(unavailableReason)
     }
-    // Seed with the step number, so that a given step always produces the same questions.
+    // Seed with the step number, so that a quiz started at a given step is reproducible.
     var session = teachingAids.quizSession ?? QuizSession(seed: UInt64(history.step), about: world)
     let hasQuestion =
       teachingAids.quizSession == nil

@@ -3,6 +3,7 @@ package struct Tab: Sendable, CaseIterable {
   package static let cluster: Tab = Tab(ClusterTab.self)
   package static let network: Tab = Tab(NetworkTab.self)
   package static let diagram: Tab = Tab(DiagramTab.self)
+  /// The tab with a sequence diagram of the messages, in which time runs downwards.
   package static let ladder: Tab = Tab(LadderTab.self)
   package static let quorums: Tab = Tab(QuorumsTab.self)
   package static let viewChange: Tab = Tab(ViewChangeTab.self)
@@ -56,11 +57,9 @@ extension Tab: CustomStringConvertible {
 
   static func typedForm(_ title: String) -> String { title.lowercased().replacing(" ", with: "-") }
 
-  /// Finds the tab whose identifier (`stableName`) or title starts with the given text; fails if
-  /// none or several match.
+  /// Finds a tab from a prefix of its `stableName` or, if none has that prefix, of its title.
   ///
-  /// Titles are tried only if no identifier matches. So `c` finds Cluster, because the Compare
-  /// tab's identifier is `beside`.
+  /// It fails unless exactly one tab matches. For example, `net` finds the Network tab.
   package init?(stableName: String) {
     let word = stableName.lowercased()
     let nameMatches: [Tab] = Tab.allCases.filter { $0.stableName.hasPrefix(word) }

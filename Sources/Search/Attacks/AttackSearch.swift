@@ -3,8 +3,8 @@ package import Simulation
 /// Searches for faults that make a goal condition true, and then shortens the attack that it finds.
 ///
 /// Each attempt is a plan: a random schedule of faults and requests. The search can advance
-/// incrementally, with ``proceed()``, or run on several processors. Both give the same result for
-/// the same seed and number of plans.
+/// incrementally, with ``advanceSearch()``, or run on several processors. Both give the same result
+/// for the same seed and number of plans.
 package struct AttackSearch: SearchTotals {
   /// The shortest attack so far; it is final once ``isOver`` is true.
   package private(set) var attack: Attack?
@@ -12,7 +12,7 @@ package struct AttackSearch: SearchTotals {
   private let space: SearchSpace
   private let planLimit: Int
   private var finishedBatchTotals: (plans: Int, steps: Int) = (0, 0)
-  /// The batch of plans that ``proceed()`` is working through, if any.
+  /// The batch of plans that ``advanceSearch()`` is working through, if any.
   private var batch: PlanBatch?
   /// The attack plans that reached the goal and have yet to be shortened.
   private var successfulPlans: [(number: Int, plan: Plan)] = []
@@ -21,7 +21,8 @@ package struct AttackSearch: SearchTotals {
 
   /// Creates a search without starting it.
   ///
-  /// - Throws: `CommandError` if the goal or a limit is invalid for this simulation.
+  /// - Throws: `CommandError` if the protocol does not support fault injection, the goal or a limit
+  ///   is invalid, or the goal is already true.
   package init(for goal: Condition, from world: World, limits: SearchLimits) throws(CommandError) {
     try world.require(.faultInjection)
     try world.validate(goal)
@@ -44,8 +45,10 @@ package struct AttackSearch: SearchTotals {
     !isMinimising && (attack != nil || finishedBatchTotals.plans >= planLimit || isOutOfTime)
   }
 
-  /// Runs the next attack plan or, once a plan has reached the goal, tests one shortened version of
-  /// it.
+  /// Runs the next attack plan.
+  ///
+  /// Once a finished batch contains plans that reached the goal, each call instead takes one step
+  /// towards shortening them.
   package mutating func proceed() {
     guard !isOver else { return }
     guard !isMinimising else { return minimise() }
@@ -59,13 +62,16 @@ package struct AttackSearch: SearchTotals {
 
   /// Stops trying new attack plans.
   ///
-  /// ``proceed()`` still shortens the plans that have already reached the goal.
+  /// ``advanceSearch()`` still shortens the plans that have already reached the goal.
   package mutating func stopTryingPlans() {
     if let batch { record(batch) }
     (batch, isOutOfTime) = (nil, true)
   }
 
-  /// Runs the search from its beginning until it completes or `isOutOfTime` returns true.
+  /// Runs the whole search from its beginning.
+  ///
+  /// When `isOutOfTime` returns true, the search stops trying new plans, but still shortens the
+  /// successful ones.
   package mutating func finish(
     shard: Shard = .wholeSearch, jobs: Int = 1,
     until isOutOfTime: @escaping (AttackSearch) -> Bool = { _ in false }

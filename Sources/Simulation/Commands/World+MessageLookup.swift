@@ -87,10 +87,9 @@ extension World {
 
   // MARK: Commands with `if any`
 
-  /// Validates a command with the suffix `if any`, which makes it do nothing if no message matches.
+  /// Validates a command such as `drop COMMIT if any`, which does nothing if no message matches.
   ///
-  /// The message pattern is always validated, but the rest of the command only if a message
-  /// matches.
+  /// If no message matches, only the command's message pattern is validated.
   func checkIfAny(_ command: Command) throws(CommandError) {
     guard let reference = command.reference else {
       throw CommandError(

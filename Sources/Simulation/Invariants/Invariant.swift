@@ -18,7 +18,7 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
   case oneResult
   /// No correct replica executes a request twice.
   case exactlyOnce
-  /// Correct replicas execute only requests that a client has sent and signed.
+  /// Correct replicas execute only operations that a client has requested.
   case onlyRequested
   /// Correct replicas take identical checkpoints at the same sequence number.
   case checkpointsEqual
@@ -80,7 +80,7 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
   public func applies(to protocol: ReplicationProtocol?) -> Bool {
     switch self {
     case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .clientAgrees: true
-    // A custom protocol may take checkpoints.
+    // Nil means a user-defined protocol, which might take checkpoints, so check it too.
     case .checkpointsEqual: `protocol`?.hasCheckpoints ?? true
     case .stableHeld, .withinWindow: `protocol`?.hasCheckpoints == true
     case .preparedUnique, .committedMeansPrepared, .committedSurvives, .restartConsistent:
@@ -96,16 +96,17 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
 
   /// Whether the invariant is checked and reported with these settings.
   ///
-  /// Only ``linearizable`` depends on the settings. Without optimisations it follows from
-  /// ``agreement`` and ``clientAgrees``, which are reported instead. A `violated linearizable`
-  /// condition still works with any settings and protocol.
+  /// The result is false only for ``linearizable`` when all optimisations are off. Linearizability
+  /// then follows from ``agreement`` and ``clientAgrees``, so those are reported instead.
+  ///
+  /// A scenario can still test for `violated linearizable` with any settings and protocol.
   public func isChecked(under settings: Settings) -> Bool {
     self != .linearizable || settings.hasOptimisations
   }
 
   /// A short title for display.
   public var title: String { documentation.title }
-  /// The section of the paper that states the invariant.
+  /// A short citation of the invariant's source, usually a section of a paper.
   public var section: String { source.shortText }
   package var source: Citation { documentation.source }
   /// A one-sentence statement of the invariant.

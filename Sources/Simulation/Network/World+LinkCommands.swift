@@ -55,7 +55,8 @@ extension World {
     reconnect(since: oldLinks, &traceEvents)
   }
 
-  /// Sends a `reconnected` event to both replicas of each link that has come back up.
+  /// Sends a `reconnected` event to the running replicas at the ends of each replica-to-replica
+  /// link that has come back up.
   private mutating func reconnect(since oldLinks: Links, _ traceEvents: inout [TraceEvent]) {
     for first in machines {
       for second in machines where second > first {
@@ -123,7 +124,7 @@ extension World {
     replicaSettings.viewChangeTimeout = duration
     if usesOtherProtocol {
       nodes[replica.index].node.use(replicaSettings, into: &pendingEffects)
-      // A crashed replica keeps the setting for its restart, and sets no timer.
+      // A crashed replica must not start a timer. It uses the new timeout after it restarts.
       if isCrashed(replica) { pendingEffects.removeAll() }
       applyEffects(of: .replica(replica), &traceEvents)
       return updateTwin(of: replica, to: replicaSettings, &traceEvents)

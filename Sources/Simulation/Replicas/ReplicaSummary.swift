@@ -18,7 +18,7 @@ public struct ReplicaSummary: Hashable, Sendable {
   /// The highest sequence number with a proposal or vote in the replica's log; zero if there is
   /// none.
   public let lastLoggedSequence: SequenceNumber
-  /// The low and high watermarks, *h* and *H*; nil in a protocol without checkpoints.
+  /// The low and high watermarks, *h* and *H*; nil in protocols other than PBFT.
   public let watermarks: ClosedRange<SequenceNumber>?
   public let state: Snapshot
   /// Whether this is a VR replica that has lost its state and is recovering.

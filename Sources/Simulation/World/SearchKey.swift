@@ -2,10 +2,10 @@ internal import PBFT
 
 /// A 64-bit hash of a simulation's state that does not depend on how or when the state was reached.
 ///
-/// Unlike ``World/stateHash``, the key omits message IDs, times and random state, and treats the
-/// messages in flight as a set. So two delivery orders that lead to the same state have the same
-/// key. States with equal keys have the same possible futures, apart from timing, so a search need
-/// visit only one of them.
+/// Unlike ``World/stateHash``, the key omits message IDs, times, random state and the order of the
+/// messages in flight. So two delivery orders that lead to the same state have the same key.
+/// Barring hash collisions, states with equal keys have the same possible futures, apart from
+/// timing, so a search need visit only one of them.
 public struct SearchKey: Hashable, Sendable {
   public let bits: UInt64
 }
@@ -14,8 +14,8 @@ extension World {
   /// Returns a hash of the current state by which a search recognises states that it has already
   /// visited.
   ///
-  /// Partial results are cached and shared with copies, so after a step only what has changed is
-  /// recomputed.
+  /// The hashes of PBFT replicas, clients and messages are cached and shared with copies of the
+  /// simulation, so they are recomputed only after a change.
   public mutating func searchKey() -> SearchKey {
     var fingerprint = Fingerprint()
     for index in replicas.indices { fingerprint.combine(replicas.participantStateHash(at: index)) }
@@ -31,8 +31,8 @@ extension World {
   /// Adds the crashes, link faults, Byzantine faults and violations to the hash of the state.
   private func combineFaults(into fingerprint: inout Fingerprint) {
     for index in crashedFlags.indices where crashedFlags[index] {
-      // Only a crashed replica's disk is hashed, because a running replica holds the same data in
-      // memory.
+      // The disks of running replicas are skipped, because those replicas hold the same data in
+      // memory, which is already hashed.
       fingerprint.combine(index, disks[index])
     }
     fingerprint.combine(

@@ -5,7 +5,7 @@ internal import Simulation
 
 /// A session to resume, read from a saved file or an autosave journal.
 ///
-/// The file is read only as far as its last complete line.
+/// A truncated or unparsable last line is ignored with a warning.
 struct RecoveredSession {
   let loadedRun: SessionFile.LoadedRun
   /// Warnings about a damaged last line or a replay that differs from the recording.
@@ -51,9 +51,10 @@ struct RecoveredSession {
     file.lacksLineBreak = decodedFile.text.utf8.last != 0x0A
   }
 
-  /// Whether a file has a complete `session` line.
+  /// Whether the file contains the complete `session` heading, which separates the scenario from
+  /// the user's recorded steps.
   ///
-  /// Without one, appended steps would be read as part of the scenario.
+  /// Without that heading, appended steps would be read as part of the scenario.
   static func hasSession(_ file: JournalFile) throws(FileError) -> Bool {
     // The `session` line is nearly always near the start, so try the first 64 KiB before the whole
     // file.

@@ -17,7 +17,7 @@ import Testing
   }
 
   @Test(arguments: try scenarioFiles())
-  func `each protocol behaves as its fault scenario expects`(path: String) throws {
+  func `each scenario file passes under every protocol that it lists`(path: String) throws {
     var scenario = try Scenario(parsing: RepositoryFiles.text(of: path))
     scenario.configuration.scheme = .ideal
     var player = ScenarioPlayer(scenario)

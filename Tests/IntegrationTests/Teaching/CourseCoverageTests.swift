@@ -43,7 +43,7 @@ import TmuxSupport
     }
   }
 
-  @Test func `every course topic has a lesson, exercise or quiz, unless marked as uncovered`()
+  @Test func `every course topic but one has a lesson, an exercise or a quiz question`()
     throws
   {
     let exercises = try Self.scenarioPaths(in: "demos/exercises").map {
@@ -79,7 +79,7 @@ import TmuxSupport
     #expect(result.output.split(separator: "\n").count >= 45)
   }
 
-  @Test func `no exercise is solved by waiting, and each model solution earns full marks`()
+  @Test func `each exercise gives full marks for its model solution and none for just letting time run`()
     throws
   {
     let paths = try Self.scenarioPaths(in: "demos/exercises")
@@ -104,7 +104,7 @@ import TmuxSupport
     ("05-silent-primary", "fire R1 idle"), ("12-early-view-change", "fire R1 idle"),
     ("16-held-messages", "release COMMIT R0>R1"), ("22-different-views", "fire R1 idle"),
   ])
-  func `an exercise earns no points if its goal was reached only by waiting`(
+  func `a submission that lets time pass and then issues a useless command earns no points`(
     name: String, command: String
   ) throws {
     let exercise = try Exercise(
@@ -141,7 +141,7 @@ import TmuxSupport
     #expect(result.status == 2 && result.output.contains(expectedText), "\(result.output)")
   }
 
-  @Test func `grading a folder grades each submission once, despite links and clashing names`()
+  @Test func `each submission in a folder is graded once, despite symlinks and similar file names`()
     throws
   {
     let scratch = try ScratchDirectory()
@@ -176,7 +176,8 @@ import TmuxSupport
     #expect(try Program.run(gradeCommand).status == 1)
     #expect(try Program.run("\(gradeCommand)/right.txt").status == 0)
     #expect(try Program.run("\(gradeCommand)/wrong.txt --format exercism").status == 0)
-    // `prove` comes with Perl, which is on every system that has Git.
+    // The TAP report is parsed with `prove`, which comes with Perl and so is usually installed
+    // alongside Git.
     let program = builtProgram("pbftscope")
     let proveResult = try Program.shell(
       "'\(program)' \(gradeCommand) --format tap > \(scratch.path)/all.tap; prove -e cat \(scratch.path)/all.tap"

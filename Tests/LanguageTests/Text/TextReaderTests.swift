@@ -73,7 +73,7 @@ import Testing
       [0xcf, 0xf0, 0xe8, 0xe2, 0xe5, 0xf2], [0xc4, 0xe3, 0xba, 0xc3], [0xc3, 0xa9, 0x20, 0xff],
       [0x81],
     ] as [[UInt8]])
-  func `a value in an unknown encoding gives an error that lists the supported encodings`(
+  func `a quoted string in an unknown encoding gives an error that lists the supported encodings`(
     value: [UInt8]
   ) throws {
     let text = try DecodedText(Array("heal\nrequest alice put x \"".utf8) + value + [0x22]).text

@@ -8,7 +8,7 @@ import Testing
 
 @Suite struct `Consistent behaviour across tabs and windows` {
   @Test
-  func `big mode (the layout for projectors) turns on automatically only on small terminals`()
+  func `a terminal too small for the normal layout automatically gets the layout for projectors`()
     throws
   {
     var driver = try GoldenState.changed.driver()

@@ -124,8 +124,8 @@ import Testing
         ? [] : hiddenRuleNames
     case .timeline: return missingWords(model.history.branches.map(\.name))
     case .start:
-      // On a 45-row screen with a lesson open, the settings fit but the "Start the new cluster" row
-      // below them does not.
+      // While a lesson is open, a 45-row screen has no room for the "Start the new cluster" row.
+      // Expect a setting above that row instead.
       let lastVisibleRowText =
         size.rows > 45 || model.lesson == nil ? "Start the new cluster" : "digest-replies"
       return missingWords(

@@ -23,7 +23,7 @@ import Testing
   }
 
   @Test(arguments: [(0, 2), (2, 0), (0, 3), (3, 0), (2, 3), (3, 2)])
-  func `the new primary uses the VIEW-CHANGEs that arrive first`(
+  func `the new primary builds its NEW-VIEW from the first VIEW-CHANGEs that it receives`(
     first: Int, second: Int
   ) throws {
     var driver = try ScreenDriver("")

@@ -34,7 +34,7 @@ import Testing
   }
 
   @Test(arguments: [("V 2 f 3 f 0 down down", 3), ("2 down", 0), ("3 N /", 0), ("c V ) down", 1)])
-  func `the fault menu opens for the replica that the selected item belongs to`(
+  func `with a message or link selected, the fault menu opens for one of the replicas involved`(
     keys: String, replica: Int
   ) throws {
     var driver = try ScreenDriver("")
@@ -44,7 +44,7 @@ import Testing
     #expect(driver.model.selection == .replica(ReplicaID(replica)))
   }
 
-  @Test func `a command naming a message kind that the protocol lacks is rejected with a hint`()
+  @Test func `under VR, delivering a PBFT message gives an error that lists VR's message kinds`()
     throws
   {
     var driver = try ScreenDriver("protocol=vr")
@@ -98,7 +98,7 @@ import Testing
     }
   }
 
-  @Test func `one key press holds back or delivers a multicast message for all its recipients`()
+  @Test func `a single key press can hold back, release or deliver every copy of a multicast`()
     throws
   {
     var driver = try driverWithNewViewInFlight()
@@ -124,7 +124,7 @@ import Testing
     #expect(driver.model.notice?.text == "drop NEW-VIEW R1>R3")
   }
 
-  @Test func `Esc or a digit selects a replica, switching tabs only if necessary`() throws {
+  @Test func `a digit key selects a replica, and changes tab only if the current tab cannot show it`() throws {
     var driver = try driverWithNewViewInFlight()
     driver.keys("esc")
     #expect(driver.model.tab == .viewChange && driver.model.selection == .replica(ReplicaID(0)))
@@ -144,7 +144,7 @@ import Testing
 
   @Test(
     arguments: ["e 1 e", "e 3 e", "2 e 0 e", "l l l e 1 e", "e 1 b e q enter"], ["", "auth=macs"])
-  func `a second equivocator colludes with the first`(keys: String, settings: String) throws {
+  func `two replicas that the user tells to equivocate collude and violate agreement`(keys: String, settings: String) throws {
     var driver = try ScreenDriver(settings)
     driver.keys(keys)
     driver.command("run 2s")

@@ -65,7 +65,7 @@ import Testing
   }
 
   @Test
-  func `the Why window opens on a running replica, but a crashed one can still be selected`() throws
+  func `the Why window skips a crashed replica when it opens, but the user can still select it`() throws
   {
     var driver = try GoldenState.request.driver()
     driver.press(.character("0"), .character("c"), .character("y"))
@@ -117,7 +117,7 @@ import Testing
 }
 
 @Suite struct `The replica state window` {
-  @Test func `when a replica runs as two copies, its pane and state window show the second copy`()
+  @Test func `the window shows the second copy of a Byzantine replica that runs as two copies`()
     throws
   {
     var driver = try GoldenState.request.driver()

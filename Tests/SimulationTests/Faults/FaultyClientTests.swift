@@ -19,7 +19,7 @@ import Testing
   }
 
   @Test
-  func `a client that sends nothing causes no timeouts, and is served once its fault is removed`()
+  func `a client that withholds its request causes no replica to time out`()
     throws
   {
     var testCluster = try testCluster(.mute)
@@ -55,7 +55,7 @@ import Testing
     try expectHarmless(&testCluster)
   }
 
-  @Test func `without request relaying, a backup that alone receives a request times out`()
+  @Test func `if relaying is disabled, a request sent to just one backup makes that backup time out`()
     throws
   {
     var testCluster = try testCluster(.onlyTo(r2), rulesOff: [.relayRequest])
@@ -127,7 +127,7 @@ import Testing
   }
 
   @Test
-  func `if two operations share a timestamp, only the one that the new primary proposes executes`()
+  func `two operations with the same timestamp do not both execute, even after a view change`()
     throws
   {
     var testCluster = try testCluster(.twoOperations)
@@ -160,7 +160,7 @@ import Testing
     #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
   }
 
-  @Test func `a request that an impatient client broadcasts repeatedly executes once`() throws {
+  @Test func `a request executes only once even if the client keeps resending it`() throws {
     var testCluster = try testCluster(.impatient)
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))

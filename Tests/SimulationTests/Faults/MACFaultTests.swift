@@ -49,7 +49,7 @@ import Testing
     "only-to R2", "mute", "slow 3s", "old-timestamps", "two-operations", "huge-timestamp",
     "impatient", "unsigned", "bad-mac to R1", "write-as-read",
   ])
-  func `a faulty client sends at most one READ per replica and does not block others`(fault: String)
+  func `a faulty client's read-only request does not block other clients`(fault: String)
     throws
   {
     let setupCommands = "misbehave alice \(fault); request alice get y"
@@ -73,7 +73,7 @@ import Testing
   }
 
   @Test(arguments: ["ideal", "ed25519"])
-  func `all recipients of a multicast get the same vector of MACs, even if some are invalid`(
+  func `a multicast with a corrupted MAC for one replica is still authentic for the others`(
     scheme: String
   ) throws {
     var world = try world("auth=macs scheme=\(scheme) latency=60ms")
@@ -91,7 +91,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `falsely reporting a request as prepared breaks safety only with f + 1 faulty replicas`(
+  func `lying about a prepared request violates safety if f + 1 replicas lie, but not if f do`(
     hasAccomplice: Bool
   ) throws {
     try play(
@@ -146,7 +146,7 @@ import Testing
   }
 
   @Test(arguments: ["misbehave R1 wrong-votes to R3", "forge R1>R3 DECIDED n1 null"])
-  func `a lagging replica ignores one peer's false report of what has committed`(
+  func `a lagging replica does not believe a single peer that lies about what has committed`(
     fault: String
   ) throws {
     let sentMessages = try play(
@@ -158,7 +158,7 @@ import Testing
     #expect(sentMessages.contains { $0.kind == .decided && $0.digest == Batch.null.digest })
   }
 
-  @Test func `a falsified reply has the same format and kind as the correct reply`() throws {
+  @Test func `a lying replica changes the result in its replies but keeps their format`() throws {
     let sentMessages = try play(
       Self.optimisations,
       """
@@ -173,7 +173,7 @@ import Testing
     #expect(kinds == [.tentative, .read])
   }
 
-  @Test func `a forged reply to a READ counts towards the quorum if its result matches`() throws {
+  @Test func `a client counts a Byzantine replica's reply to a read if it matches the other replies`() throws {
     try play(
       "reads=fast",
       """
@@ -182,7 +182,7 @@ import Testing
       """)
   }
 
-  @Test func `with MACs, seven replicas tolerate two Byzantine ones, even if one is cloned`() throws
+  @Test func `with MACs, seven replicas tolerate two Byzantine replicas, including the primary`() throws
   {
     try play(
       "n=7 auth=macs key-refresh=1s \(Self.optimisations)",

@@ -55,6 +55,7 @@ struct StartTab: TabDefinition {
 
   func selection(in scene: Scene) -> SelectedItem { .other(name: "a line of this list") }
 
+  /// The search text that filters the list.
   var search: TypedFilter? { filter }
 
   mutating func setSearch(_ filter: TypedFilter, in scene: Scene) {
@@ -63,6 +64,7 @@ struct StartTab: TabDefinition {
     selectedIndex = rowToKeepSelected.flatMap(rows(in: scene).firstIndex) ?? 0
   }
 
+  /// Returns the areas of the screen that this tab draws.
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
     [StartDrawing(scene: scene, tab: self).part(bodyLayout.tabArea)]
   }

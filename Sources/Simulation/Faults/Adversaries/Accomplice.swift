@@ -13,6 +13,8 @@ struct Accomplice: Adversary {
     if proposals != sentProposals { (proposals, hasVoted) = (sentProposals, false) }
   }
 
+  /// Suppresses the replica's normal PREPARE and COMMIT for the conflicting proposals, and lets
+  /// other messages through.
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [OutgoingMessage] {
@@ -28,6 +30,7 @@ struct Accomplice: Adversary {
     return proposals.prepares(from: replica) + proposals.commits(from: replica)
   }
 
+  /// Adds this adversary's state to a hash.
   func combineState(into fingerprint: inout Fingerprint) {
     fingerprint.combine(hasVoted)
     guard let proposals else { return }

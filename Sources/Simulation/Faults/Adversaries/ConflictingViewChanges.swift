@@ -1,14 +1,14 @@
 internal import PBFT
 
-/// The fault `two-faced`: a replica sends conflicting VIEW-CHANGEs.
+/// The fault `two-faced`: a replica sends a false VIEW-CHANGE to some replicas and the true one to
+/// the others.
 ///
-/// The false version has an empty prepared set P. It goes to the recipients listed in the fault
-/// command or, if none are listed, to the replicas whose ID is above n / 2. The others get the true
-/// version.
+/// The false one has an empty prepared set P. The user can choose who receives it. By default, it
+/// goes to the replicas whose ID is above n / 2.
 struct ConflictingViewChanges: Adversary {
-  /// Whether the fault command lists recipients.
+  /// Whether the user chose which replicas receive the false VIEW-CHANGE.
   ///
-  /// If so, only messages to those recipients pass through this adversary.
+  /// If so, `outgoing` is called only for messages to those replicas.
   let hasNamedRecipients: Bool
 
   mutating func outgoing(

@@ -10,10 +10,10 @@ import Testing
 @Suite struct QuorumsTabTests {
   /// Simulations in which the Quorums tab has something to show.
   enum Fixture: String, CaseIterable {
-    /// The simulated situations, whose names also appear in the golden files' names.
+    /// The raw values are used in the names of golden files.
     ///
-    /// `left` means that R1 has left view 0, and `entered` means that the cluster has entered view
-    /// 1.
+    /// In `fresh`, the first request has just started. In `lost` and `refused`, some votes are lost
+    /// or rejected. In `left`, R1 has left view 0. In `entered`, the cluster has entered view 1.
     case fresh, equivocation, lost, refused, left, entered
 
     func driver() throws -> ScreenDriver {
@@ -213,7 +213,7 @@ import Testing
   }
 
   @Test
-  func `the Quorums tab shows the checkpoint that covers a discarded sequence number`()
+  func `for a garbage-collected sequence number, the Quorums tab shows the stable checkpoint`()
     throws
   {
     var driver = try ScreenDriver()

@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `The Timeline tab` {
-  @Test func `each history branch's bar starts within its parent's bar, on the same step axis`()
+  @Test func `each history branch is drawn as a bar that forks from the bar of its parent`()
     throws
   {
     let driver = try ScreenDriver.withBranches()
