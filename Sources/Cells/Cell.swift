@@ -9,7 +9,9 @@ package struct Cell: Hashable, Sendable {
   enum Part: UInt64 {
     case whole
     case left
-    /// The right half, which stores only the scalars that do not fit in the left half.
+    /// The right half of a wide character.
+    ///
+    /// If the character has more than five Unicode scalars, this cell stores the rest.
     case right
   }
 
@@ -18,8 +20,12 @@ package struct Cell: Hashable, Sendable {
 
   /// The first three scalars, 21 bits each from the lowest bit; unused slots are 0.
   private let lowBits: UInt64
-  /// The last two scalars, then `part` at bit 42, `hasAmbiguousWidth` at bit 44 and the style from
-  /// bit 48.
+  /// The rest of the cell's contents, packed into one integer.
+  ///
+  /// - Bits 0–41: the fourth and fifth Unicode scalars.
+  /// - Bits 42–43: `characterPart`.
+  /// - Bit 44: `hasAmbiguousWidth`.
+  /// - Bits 48–63: `style`.
   private var highBits: UInt64
 
   /// Creates a cell, substituting `?` for a glyph that is not one column wide on every terminal.

@@ -18,8 +18,8 @@ package struct Segment: Hashable, Sendable {
 
   /// Returns cells of the segment near the point at `fraction`, the nearest first.
   ///
-  /// Both `fraction` and `distance` are fractions of the segment's length, which is sampled in
-  /// steps of one tenth.
+  /// Positions run from 0 at the start to 1 at the end. For example, `cells(near: 0.5, within:
+  /// 0.1)` returns the cells at 0.5, 0.6 and 0.4.
   package func cells(near fraction: Double, within distance: Double) -> [Position] {
     let offsetsInTenths: [Int] = (0...Int(distance * 10)).flatMap { [$0, -$0] }
     let offsets: [Double] = offsetsInTenths.map { Double($0) / 10 }
@@ -43,7 +43,7 @@ package struct Segment: Hashable, Sendable {
 
   private var cells: [Position] { (0...dotCount).map { cell(at: Double($0) / Double(dotCount)) } }
 
-  /// The segment's length in braille dots.
+  /// The segment's width or height in braille dots, whichever is greater, and at least 1.
   ///
   /// A cell is two dots wide and four dots high.
   fileprivate var dotCount: Int { max(2 * abs(end.x - start.x), 4 * abs(end.y - start.y), 1) }
@@ -97,8 +97,8 @@ extension CellBuffer {
     let stepCount: Int = max(isSteep ? abs(height) : abs(width), 1)
     let steepGlyph: Unicode.Scalar =
       2 * abs(width) < abs(height) ? "|" : width * height > 0 ? "\\" : "/"
-    // A nearly horizontal line is drawn with these characters. They are ordered by the height at
-    // which the line crosses a cell, from top to bottom.
+    // A solid, nearly horizontal line is drawn with these characters. They are ordered by the
+    // height at which the line crosses a cell, from top to bottom.
     let glyphsByHeight: [Unicode.Scalar] = ["'", "-", "-", "."]
     for index in 0...stepCount where part.contains(Double(index) / Double(stepCount)) {
       let (x, y): (Int, Int) = segment.dot(at: Double(index) / Double(stepCount))

@@ -49,7 +49,6 @@ package struct Console: ~Copyable {
     return Size(columns: Int(info.columns), rows: Int(info.rows))
   }
 
-  /// Switches the mouse on or off.
   package func setMouse(_ on: Bool) { ct_set_mouse(on) }
 
   /// Asks the terminal for its background colour, without waiting for the reply.
@@ -58,7 +57,8 @@ package struct Console: ~Copyable {
   /// colours are not asked.
   package func askForBackground() { if depth == .indexed256 { ct_query_background() } }
 
-  /// Returns the reply to `askForBackground()` if it has arrived, leaving other inputs queued.
+  /// Returns the reply to `requestBackgroundColour()` if it has arrived, leaving other inputs
+  /// queued.
   package mutating func takeBackgroundReply() -> Input? {
     if readAvailableBytes() {
       escapeSequenceDeadline = decoder.sequenceTimeout.map { ContinuousClock.now + $0 }
@@ -90,11 +90,12 @@ extension Console {
     var theme: Theme
   }
 
-  /// Displays a frame, sending only the rows that changed since the previous one.
+  /// Displays a frame.
   ///
-  /// A frame larger than the screen is clipped, and a smaller one leaves the rest blank. While the
-  /// terminal accepts no output, frames are dropped; ``Input/resize(_:)`` signals when it accepts
-  /// output again.
+  /// Unchanged rows are not sent again, unless the size or the theme has changed. A frame larger
+  /// than the screen is clipped, and a smaller one leaves the rest blank. While the terminal
+  /// accepts no output, frames are dropped; ``Input/resize(_:)`` signals when it accepts output
+  /// again.
   package mutating func present(_ screen: borrowing CellBuffer, theme: Theme) {
     guard ct_accepts_output() else { return }
     let buffer = screen.withPortableWidths
@@ -166,7 +167,8 @@ extension Console {
   /// The maximum number of decoded inputs that one call of `wait` returns.
   private static let maxInputsPerWait = 500
 
-  /// Returns the pending inputs in order, including any resize or quit signal.
+  /// Returns up to `maxInputsPerWait` decoded inputs in order, together with any resize or quit
+  /// signal.
   private mutating func takePendingInputs() -> [Input] {
     let events = ct_take_events()
     if decoder.hasInputs {

@@ -6,8 +6,8 @@ import TmuxSupport
 extension RealProgram {
   /// Checks that the terminal shows exactly what the model draws for each tab.
   @Suite struct `Every tab at several terminal sizes` {
-    /// Starts the primary-crash demo and plays it to its sixth pause, so that every tab has
-    /// content.
+    /// Starts the demo in which the primary crashes, and advances it far enough for every tab to
+    /// have content.
     private func startCrashDemo(_ columns: Int, _ rows: Int) async throws -> MirroredTerminal {
       var mirror = try await MirroredTerminal.started(
         demo: "2-primary-crash.pbft", columns: columns, rows: rows)
@@ -19,7 +19,7 @@ extension RealProgram {
     }
 
     @Test(arguments: [(64, 20), (80, 24), (120, 36)])
-    func `each tab opens with its letter key and is drawn correctly as the user navigates`(
+    func `each tab opens with its keyboard shortcut and is drawn correctly after key presses`(
       columns: Int, rows: Int
     ) async throws {
       var mirror = try await startCrashDemo(columns, rows)
@@ -74,8 +74,8 @@ extension RealProgram {
       var mirror = try await startCrashDemo(80, 24)
       // The tab bar lists Compare only for scenarios with several simulations.
       for tab in Tab.allCases where tab != .compare {
-        // At this width, two tabs do not fit in the tab bar. Each click on "more" opens the next of
-        // those two.
+        // At 80 columns, two tabs are hidden behind a "more" button, so reaching a tab can take two
+        // clicks.
         for _ in 0..<2 where mirror.model.tab != tab {
           let row = mirror.expectedScreen.split(separator: "\n", omittingEmptySubsequences: false)[
             1]
@@ -90,8 +90,8 @@ extension RealProgram {
             try await mirror.waitUntilScreenMatches()
           }
         }
-        // Press Esc only if that changes the screen. Otherwise the test would send the next mouse
-        // event at once, and the program could read the Esc as part of that event's escape
+        // Return to the Cluster tab without pressing Esc more often than needed. An extra Esc
+        // causes no redraw to wait for, so it could merge with the next mouse event's escape
         // sequence.
         while mirror.model.tab != .cluster || mirror.model.overlay != nil {
           try mirror.press(.escape, "Escape")

@@ -8,10 +8,11 @@ extension Reason {
     case tentative
     /// The request is read-only, so the replicas answer it without ordering it.
     case read
-    /// The read-only optimisation is enabled, and its reads must see every write that a client has
-    /// accepted.
+    /// The read-only optimisation is enabled.
+    ///
+    /// A write then needs 2f + 1 replies too, so that later reads are sure to see it.
     case fastReads
-    /// The cluster is set to wait for a quorum of replies.
+    /// The setting `replies=quorum` makes clients wait for 2f + 1 replies.
     case setting
   }
 
@@ -23,18 +24,20 @@ extension Reason {
     case committedReplies(need: Int)
   }
 
-  /// Why a replica does not answer a READ yet (section 5.1).
+  /// Why a replica does not answer a read-only request yet (§5.1).
   public enum ReadObstacle: Hashable, Sendable {
     /// The replica has executed this sequence number only tentatively.
     case uncommitted(SequenceNumber)
-    /// The replica must first re-execute this sequence number.
+    /// A rollback or restart undid the execution of this sequence number.
     ///
-    /// A client may have received the result before the replica rolled back or restarted.
+    /// A client may already have the result, so the replica must execute it again before answering
+    /// reads.
     case rolledBack(SequenceNumber)
     case changingView(View)
     /// The replica lacks the state of this checkpoint.
     case missingState(SequenceNumber)
-    /// The replica has executed the last sequence number before a membership change.
+    /// The cluster's membership changes after this sequence number, so the new members may have
+    /// accepted writes that this replica has not seen.
     case endOfEpoch(SequenceNumber)
   }
 
@@ -48,8 +51,7 @@ extension Reason {
 }
 
 extension Reason.ReadObstacle {
-  /// Converts a result of `Replica.reasonToDeferReads` into the reason why a read-only request must
-  /// wait.
+  /// Creates the case that corresponds to `result`, which comes from `Replica.reasonToDeferReads`.
   init(_ result: RuleResult, in view: View) {
     guard let n = result.values[.n].map({ SequenceNumber($0) }) else {
       self = .changingView(view)

@@ -42,10 +42,12 @@ extension EventFormatter {
 
   /// A replica's log entry for one sequence number, formatted for a table.
   private struct LogEntry {
-    /// The letter that labels the request, such as `A`; in Multi-Paxos the ballot follows, as in `A
-    /// in 1.1`.
+    /// The label of the logged request, such as `A`.
+    ///
+    /// Multi-Paxos adds the ballot: `A in 1.1` is request A, accepted in ballot 1.1.
     var valueText: String = ""
-    /// The vote count, such as `1 of 1`; empty if the replica is not counting votes.
+    /// The votes received and the votes needed, such as `1 of 2`; the table shows them only for the
+    /// leader.
     var votesText: String = ""
     var isDecided: Bool
   }

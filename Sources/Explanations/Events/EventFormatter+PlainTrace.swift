@@ -116,10 +116,10 @@ extension EventFormatter {
     "at " + decimalSeconds(instant.microseconds, atLeast: 3)
   }
 
-  /// Returns the two trace fields for a rule check.
+  /// Formats the result of checking a protocol rule as two fields of a trace line.
   ///
-  /// The first is the verdict, such as `accepted`. The second is the rule's name with the values
-  /// checked, such as `prepare-counts 2 of 2`.
+  /// For a PREPARE that completes a quorum, they might be `accepted` and `prepare-counts 2 of 2`:
+  /// the outcome, then the rule's name and values.
   func traceFields(_ result: RuleResult) -> [String] {
     [
       result.verdict.keyword,

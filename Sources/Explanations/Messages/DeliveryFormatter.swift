@@ -10,7 +10,8 @@ package struct DeliveryFormatter: Sendable {
   let sentCopy: SentCopy
   /// The recipient of the message.
   ///
-  /// If a replica runs as two instances, this identifies the receiving instance.
+  /// The `twin` fault runs a replica as two instances; the endpoint says which instance receives
+  /// the message.
   let recipient: LinkEndpoint
 
   package init(
@@ -21,20 +22,21 @@ package struct DeliveryFormatter: Sendable {
     (self.world, self.formatter) = (world, formatter)
   }
 
-  /// A sentence about how the recipient handled the message.
+  /// The parts of a sentence that says how the recipient handled the message.
   ///
-  /// The sentence names the protocol rule that decided, and is stored as the parts before and after
-  /// that name.
+  /// The sentence has the form `R2 rejects the message under rule <name>: <reason>`.
   package struct VerdictText: Sendable {
     package let ruleResult: RuleResult
-    /// The text before the rule's name, such as `R2 rejects the message at 0.21 s under rule`.
+    /// The start of the sentence, such as `R2 rejects the message at 0.21 s under rule`.
     package let prefix: String
-    /// The explanation of the rule's result.
+    /// The end of the sentence, which says why the recipient handled the message that way.
     package let reason: String
   }
 
-  /// A sentence saying that the message is in flight, held, lost or buffered for a later view;
-  /// otherwise nil.
+  /// A sentence that says why the recipient has not processed the message.
+  ///
+  /// The message may be in flight, held back in the network, lost, or buffered for a later view. In
+  /// other cases the value is nil.
   package var statusSentence: String? {
     switch sentCopy.status {
     case .onItsWay(let due):

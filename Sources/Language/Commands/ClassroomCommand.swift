@@ -1,6 +1,6 @@
 /// A command that a teacher or student types during a lesson, such as `answer` or `hint`.
 ///
-/// It does not affect the cluster, and no scenario contains it.
+/// It controls the lesson, and no scenario contains it.
 package enum ClassroomCommand: Hashable, Sendable {
   /// `ask`: poses a quiz question about the current step.
   case ask

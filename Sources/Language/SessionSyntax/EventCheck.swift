@@ -6,7 +6,7 @@ package import Simulation
 /// An example is `check 5 ~a41f09c21b7733d0 k3Jd9`.
 package struct EventCheck: Hashable, Sendable {
   package let step: Int
-  /// The hash of all events up to `step`, which a faithful replay must reproduce.
+  /// The hash of the observable events up to `step`; replaying the session must give the same hash.
   let hash: StateHash
   /// A one-character hash for each step since the previous `check` line.
   ///
@@ -29,10 +29,11 @@ extension EventCheck {
       stepCodes: String(decoding: hashes.map(Self.stepCode), as: UTF8.self))
   }
 
-  /// Returns the first step at which a replay differs from the saved run, or nil if they match.
+  /// Returns the first step at which a replay is seen to differ from the saved run, or nil if they
+  /// match.
   ///
-  /// Only one character of each step's hash is saved, so a differing step is missed with
-  /// probability 1/62, and a later step is then reported.
+  /// Each step's hash is saved as one of 62 characters. Different hashes can give the same
+  /// character, so the true first difference may be earlier.
   package func firstDifference(from replayedHash: (Int) -> UInt64) -> Int? {
     if replayedHash(step) == hash.bits { return nil }
     return zip((step - stepCodes.utf8.count + 1)..., stepCodes.utf8)

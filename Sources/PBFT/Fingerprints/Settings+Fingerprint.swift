@@ -29,8 +29,8 @@ extension Settings: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(cluster, checkpointInterval, logSize, assignAhead, batchSize)
     fingerprint.combine(viewChangeTimeout, clientTimeout, rulesOff, primaries, idleInterval)
-    // Hash the compatibility setting only if it selects release 0.1. Sessions saved by release 0.2
-    // did not hash that setting, and their fingerprints must still match.
+    // Fingerprints in sessions saved by release 0.2 omit `compatibility`, and must still match. So
+    // only compatibility with release 0.1 (`.first`) affects the hash.
     if compatibility == .first, !fingerprint.usesLegacyLayout {
       fingerprint.combine(Release.first.commitHash)
     }
@@ -38,8 +38,8 @@ extension Settings: Fingerprintable {
     if maxOutstanding > 1 { fingerprint.combine(maxOutstanding, keepsOrder) }
     if let clockBound { fingerprint.combine(clockBound) }
     if hasOptimisations {
-      // Read-only requests imply the option `.replyQuorum` (clients wait for 2f + 1 replies). The
-      // hash must be the same whether that option is explicit or implied.
+      // The read-only optimisation implies `.replyQuorum`. Add that option here, so that the hash
+      // is the same whether or not the user also set it.
       let effectiveOptimisations: Optimisations = optimisations.union(
         hasFastReads ? .replyQuorum : [])
       fingerprint.combine(

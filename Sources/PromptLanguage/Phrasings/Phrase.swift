@@ -2,9 +2,9 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Named sub-patterns, such as `REPLICA` and `TIME`.
+/// The wordings that placeholders such as `REPLICA` and `TIME` stand for.
 ///
-/// They are the placeholders in the patterns that match informally worded commands (see
+/// The placeholders appear in the patterns that match informally worded commands (see
 /// ``Phrasing``).
 enum Phrase {
   static let patternsByPlaceholder: [String: [CommandPattern]] = {
@@ -18,8 +18,8 @@ enum Phrase {
   private typealias Table = KeyValuePairs<String, KeyValuePairs<String, Meaning>>
 
   private static let namePhrases: Table = [
-    // A replica that is named explicitly, as in `R2` or `primary`, rather than by a bare number
-    // that could be a count.
+    // Unambiguous ways to name a replica, such as `R2` or `primary`. A bare `2` is excluded,
+    // because it could be a count.
     "NAMED": [
       "r INDEX": "R$1",
       "replica|node|server|machine|process|backup [number|#] [r] INDEX": "R$1",
@@ -53,8 +53,8 @@ enum Phrase {
       "timeline|branches|history|tree": "timeline",
       "compare|comparison|beside": "compare",
     ],
-    // These kinds of argument may be written informally even in a standard command. If the strict
-    // parser rejects such an argument, it is rewritten in the standard syntax.
+    // Arguments whose spelling the prompt corrects if a command fails to parse. For example, `2
+    // seconds` becomes `2s`.
     "RESPELT": ["TIME|REPLICA|CLIENT|KIND|BEHAVIOUR|RULE|TIMER|PHASE": "$1"],
     "PHASE": ["pre-prepared": "pre-prepared"],
   ]
@@ -165,8 +165,8 @@ enum Phrase {
     ],
   ]
 
-  /// The phrases generated from the simulator's own names, such as message kinds, rules and
-  /// settings.
+  /// Patterns that are computed rather than written out, such as one for each message kind and each
+  /// setting.
   private static let generatedPhrases: [String: [CommandPattern]] = {
     func patterns(_ names: [String], spelt: (String) -> String = { $0 }) -> [CommandPattern] {
       names.map { CommandPattern(spelt($0.lowercased()), .commands($0)) }

@@ -16,8 +16,8 @@ extension Model {
 
   /// Shows the result of a command that navigates or annotates the history.
   ///
-  /// If the command deleted a branch, the branch indices stored by the lesson and the Timeline tab
-  /// are updated.
+  /// Deleting a branch renumbers the other branches, so this also updates the branch indices that
+  /// the lesson and the Timeline tab hold.
   mutating func reportTimeCommand(_ command: TimeCommand, _ work: PendingWork) {
     if case .forget = command {
       teachingAids.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
@@ -31,8 +31,8 @@ extension Model {
     reportBreakpoint()
   }
 
-  /// Returns the confirmation message for a command that has no visible effect; nil for other
-  /// commands.
+  /// Returns the message that confirms a command; nil for commands that move through the history or
+  /// add a note.
   private func confirmation(_ command: TimeCommand) -> String? {
     switch command {
     case .note(let text): text.isEmpty ? "removed the note at step \(history.step)" : nil
@@ -82,9 +82,10 @@ extension Model {
       : "no events are pending; \(hint(.request))"
   }
 
-  /// Goes back to the step at which the simulation was opened or, if already there, to step 0.
+  /// Goes back to the step that was shown when the scenario or session was loaded.
   ///
-  /// The user seldom wants to revisit the steps that a loaded scenario or session had already run.
+  /// The user seldom wants to revisit earlier steps. If that step does not precede the current one
+  /// on this branch, this goes to step 0.
   mutating func goToOpeningStep() {
     let (branch, step) = playback.openedAt
     if history.step > step, history.branches[history.owner(of: step)].id == branch, step > 0 {
@@ -126,7 +127,8 @@ extension Model {
 
   // MARK: Timeline bar
 
-  /// Moves to the next or previous cell of the timeline bar, by at least one step.
+  /// Moves along the timeline bar to the nearest column that shows other steps: forwards if
+  /// `distance` is positive, otherwise backwards.
   mutating func moveOnTimelineBar(by distance: Int) {
     isRunning = false
     let bar = bar
@@ -163,11 +165,12 @@ extension Model {
   }
 }
 
-/// Manual stepping, by one event or to the next significant event.
+/// Stepping through the simulation by hand, optionally skipping routine events such as STATUS
+/// messages.
 extension Model {
-  /// The limits on one skip, as a number of events and as simulated time.
+  /// The most events and simulated time that one key press may skip.
   ///
-  /// Without limits, routine events such as STATUS messages could be skipped for ever.
+  /// Routine events, such as STATUS messages, can go on for ever, so skipping them needs a limit.
   private static let skipLimit: (events: Int, time: Duration) = (600, .seconds(10))
 
   mutating func stepForward() {
@@ -197,7 +200,10 @@ extension Model {
     animate(animation)
   }
 
-  /// Advances to the next event that is not routine, and returns the time of each event that ran.
+  /// Advances past routine events, such as STATUS messages, and returns the time of each event that
+  /// ran.
+  ///
+  /// It stops early at a breakpoint, at `eventSkippingLimit`, or where `mustStopSkipping` is true.
   mutating func advancePastRoutineEvents() -> [Instant] {
     let deadline: Instant = world.now + Self.skipLimit.time
     var times: [Instant] = []
@@ -211,9 +217,8 @@ extension Model {
     return times
   }
 
-  /// Returns whether skipping routine events must stop at `step`.
-  ///
-  /// It must if the step has a note, a lesson pauses there, or a user command comes next.
+  /// Returns whether `step` must be shown rather than skipped, because it has a note, a lesson
+  /// pauses there, or a user command comes next.
   private func mustStopSkipping(_ step: Int) -> Bool {
     if case .command? = history.recordedAction(after: step) { return true }
     return history.note(at: step) != nil

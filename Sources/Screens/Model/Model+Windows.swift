@@ -53,10 +53,10 @@ extension Model {
     (window, isRunning) = (menu, false)
   }
 
-  /// Undoes the next recorded command, by replaying the history branch without it.
+  /// Lets the user see how the run would have gone without one of its commands.
   ///
-  /// If the next step is not a command, opens a list of the earlier faults, from which the user can
-  /// pick one to undo.
+  /// If the next recorded step is a command, the run is replayed without it. Otherwise a window
+  /// lists the earlier faults, if any, so that the user can pick one to remove.
   mutating func retractCommandOrListFaults() {
     guard upcomingCommand == nil else { return beginSearch(.retract(step: nil)) }
     let faults: [PastFault] = history.faults.reversed()
@@ -81,9 +81,10 @@ extension Model {
     window = WhyWindow(cell: initialWhyCell)
   }
 
-  /// The sequence number and phase that the Why window explains when it opens.
+  /// The sequence number and phase that a newly opened `WhyWindow` explains.
   ///
-  /// The selected sequence number is used if it can be queried at the selected replica.
+  /// The sequence number under the cursor is preferred, unless it is out of range for the selected
+  /// replica.
   private var initialWhyCell: WhyCell {
     if let n = cursor.sequence, world.queryableSequences(at: replica).contains(n.number) {
       return WhyCell(n, at: replica, in: world)
@@ -93,8 +94,8 @@ extension Model {
 
   /// Opens the Values window, which lists the selected replica's variables.
   ///
-  /// The cursor starts on the phase of the selected sequence number, or of the one that the open
-  /// Why window shows.
+  /// The cursor starts on the row for sequence number `n`, if there is one. `n` comes from the open
+  /// `WhyWindow`, or else from the user's selection.
   mutating func openValuesWindow() {
     let n: SequenceNumber? = (window as? WhyWindow)?.cell.sequence ?? cursor.sequence
     let expressions: [WatchExpression] = ValuesWindow.expressions(of: replica, in: world)
@@ -104,8 +105,8 @@ extension Model {
 
   /// Opens or closes a window that compares the current branch with another.
   ///
-  /// The other branch is the one selected on the Timeline tab, or by default the current branch's
-  /// parent.
+  /// The other branch is the one selected on the Timeline tab. The default is the current branch's
+  /// parent or, if it has none, the last branch.
   mutating func toggleBranchComparison() {
     if window is BranchComparisonWindow { return overlay = nil }
     guard history.branches.count > 1 else {

@@ -13,8 +13,7 @@ struct FaultMenuItem {
   let explanation: String
   /// The commands performed when the user presses Enter.
   let commands: [Command]
-  /// The message type for which the user must choose recipients before the fault is injected; nil
-  /// if no choice is needed.
+  /// If set, the menu first asks the user to choose the recipients for messages of this kind.
   let asksForRecipientsOf: Message.Kind?
   /// The reason why the fault cannot be injected now; nil if it can.
   let unavailableReason: CommandError?
@@ -39,7 +38,7 @@ struct FaultMenuTemplate: Sendable {
   var appliesTo: @Sendable (ReplicationProtocol) -> Bool = { _ in true }
 }
 
-/// Every fault that can be injected, in the order of the menu.
+/// The contents of the menu from which the user injects faults.
 enum FaultMenu {
   /// The names of the faults most often used in teaching, which the menu lists first.
   private static let commonFaultNames: [String] = [
@@ -48,8 +47,9 @@ enum FaultMenu {
     "partition", "heal", "burst", "fire",
   ]
 
-  /// Returns all menu templates: the common faults, the other replica and network faults, and the
-  /// faults of the first three clients.
+  /// Returns the menu templates that apply to this cluster, with the common faults first.
+  ///
+  /// Client faults are offered only for the first three clients.
   static func templates(in world: World, countsCommands: Bool) -> [FaultMenuTemplate] {
     let generalTemplates: [FaultMenuTemplate] =
       localFaults + linkFaults + presets + networkTemplates + [equivocation(countsCommands)]
@@ -221,7 +221,8 @@ enum FaultMenu {
 }
 
 extension ActiveFault.Behaviour {
-  /// The kind of Byzantine fault, if this behaviour was injected with the `misbehave` command.
+  /// The kind of Byzantine fault that a `misbehave` command injected; nil for other behaviours,
+  /// such as `.silence`.
   fileprivate var kind: FaultKind? {
     if case .misconduct(let fault) = self { fault.kind } else { nil }
   }

@@ -28,10 +28,10 @@ extension ScrollingWindow {
     scroll(with: key, context)
   }
 
-  /// Scrolls the window and returns true if `key` is a scrolling key.
+  /// Scrolls the window in response to `key`, and returns whether the key was handled.
   ///
-  /// A window about the current simulation step ignores Page Up and Page Down, so that those keys
-  /// still move through the history.
+  /// If `showsCurrentStep` is true, Page Up, Page Down and Home are not handled here, so that they
+  /// still move through the simulation's history.
   mutating func scroll(with key: Key, _ context: ActionContext) -> Bool {
     let scrollRowsByKey: [Key: Int] = [
       .up: -1, .down: 1, .character("j"): 1, .pageUp: -10, .pageDown: 10, .home: -10_000,
@@ -58,8 +58,9 @@ extension ScrollingWindow {
 struct TextWindow: ScrollingWindow {
   let title: String
   let lines: [String]
-  /// Whether the text is shown as a report: each line is a paragraph, and symbols such as arrows
-  /// are not converted to ASCII.
+  /// Whether each element of `lines` is a paragraph.
+  ///
+  /// Paragraphs are separated by blank lines, and keep their Unicode symbols even in ASCII mode.
   var isReport: Bool = false
   var scroll: Int = 0
 

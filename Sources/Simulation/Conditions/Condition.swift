@@ -4,7 +4,7 @@ public import PBFT
 public enum Scope: Hashable, Sendable {
   /// `R2 …`: one named replica.
   case replica(ReplicaID)
-  /// `… at all correct`: every replica that is running and has never misbehaved.
+  /// `… at all correct`: every member of the cluster that does not currently count as faulty.
   ///
   /// This is the default if no replica is named.
   case allCorrect
@@ -44,7 +44,7 @@ public indirect enum Condition: Hashable, Sendable {
   case accepted(RequestName, result: String?)
   /// `R0 crashed`: the replica is currently down.
   case crashed(ReplicaID)
-  /// `R0 faulty`: the replica currently counts against f, because it is down or has misbehaved.
+  /// `R0 faulty`: the replica is down or counts as faulty, for example because it has misbehaved.
   case faulty(ReplicaID)
   /// `R1 view = 2`, `executed <= 3 at all correct`: compares a numeric property of the replica with
   /// a constant.
@@ -54,26 +54,28 @@ public indirect enum Condition: Hashable, Sendable {
   /// `R3 refused within-watermarks`: the named protocol rule has rejected something at the replica
   /// at least once.
   case refused(Rule, Scope)
-  /// `R1 not yet join`: the replica has at some point checked the rule (here `join`) and found that
-  /// its condition was not met yet.
+  /// `R1 not yet <rule>`: at least once, the replica checked the named protocol rule and had to
+  /// keep waiting, for example for more votes.
   case notYet(Rule, Scope)
-  /// `R3 nothing new one-vote`: the named protocol rule has at some point ignored something as
-  /// redundant, such as a duplicate vote.
+  /// `R3 nothing new <rule>`: at least once, the named protocol rule made the replica ignore a
+  /// redundant input, such as a duplicate vote.
   case nothingNew(Rule, Scope)
-  /// `R1 accepted state-transfer`: the rule (here `state-transfer`) has given the verdict
-  /// `accepted` at least once at the replica.
+  /// `R1 accepted <rule>`: at least once, the replica checked the named protocol rule and found it
+  /// satisfied.
   case acceptedRule(Rule, Scope)
   /// `R1 sent VIEW-CHANGE v2`, `sent PREPARE <= 9`: compares the number of matching messages sent,
   /// including lost ones, with a constant.
   case sent(LinkPattern, Relation, Int)
-  /// `R1 P 2 A`, `R2 V R3`, `O empty at any correct`: one of the paper's sets C, P, V and O
-  /// contains the given entry.
+  /// A set in a view-change message contains the given entry or, if the entry is nil, is empty.
   ///
-  /// A nil entry tests whether the set is empty. C and P come from the replica's last VIEW-CHANGE,
-  /// and V and O from the NEW-VIEW that started its view.
+  /// The sets are the paper's: C and P in the replica's last VIEW-CHANGE, and V and O in its last
+  /// accepted NEW-VIEW. For example, `R1 P 2 A` means that R1's set P has batch A at sequence
+  /// number 2.
   case contains(ViewChangeSet, ViewChangeSet.Entry?, DigestName?, Scope)
-  /// `R1 disk prepared 1`: evaluates a phase, `view`, `changing` or `stable` condition against the
-  /// replica's disk.
+  /// `R1 disk prepared 1`: the inner condition is true of the state that the replica has saved to
+  /// disk.
+  ///
+  /// The inner condition must be `.phase`, `.view`, `.changing` or `.stable`.
   case disk(Condition)
   /// `R1 timer view-change`, `alice timer retry`: the timer is running.
   case timer(Principal, TimerName)
@@ -81,12 +83,12 @@ public indirect enum Condition: Hashable, Sendable {
   ///
   /// `violated` alone (nil) matches any invariant.
   case violated(Invariant?)
-  /// `idle`: no message is in flight and no timer is running, apart from heartbeats.
+  /// `idle`: no delivery or timeout is scheduled, apart from heartbeats.
   case idle
   /// `time 3s`: simulated time has reached this instant.
   case time(Instant)
-  /// `in vr violated agreement`: applies the inner condition only if the cluster runs one of the
-  /// listed protocols.
+  /// `in paxos violated agreement`: tests the inner condition only if the cluster runs one of the
+  /// listed protocols, here Multi-Paxos.
   ///
   /// Under any other protocol, the result is true.
   case among([ReplicationProtocol], Condition)

@@ -29,9 +29,9 @@ public struct ParticipantArray<Member: Participant>: Sendable {
       }
     }
 
-    /// Computes and caches the member's hash.
+    /// Computes and caches the hash of the replica's or client's state.
     ///
-    /// Doing this inside the entry avoids copying the member.
+    /// As a method of `Entry`, this reads `member` in place instead of copying it.
     mutating func computeAndCacheStateHash() -> UInt64 {
       let bits = member.situation
       cachedStateHash = bits
@@ -49,11 +49,11 @@ public struct ParticipantArray<Member: Participant>: Sendable {
     count = members.count
   }
 
-  /// Returns the hash of a replica's or client's state, recomputing it only if that state has
-  /// changed.
+  /// Returns the hash of a replica's or client's state, which is cached until the next write
+  /// access.
   mutating func participantStateHash(at index: Int) -> UInt64 {
-    // Avoid copy-on-write. A cache hit only reads the entry. After a miss, storing the hash copies
-    // nothing, because the entry has just changed and is no longer shared.
+    // Try a plain read first, because a mutating call would copy an entry that is shared with
+    // another array. An entry without a cached hash has usually just changed, and so is not shared.
     if let cachedBits = entries[index][0].cachedStateHash { return cachedBits }
     return entries[index][0].computeAndCacheStateHash()
   }

@@ -21,7 +21,9 @@ struct QuestionGenerator {
   /// The non-faulty replicas, which are the ones that questions ask about.
   var correctReplicas: [Replica] { world.correctReplicas.compactMap(world.pbft) }
 
-  /// Picks a random correct replica and one of its log slots that satisfy `isWanted`.
+  /// Picks a random log slot that satisfies `isWanted`, together with its replica.
+  ///
+  /// Only correct replicas' slots above the low watermark are considered.
   func randomSlot(
     _ randomSource: inout RandomSource, where isWanted: (Replica, SlotSummary) -> Bool
   ) -> (replica: Replica, slot: SlotSummary)? {

@@ -26,7 +26,8 @@ enum FileKind {
     }
   }
 
-  /// Returns the first non-blank line within the first 1,000 bytes.
+  /// Returns the first line that is neither blank nor a comment, looking only at the first 1,000
+  /// bytes.
   static func firstLine(of bytes: [UInt8]) -> String? {
     let leadingText: String = (try? DecodedText(Array(bytes.prefix(1_000))).text) ?? ""
     return TextLines(leadingText).first { !TextLines.isBlankOrComment($0) }

@@ -6,18 +6,19 @@ final class InputFile {
   /// The name of the file in error messages.
   let name: String
   private let descriptor: Int32
-  /// The file's size in bytes, or 0 for a pipe.
+  /// The file's size in bytes, or 0 for a pipe or standard input.
   private var size: Int = 0
-  /// Bytes that `peekStart()` has read and `nextChunk()` has not returned yet.
+  /// Bytes that `peekFirstBytes()` has read and `nextChunk()` has not returned yet.
   private var peekedBytes: [UInt8] = []
 
   private static let chunkSize: Int = 1 << 16
-  /// The number of bytes that `peekStart()` returns, which is enough to distinguish a trace from a
-  /// scenario.
+  /// The maximum number of bytes that `peekFirstBytes()` returns, which is enough to distinguish a
+  /// trace from a scenario.
   private static let peekByteCount: Int = 1_000
 
-  /// Opens a file; `expected` describes its expected contents in error messages, such as `a
-  /// scenario`.
+  /// Opens the file at `path`.
+  ///
+  /// `expected` is a phrase for error messages, such as `a scenario`.
   init(_ path: String, expected: String) throws(FileError) {
     var status: stat = stat()
     guard stat(path, &status) == 0 else {
@@ -75,7 +76,8 @@ final class InputFile {
     while true {
       let count: Int = read(descriptor, &chunk, chunk.count)
       if count >= 0 { return Array(chunk[..<count]) }
-      // Treat a terminal that has hung up, or a closed standard input, as the end of the file.
+      // Treat a read error on standard input, for example from a terminal that has hung up, as the
+      // end of the file.
       if descriptor == STDIN_FILENO, errno != EINTR { return [] }
       guard errno == EINTR else {
         throw FileError("\(name): cannot be read completely: \(lastSystemError)")

@@ -8,7 +8,7 @@ import Testing
 @Suite struct `Event descriptions for MACs and protocol optimisations` {
   /// Commands that cause a tentative execution, a rollback, a view change and a delayed read.
   ///
-  /// R0 then restarts and catches up through DECIDED messages, which forward a committed request.
+  /// Finally R0 restarts, and the other replicas send it the committed request that it missed.
   private static let scenarioCommands = """
     cut COMMIT *>* v0
     request alice put x 1
@@ -78,13 +78,13 @@ import Testing
     (.refused(.digestReply, Values(.replica, 1)), "R1 did not send the result"),
     (.notYet(.digestReply, Values(.replica, 1)), "from R1 has not arrived (section 5.1)"),
   ])
-  func `the description of a rule check for MACs or digest replies says what is missing`(
+  func `event descriptions explain outdated keys, too few checkpoint votes and missing results`(
     result: RuleResult, expectedText: String
   ) {
     #expect(EventFormatter().sentence(result).contains(expectedText))
   }
 
-  @Test func `a rule's documentation cites its source and names the setting that enables it`() {
+  @Test func `the help for a protocol rule cites the paper and names the setting that enables it`() {
     let entry = RuleCatalogue.entry(of: .noConflict)
     #expect(entry[0].hasSuffix("(the journal version of the paper, TOCS 2002, section 4.5)"))
     #expect(entry.contains("It is used only with auth=macs."))

@@ -26,7 +26,7 @@ import Testing
     ("filter commit", "show ladder"), ("set timeout 1000", "timeout R1 1s"),
     ("crash R0 after prepare", "run until R0 prepared 1"), ("checkpoint", "load 300ms"),
   ])
-  func `an invalid or ambiguous line gets a suggested command`(line: String, suggestion: String)
+  func `the error for an invalid or ambiguous command suggests what to type instead`(line: String, suggestion: String)
     throws
   {
     let error = try rejection(of: line, in: clusterHistory().world)
@@ -109,7 +109,7 @@ import Testing
 }
 
 @Suite struct `The prompt's tables of alternative wordings and command help` {
-  @Test func `the patterns for informal commands use only existing placeholders and help topics`()
+  @Test func `command patterns refer to no undefined variable, sub-pattern or help topic`()
     throws
   {
     let context = PromptContext(try clusterHistory().world)
@@ -121,8 +121,8 @@ import Testing
           == [])
       switch form.meaning {
       case .commands(let template), .settings(let template), .unclear(_, let template):
-        // `expand` traps if the template names a variable or a numbered placeholder that does not
-        // exist.
+        // `expand` crashes if the template uses an undefined variable, such as `$3` when only two
+        // values were captured.
         let lines = context.expand(template, form.elements.filter(\.isCaptured).map { _ in ["x"] })
         #expect(!lines.contains { $0.contains("$") })
       }
@@ -139,7 +139,7 @@ import Testing
   }
 
   @Test(arguments: ["n=4", "n=7"])
-  func `each command's help has an example, which runs if it is a simulation command`(
+  func `every command's help has an example, and examples of simulation commands run`(
     settings: String
   ) throws {
     let setUpCommandsByName = [
@@ -160,7 +160,7 @@ import Testing
   }
 
   @Test
-  func `an error suggests a larger cluster for an unknown replica, but not an unknown tab`() {
+  func `"crash R5" suggests a larger cluster, but "show R5" reports an unknown tab`() {
     func problem(_ line: String) -> String? {
       #expect(throws: LanguageError.self) {
         try Scenario(parsing: line, advice: LanguageError.advice)

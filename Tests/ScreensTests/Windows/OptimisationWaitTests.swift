@@ -82,7 +82,7 @@ extension ScreenDriver {
       "R0's VIEW-CHANGE-ACK is lost"
     ),
   ])
-  func `each kind of wait is explained with its cause and a suggested fix`(
+  func `the progress report says why a request is stalled, and a remedy is available`(
     _ scenarioName: String, _ expectedStatusText: String, _ expectedCauseText: String
   ) throws {
     let world = try ScreenDriver(waitScenario: scenarioName).model.world
@@ -105,7 +105,7 @@ extension ScreenDriver {
     ("invent-prepared", false), ("invent-pre-prepared", false), ("private-view-change", false),
     ("invent-view-changes", false), ("bad-mac to R1", false), ("bad-mac to R0", true),
   ])
-  func `the explanation of a wait blames only faults that can affect the awaited message`(
+  func `a missing COMMIT is blamed on a Byzantine fault only if that fault can affect it`(
     _ fault: String, _ isBlamed: Bool
   ) throws {
     let text = try whyWindowText(
@@ -117,7 +117,7 @@ extension ScreenDriver {
   }
 
   @Test
-  func `if the selected replica is up to date, the screen explains why the client is waiting`()
+  func `asking why an up-to-date replica is waiting shows what the client is waiting for`()
     throws
   {
     let textForWrite = try whyWindowText("crash R1", "run 500ms")
@@ -133,7 +133,7 @@ extension ScreenDriver {
     ("backups", "only the primary vouches for it; 2 PREPAREs from other backups are needed"),
     ("R1,R2,R3,R4,R5", "only the primary and 1 backup vouch for it; 1 more PREPARE from another"),
   ])
-  func `for a request with an invalid MAC, the explanation says how many PREPAREs are missing`(
+  func `a backup that cannot verify a request's MAC reports how many more PREPAREs it needs`(
     _ badMACRecipients: String, _ expectedText: String
   ) throws {
     let world = try ScreenDriver(
@@ -147,7 +147,7 @@ extension ScreenDriver {
     )
   }
 
-  @Test func `the explanation says that a MAC does not authenticate a forwarded message`()
+  @Test func `a forwarded message is reported as rejected because a MAC counts only from its author`()
     throws
   {
     let world = try ScreenDriver(waitScenario: "old-key").model.world
@@ -161,7 +161,7 @@ extension ScreenDriver {
         "R1 forwards it, and a MAC counts only from its author"))
   }
 
-  @Test func `event descriptions cover tentative execution, fast reads, rollback and key refresh`()
+  @Test func `event descriptions cover tentative execution, reads, rollback and MAC key changes`()
     throws
   {
     let configuration = try Configuration(

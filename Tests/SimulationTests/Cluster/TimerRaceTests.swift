@@ -85,7 +85,7 @@ import Testing
       timerEvents == [r1, r2].map { .timerSet(.replica($0), .viewChange, for: timers[2].due) })
   }
 
-  @Test func `staggering timers gives both copies of a cloned replica the same deadline`()
+  @Test func `if a replica runs as two instances, staggering the timers gives both the same deadline`()
     throws
   {
     var testCluster = try clusterWithRunningTimers()
@@ -171,7 +171,8 @@ extension TestCluster {
     }
   }
 
-  /// Checks that every backup has entered view 1 and executed alice's request.
+  /// Checks that all replicas but the crashed primary have entered view 1 and executed alice's
+  /// request.
   fileprivate func expectViewOne(_ cluster: Cluster) throws {
     #expect(replicas(thatEnteredView: 1).count == cluster.replicaCount - 1)
     for replica in cluster.replicas.dropFirst() {

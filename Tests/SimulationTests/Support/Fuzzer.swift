@@ -2,13 +2,14 @@ import PBFT
 import Search
 import Simulation
 
-/// Generates arbitrary messages of every kind.
+/// Generates random protocol messages, many of them invalid.
 ///
-/// Like a Byzantine replica, the fuzzer has only its own key and the messages that it has observed.
+/// Like a Byzantine replica, the fuzzer signs only with its own key, but can replay other nodes'
+/// messages.
 struct Fuzzer {
   var randomSource: RandomSource
   let world: World
-  /// The Byzantine replica's key, which is the only key that the fuzzer signs with.
+  /// Signs with the Byzantine replica's key, which is the only key that the fuzzer uses.
   let key: Signer
   let sender: ReplicaID
   /// Genuine messages, taken from the network and the replicas' logs, that the fuzzer can replay.
@@ -272,9 +273,9 @@ struct Fuzzer {
     }
   }
 
-  /// Returns a random proof of a membership change that starts epoch 1, 2 or 3.
+  /// Returns a random certificate for the first, second or third reconfiguration of a cluster.
   ///
-  /// The members have valid replica IDs.
+  /// The new members have IDs from 0 to 15.
   private mutating func epochProof() -> EpochProof {
     let members = Array(
       Set(list(upTo: 6) { ReplicaID($0.randomSource.integerBelow(16)) } + [ReplicaID(0)])

@@ -1,17 +1,19 @@
-/// Checking MACs and replacing their keys (§5.2; TOCS 2002, §5.2.2).
+/// Checking MACs and replacing their keys (§5.2 of the PBFT paper; §5.2.2 of its 2002 journal
+/// version).
 extension Replica {
   /// Checks that a MAC-authenticated message came directly from its author and uses the current
   /// key.
   ///
-  /// Returns the reason for rejecting the message, or nil if it passes.
+  /// Returns the reason for rejecting the message, or nil if it passes. Requests are exempt from
+  /// both checks.
   mutating func checkMACs(
     of message: Message, link: Principal, _ effects: inout [Effect]
   ) -> RuleResult? {
     guard !message.authenticator.isEmpty, isOn(.authentic), message.kind != .request else {
       return nil
     }
-    // Reject a forwarded message, because the forwarder cannot tell whether the MAC for this
-    // replica is valid. Only requests may be relayed (§5.2).
+    // With MACs, only requests may be forwarded (§5.2). Reject other forwarded messages, because
+    // the forwarder cannot check the MAC meant for this replica.
     if link != message.author, isOn(.ownWords) {
       guard case .replica(let forwarder) = link else { return .refused(.ownWords) }
       return .refused(.ownWords, Values(.replica, forwarder.index))
@@ -20,19 +22,19 @@ extension Replica {
       let keyNumber = message.authenticator.keyNumber(for: id)
     else { return nil }
     if isCurrent(key: keyNumber) {
-      // A STATUS (a retransmission request) does not start the key-refresh timer. Otherwise STATUS
-      // messages and key refreshes could trigger each other for ever in an idle cluster.
+      // Do not start the key-refresh timer for a STATUS. A key refresh can cause another STATUS, so
+      // an idle cluster could keep refreshing its keys for ever.
       if message.kind != .status { startKeyTimer(&effects) }
       return nil
     }
-    // The MAC uses an outdated key, so announce the current key to the sender again. Rejecting the
-    // message may leave this replica behind.
+    // The sender used an outdated key, so send it the current one. Its message is rejected below,
+    // so this replica assumes that it has missed something.
     effects.append(.send(newKeyMessage, to: .replica(sender)))
     isBehind = true
     if clearPendingStatus(to: sender) { resend(.status(statusMessage), to: sender, &effects) }
-    // Answer a STATUS from another membership epoch despite its outdated key, because the two
-    // replicas may never exchange another STATUS. This is safe because reconfiguration proofs are
-    // signed.
+    // If a STATUS shows that one of the two replicas has missed a reconfiguration, answer despite
+    // the outdated key: there may be no further STATUS. Answering is safe, because the proof of a
+    // reconfiguration is signed.
     if case .status(let status) = message, status.view.epoch != view.epoch {
       _ = reconcileEpoch(status.view.epoch, of: message.author, &effects)
     }
@@ -40,7 +42,8 @@ extension Replica {
       .keyCurrent, Values(.replica, sender.index, .have, keyNumber, .need, signer.currentKeyNumber))
   }
 
-  /// Returns whether `key` is the number of the current MAC key.
+  /// Returns whether `key` is the number of the current MAC key; always true if the rule
+  /// `.keyCurrent` is off.
   ///
   /// Older keys are rejected, since an attacker may have learnt them (TOCS 2002, §5.2.2).
   func isCurrent(key: Int) -> Bool { key == signer.currentKeyNumber || isOff(.keyCurrent) }
@@ -49,10 +52,11 @@ extension Replica {
     .newKey(NewKey(counter: keyCounter, replica: id, by: signer))
   }
 
-  /// Starts the key-refresh timer unless it is running.
+  /// Starts the key-refresh timer, unless it is running, key refresh is off or the replica is
+  /// stalled.
   ///
-  /// The timer starts only when a received message uses the current key, so that an idle cluster
-  /// has no timer running.
+  /// This is called only when a received message uses the current key, so that an idle cluster has
+  /// no timer running.
   private mutating func startKeyTimer(_ effects: inout [Effect]) {
     guard let period = settings.keyRefresh, keyRefreshState.value.timerToken == nil else { return }
     // A key change invalidates the messages in flight, so on slow links repeated changes could
@@ -77,8 +81,8 @@ extension Replica {
   /// Whether the replica has asked for missing messages with a STATUS and is still waiting for
   /// them.
   ///
-  /// Such a replica asks again at each key change. Otherwise, frequent key changes could invalidate
-  /// the answers to every STATUS.
+  /// A key change invalidates the answers in flight, so a waiting replica repeats its STATUS after
+  /// each change.
   private var isAwaitingRetransmission: Bool {
     isMember && periodsWithoutProgress > 0 && isMissingMessages
   }
@@ -106,8 +110,8 @@ extension Replica {
     counters[sender.index] = newKey.counter
     keyRefreshState.value.newKeyCounters = counters
     signer.useKey(newKey.counter, for: sender)
-    // Resend the messages that are still needed, because the NEW-KEY's sender will reject any that
-    // are in flight under its old key.
+    // `sender` now rejects messages that use its old key, including those in flight. Resend the
+    // ones that it still needs.
     if isMember, settings.members.contains(sender) { resendPendingMessages(to: sender, &effects) }
     if clearPendingStatus(to: sender) || isAwaitingRetransmission {
       resend(.status(statusMessage), to: sender, &effects)
@@ -116,15 +120,16 @@ extension Replica {
     return .accepted(.keyCurrent, values)
   }
 
-  /// Records which replicas were sent a STATUS (a retransmission request), so that it can be resent
-  /// once if a MAC key turns out to be outdated.
+  /// Records that a STATUS was sent to `receivers`.
+  ///
+  /// If a MAC key shared with one of them turns out to be outdated, that receiver is sent the
+  /// STATUS once more.
   mutating func recordPendingStatus(to receivers: [ReplicaID]) {
     guard settings.usesMACs, !settings.usesLegacy(.recoveringOnlyByTimer) else { return }
     for receiver in receivers { keyRefreshState.value.pendingStatusReceivers.insert(receiver) }
   }
 
-  /// Clears the record of a STATUS sent to `receiver`, and returns whether the caller should repeat
-  /// that STATUS.
+  /// Removes `receiver` from `pendingStatusReceivers`, and returns whether it was in that set.
   private mutating func clearPendingStatus(to receiver: ReplicaID) -> Bool {
     guard keyRefreshState.value.pendingStatusReceivers.contains(receiver) else { return false }
     keyRefreshState.value.pendingStatusReceivers = ReplicaSet(
@@ -132,9 +137,10 @@ extension Replica {
     return true
   }
 
-  /// Returns one of this replica's own messages, ready to be resent to `receiver`.
+  /// Returns a message that is ready to be resent to `receiver`.
   ///
-  /// With MACs, the message gets a MAC under the receiver's current key.
+  /// With MACs, the message gets a MAC under the receiver's current key. A signed CHECKPOINT is
+  /// returned unchanged.
   func reauthenticated(_ message: Message, for receiver: ReplicaID) -> Message {
     guard settings.usesMACs else { return message }
     switch message {

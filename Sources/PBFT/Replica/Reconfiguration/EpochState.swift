@@ -1,8 +1,8 @@
 /// The part of a replica's state that belongs to one epoch (the period between two
 /// reconfigurations).
 ///
-/// A new epoch replaces the whole value. The design note "Members change at a checkpoint" lists the
-/// fields of ``Replica`` that outlive an epoch.
+/// A new epoch replaces the whole value. The design note "Reconfiguration at a checkpoint" lists
+/// the fields of ``Replica`` that outlive an epoch.
 struct EpochState: Hashable, Sendable {
   var view: View
   var isActive: Bool = true
@@ -14,20 +14,23 @@ struct EpochState: Hashable, Sendable {
   var newView: NewView?
   var consecutiveTimeouts: Int = 0
   var newMembersWithState: ReplicaSet?
-  /// A bit mask in which bit i is set if replica i has sent a vote above the high watermark since
-  /// the watermarks last moved.
-  var sendersAboveWindow: UInt16 = 0
-  /// Saved proofs of reconfigurations that this replica has not executed yet.
+  /// A bit mask in which bit i is set if replica i has sent a vote above the high watermark.
   ///
-  /// If the replica is still in this epoch when its resend timer fires, it uses the proofs to skip
-  /// ahead.
+  /// It is cleared when the watermarks move or a new view begins.
+  var sendersAboveWindow: UInt16 = 0
+  /// Certificates for membership changes that this replica has heard of but has not executed yet.
+  ///
+  /// If the replica is still behind when its resend timer fires, it uses them to jump to the new
+  /// membership.
   var deferredProofs: [EpochProof] = []
-  /// The replicas that have been asked for reconfiguration proofs since the resend timer last
-  /// fired.
+  /// The replicas that this replica has asked to prove a membership change.
+  ///
+  /// The set is cleared when the resend timer fires.
   var replicasAskedForProofs: ReplicaSet = ReplicaSet()
   var macState: Boxed<MACState> = .empty
 
-  /// Creates the state for view 0 of a membership, with an empty log above `low`.
+  /// Creates the state in which `members` begin their epoch: view 0, and an empty log with the low
+  /// watermark `low`.
   init(_ members: Membership, low: SequenceNumber, window: Int) {
     view = View(0, in: members.epoch)
     enteredView = view
@@ -37,7 +40,7 @@ struct EpochState: Hashable, Sendable {
   }
 }
 
-/// The fields of ``EpochState``, under the names that the paper and the public API use.
+/// Public accessors for fields of ``EpochState``.
 extension Replica {
   /// *v*, the view that the replica is in or is changing to.
   public internal(set) var view: View {
@@ -65,7 +68,7 @@ extension Replica {
     @inline(__always) _modify { yield &epochState.log }
   }
 
-  /// The highest sequence number that this replica has assigned as primary of the current view.
+  /// The last sequence number known to be taken; as primary, this replica assigns the next one.
   public internal(set) var lastAssigned: SequenceNumber {
     @inline(__always) get { epochState.lastAssigned }
     @inline(__always) _modify { yield &epochState.lastAssigned }
@@ -84,25 +87,26 @@ extension Replica {
     @inline(__always) _modify { yield &epochState.viewChanges }
   }
 
-  /// The NEW-VIEW that the current view was entered with; nil in view 0.
+  /// The NEW-VIEW that started `enteredView`; nil if that is view 0.
   public internal(set) var newView: NewView? {
     @inline(__always) _read { yield epochState.newView }
     @inline(__always) _modify { yield &epochState.newView }
   }
 
-  /// The number of view-change timeouts since the back-off (§4.5.2) was last reset, for example by
-  /// executing a new request.
+  /// The number of view-change timeouts in a row, which determines the exponential back-off
+  /// (§4.5.2).
   ///
-  /// Joining a view change that other replicas started counts as the first timeout.
+  /// Progress, such as executing a new request, resets the count. A replica that joins a view
+  /// change without timing out backs off as if it had timed out once.
   public internal(set) var consecutiveTimeouts: Int {
     @inline(__always) get { epochState.consecutiveTimeouts }
     @inline(__always) _modify { yield &epochState.consecutiveTimeouts }
   }
 
-  /// The new members that are known to hold the service state.
+  /// For a replica that was removed from the cluster, the new members that have confirmed that they
+  /// hold the service state.
   ///
-  /// Only a replica that a reconfiguration has removed tracks this set. The value is nil at other
-  /// replicas, and becomes nil once the set forms a quorum.
+  /// The value is nil once a quorum has confirmed, and at replicas that were not removed.
   public internal(set) var newMembersWithState: ReplicaSet? {
     @inline(__always) get { epochState.newMembersWithState }
     @inline(__always) _modify { yield &epochState.newMembersWithState }

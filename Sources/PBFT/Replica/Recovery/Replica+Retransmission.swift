@@ -12,8 +12,8 @@ extension Replica {
     if let lastCheckpoint = ownCheckpoints.last, lastCheckpoint.sequence > lowWatermark {
       return true
     }
-    // An uncommitted slot counts even if this replica executed it in an earlier view. Other
-    // replicas may still need this replica's votes for the slot in the current view.
+    // A slot that has not committed in this view still lacks votes, even if this replica executed
+    // it in an earlier view. Other replicas may need this replica's votes for that slot.
     if log.slots.contains(where: { [lowWatermark] in
       $0.sequence > lowWatermark && $0.handledPhase < .committed
     }),
@@ -26,8 +26,8 @@ extension Replica {
 
   /// Keeps the resend timer running while messages are missing, and restarts it on progress.
   ///
-  /// The replica therefore asks for retransmissions only after a full period without progress, and
-  /// an idle cluster has no timer running.
+  /// The timer therefore expires only after a full period without progress, and it does not run in
+  /// an idle cluster.
   @inline(__always)
   mutating func updateResendTimer(_ effects: inout [Effect]) {
     if currentProgress == progressAtResendTimerStart, !resendToken.isNil { return }
@@ -40,7 +40,8 @@ extension Replica {
 
   private mutating func restartResendTimer(_ effects: inout [Effect]) {
     if hasProgressed { periodsWithoutProgress = 0 }
-    // Test the common case first, because calling `isMissingMessages` copies the replica.
+    // A waiting request is the common case. Test for it first, because `isMissingMessages` makes a
+    // copy of the replica.
     if (isMember && !waitingRequests.isEmpty && periodsWithoutProgress == 0) || isMissingMessages {
       setResendTimer(&effects)
     } else if resendToken != nil {
@@ -78,7 +79,7 @@ extension Replica {
       }
       return
     }
-    // Messages are still missing after a full period without progress.
+    // The timer has fired, and messages are still missing.
     effects.report(.accepted(.resend, values))
     requestMissingMessages(&effects)
   }
@@ -117,8 +118,8 @@ extension Replica {
     if settings.usesMACs { sendNewView(&effects) }
   }
 
-  /// Sends a STATUS (a summary of this replica's progress) to a peer whose link has been restored
-  /// (not in the paper).
+  /// Sends a STATUS (a summary of this replica's progress) to a peer once their link works in both
+  /// directions again (not in the paper).
   ///
   /// The exchange reveals messages lost during the outage, even if no replica is waiting for them.
   mutating func handleReconnection(
@@ -170,8 +171,8 @@ extension Replica {
     if !settings.members.contains(status.replica), view.epoch > 0,
       !settings.usesLegacy(.noRecoveryAcrossEpochs)
     {
-      // A replica that was removed from the cluster needs no votes. It sends STATUS only to learn
-      // whether this replica holds the state of the new configuration.
+      // The sender is not a member, so it needs no votes. A removed replica sends STATUS only to
+      // learn whether the new members have the service state.
       if canServeEpoch { effects.append(.send(epochMessage, to: recipient)) }
       return .accepted(
         .statusHelps,
@@ -181,15 +182,16 @@ extension Replica {
       if settings.usesMACs { resendAcknowledgements(to: status.replica, &effects) }
       if isActive {
         if let newView { resend(.newView(newView), to: status.replica, &effects) }
-        // Also send the new view's votes, which the receiver buffers. If the receiver had to
-        // request them after entering the view, its view-change timer could expire first.
+        // Send this view's votes too. Otherwise the lagging replica would have to request them
+        // after entering the view, and its view-change timer could expire before they arrived.
         resendVotes(to: status, missing: [], &effects)
       } else if let ownViewChange = viewChangeToResend {
         effects.append(.send(ownViewChange, to: recipient))
       }
     }
-    // Send all the CHECKPOINTs that prove the stable checkpoint. The log below the checkpoint is
-    // gone, and some signers may never respond again (§4.3).
+    // The log below the stable checkpoint is gone, so send the checkpoint's proof (§4.3). Include
+    // other replicas' CHECKPOINTs if they are signed, because those replicas may never respond
+    // again.
     if stableProof.sequence > status.lowWatermark {
       for checkpoint in stableProof.checkpoints {
         if checkpoint.isSigned {
@@ -219,10 +221,9 @@ extension Replica {
 
   /// Resends the PRE-PREPAREs and votes that the sender of a STATUS is missing.
   ///
-  /// In answer to a first STATUS, this replica resends only its own messages. If the STATUS is
-  /// repeated, it also forwards other replicas' votes and the PRE-PREPAREs of executed batches,
-  /// because their authors may be down or in another view. Messages with MACs cannot be forwarded:
-  /// see ``resend(_:to:_:)``.
+  /// At first, this replica resends only its own messages. A repeated STATUS suggests that other
+  /// replicas are down or in another view. This replica then also forwards their votes, and the
+  /// PRE-PREPAREs of executed batches. Messages with MACs are never forwarded.
   private func resendVotes(
     to status: Status, missing missingMessages: [MissingMessages], _ effects: inout [Effect]
   ) {
@@ -231,7 +232,8 @@ extension Replica {
     for slot in log.slots {
       let slotStatus = missingMessages.first { $0.sequence == slot.sequence }
       guard slotStatus != nil || slot.sequence > status.lastExecuted else { continue }
-      // Only the primary resends the PRE-PREPARE of a batch that has not been executed.
+      // Normally the primary resends the PRE-PREPARE. A backup does so only if the STATUS is
+      // repeated and the backup has executed the batch.
       if isPrimary || (isRepeatedStatus && slot.sequence <= lastExecuted),
         slotStatus?.hasPrePrepare != true,
         let prePrepare = slot.prePrepare, let batch = slot.batch
@@ -279,8 +281,10 @@ extension Replica {
     }
   }
 
-  /// Returns whether a backup may have missed the NEW-VIEW: work is pending, nothing has executed
-  /// in this view, and the backup has sent no PREPARE.
+  /// Returns whether a backup may have missed the NEW-VIEW.
+  ///
+  /// This replica suspects so if it is missing messages, has executed nothing in this view, and has
+  /// no PREPARE from the backup.
   private func mayLackNewView(_ backup: ReplicaID) -> Bool {
     isMissingMessages && lastExecutionView < view && !settings.usesLegacy(.recoveringOnlyByTimer)
       && !log.slots.contains { slot in slot.prepares.contains { $0.replica == backup } }

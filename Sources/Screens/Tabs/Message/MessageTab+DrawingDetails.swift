@@ -89,7 +89,7 @@ extension MessageDrawing {
     ])
   }
 
-  /// Returns the section that lists the immediate effects of the message's arrival.
+  /// Returns the section that summarises the immediate effects of the message's arrival.
   private func effectsSection(_ copy: SentCopy) -> MessageDetailSection {
     var section = MessageDetailSection("effects")
     var sentKinds: [String] = []
@@ -212,7 +212,8 @@ extension MessageDrawing {
 /// A named group of lines in the Message tab's details pane.
 struct MessageDetailSection {
   let name: String
-  /// The section's lines, each with a prefix; wrapped text is indented by the prefix's width.
+  /// The section's lines, each with a prefix; wrapped text is indented by the prefix's width if
+  /// there is room.
   private(set) var lines: [(head: [Span], text: [Span])] = []
   var opensAlterationWindow = false
 
@@ -248,8 +249,10 @@ struct MessageDetailSection {
 
 /// Builds the sections on a message's fields and its authentication.
 extension MessageDrawing {
-  /// Returns the section that lists each field with its name in the paper, its value and its
-  /// meaning.
+  /// Returns the section that lists the message's fields with their names in the paper, their
+  /// values and their meanings.
+  ///
+  /// The signer and the MACs are left to `signatureSection`.
   func fieldsSection(_ copy: SentCopy) -> MessageDetailSection {
     var section = MessageDetailSection("fields")
     let fields = formatter.fields(copy.message).filter {
