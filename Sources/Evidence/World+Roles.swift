@@ -23,9 +23,9 @@ extension World {
 
   /// Returns the sequence numbers for which the user can query a replica's progress.
   ///
-  /// The range starts above the replica's low watermark and includes the next sequence number to
-  /// execute. It also includes the sequence numbers that other replicas have logged, because this
-  /// replica may have missed them.
+  /// The range extends to the highest sequence number in any replica's log, because this replica
+  /// may have missed messages. It also covers the next one to execute. For a PBFT replica, the
+  /// range is then clamped to the watermarks.
   package func queryableSequences(at id: ReplicaID) -> ClosedRange<Int> {
     let replica: ReplicaSummary = summary(of: id)
     let lastSequence: Int = max(

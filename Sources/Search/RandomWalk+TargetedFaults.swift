@@ -4,8 +4,8 @@ internal import Simulation
 /// Random test runs (`soak --mixed`) that combine optional features and concentrate faults on one
 /// replica.
 ///
-/// The aim is to make that replica lag just when its role changes. This rarely happens when faults
-/// are spread evenly.
+/// The aim is that this replica lags behind just when it takes on a new role, such as primary. That
+/// rarely happens when faults are spread evenly.
 extension RandomWalk {
   private typealias TargetedAction =
     @Sendable (_ walk: inout RandomWalk, _ target: ReplicaID) -> Void
@@ -38,7 +38,8 @@ extension RandomWalk {
     configuration.settings.maxOutstanding = randomSource.element(of: [1, 1, 2, 3])
     configuration.settings.keepsOrder =
       configuration.settings.maxOutstanding == 1 || randomSource.chance(70)
-    // Add a client that is mostly idle, so that it knows only the initial membership (epoch 0).
+    // Add a client that rarely sends requests, so that its list of replicas is out of date after a
+    // reconfiguration.
     configuration.clientCount += 1
     guard randomSource.chance(30) else { return }
     configuration.skew = .milliseconds(randomSource.integerBelow(50))
@@ -61,8 +62,9 @@ extension RandomWalk {
     }
   }
 
-  /// Submits a request and often fires the client's retry timer, so that the backups receive the
-  /// request too.
+  /// Submits a request from a random client, unless that client has requests queued.
+  ///
+  /// About half the time, the client retries at once, so that the backups receive the request too.
   private mutating func submitRequestWithEarlyRetry() {
     let client: ClientID = ClientID(randomSource.integerBelow(world.configuration.clientCount - 1))
     guard world.clients[client.index].queue.isEmpty else { return }
@@ -84,7 +86,8 @@ extension RandomWalk {
     attempt(.lose(link, percent: 100))
   }
 
-  /// Requests a reconfiguration, often one that makes `target` the primary of the new epoch.
+  /// Requests a reconfiguration if possible, often one that makes `target` the primary of the new
+  /// epoch.
   private mutating func reconfigure(around target: ReplicaID) {
     guard let administrator = world.administrator, world.clients[administrator.index].queue.isEmpty,
       let change = randomSource.reconfiguration(of: world, around: target)
@@ -93,7 +96,7 @@ extension RandomWalk {
     if randomSource.chance(50) { attempt(.fire(.client(administrator), .retry)) }
   }
 
-  /// Interrupts a request with a view change, so that `target` holds votes for an abandoned
+  /// Tries to interrupt a request with a view change, so that `target` holds votes for an abandoned
   /// proposal.
   private mutating func abandonProposal(seenBy target: ReplicaID) {
     submitRequestWithEarlyRetry()

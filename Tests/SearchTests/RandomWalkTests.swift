@@ -4,18 +4,19 @@ import Simulation
 import Testing
 
 @Suite struct `Fault injection in random runs` {
-  @Test func `random runs cover the fault kinds and are reproducible from their seed`() {
+  @Test func `random runs inject every kind of Byzantine replica fault and message alteration`() {
     var replicaFaults: Set<FaultKind> = []
     var clientFaults: Set<String> = []
     var alterations: Set<String> = []
     var otherFaults: Set<String> = []
-    // Try extra seeds until a run tampers with the PRE-PREPAREs (the set O) in a NEW-VIEW. Such
-    // runs are rare: only every fifth seed alters entries inside messages, and there is seldom an O
-    // to alter.
+    // After seed 400, continue until some run alters a PRE-PREPARE inside a NEW-VIEW (keyword `O`).
+    // This is rare: only every fifth seed alters parts of messages, and a NEW-VIEW with
+    // PRE-PREPAREs is seldom available.
     for seed in Array(UInt64(1)...400) + stride(from: 404, to: 30_000, by: 5)
     where seed <= 400 || !alterations.contains("O") {
       var randomRun = RandomWalk(seed: seed)
       randomRun.injectFaults()
+      // The same seed must produce the same commands.
       if seed < 4 {
         var repeatedWalk = RandomWalk(seed: seed)
         repeatedWalk.injectFaults()

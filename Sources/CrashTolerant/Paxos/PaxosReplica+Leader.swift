@@ -5,6 +5,7 @@ public import PBFT
 /// Each request needs only phase 2, because a phase 1 promise covers all later sequence numbers
 /// (Paxos Made Simple §3).
 extension PaxosReplica {
+  /// Always nil, because a Multi-Paxos replica has no state in which it ignores all requests.
   var requestRejection: RuleResult? { nil }
 
   var knownLeader: ReplicaID? { role == .candidate || leader == id ? nil : leader }
@@ -22,7 +23,8 @@ extension PaxosReplica {
     return n
   }
 
-  /// Accepts a batch at n locally, and asks all other replicas to accept it.
+  /// Accepts a batch at n locally, unless a value is already chosen there, and asks all other
+  /// replicas to accept it.
   mutating func propose(_ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) {
     if self[n]?.isChosen != true { storeEntry(batch, at: n, in: promisedBallot, &effects) }
     var initialVotes = Votes(sequence: n)

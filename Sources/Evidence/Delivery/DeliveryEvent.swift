@@ -18,13 +18,14 @@ struct DeliveryEvent: Sendable {
     case judgedLater(RuleResult)
   }
 
-  /// The message's ID and sender; nil for `judgedLater`, whose trace event records neither.
+  /// The message's ID and sender; nil for `processedAfterBuffering`, whose trace event records
+  /// neither.
   let idAndSender: (id: Int, from: Principal)?
   let message: Message
   let to: Principal
   let change: Change
-  /// Whether the event happened at the second copy (the twin) of a Byzantine replica that runs
-  /// twice.
+  /// Whether the event happened at a twin: a second instance of a Byzantine replica, with the same
+  /// identity.
   let isAtTwin: Bool
   let step: Int
   let time: Instant

@@ -33,7 +33,10 @@ extension ViewChangeRecord {
 }
 
 extension ViewChange {
+  /// Returns whether this VIEW-CHANGE has the same stable checkpoint as `other` and reports nothing
+  /// that `other` does not.
   fileprivate func claimsNoMore(than other: ViewChange) -> Bool {
+    // With MACs, a VIEW-CHANGE carries `claims`: the sets P, Q and C without proofs.
     guard let claims, let otherClaims = other.claims else {
       return stable == other.stable && prepared.allSatisfy { other.prepared.contains($0) }
     }

@@ -1,10 +1,11 @@
 package import PBFT
 package import Simulation
 
-/// The progress of a request at a twin, the second copy of a Byzantine replica that runs twice.
+/// The progress of a request at a twin: a second instance of a Byzantine replica, with the same
+/// identity.
 ///
-/// Explanations of a waiting request otherwise cover only the first copy. This type adds the twin
-/// when it is ahead.
+/// The explanation of a stalled request describes the original replica. It also mentions the twin
+/// if the request has progressed further there.
 package struct TwinProgress: Hashable, Sendable {
   package let replica: ReplicaID
   package let progress: Progress

@@ -11,7 +11,7 @@ struct WaitAnalyser {
   let world: World
   let inFlight: [Envelope]
   let pendingTimers: [PendingTimer]
-  /// The PBFT replicas that are currently members.
+  /// The PBFT replicas in the cluster's current configuration.
   let members: [Replica]
   /// The members that are not down.
   let runningMembers: [Replica]
@@ -52,8 +52,8 @@ struct WaitAnalyser {
 
   /// Explains why an expected message has not arrived.
   ///
-  /// If the sender is running and has no relevant fault, but has not sent the message, the closure
-  /// `unsent` supplies the reason.
+  /// If the message was never sent, and neither a crash nor a Byzantine fault of the sender
+  /// explains that, the closure `unsent` supplies the reason.
   mutating func whyMissing(
     _ kind: Message.Kind, from: Principal, to: Principal, isSent: Bool, _ message: Message? = nil,
     where matches: (Message) -> Bool, unsent: (inout Self) -> Reason
@@ -93,8 +93,8 @@ struct WaitAnalyser {
     Reason(.down(replica), remedy: .restart(replica))
   }
 
-  /// Returns the first in-flight message that carries `request` to a replica, ignoring those with
-  /// an invalid MAC.
+  /// Returns an in-flight REQUEST that carries `request` to a replica, ignoring those with an
+  /// invalid MAC.
   func inFlightMessage(of request: Request, to id: ReplicaID) -> Envelope? {
     inFlight.first {
       guard $0.to == .replica(id), case .request(let sentRequest) = $0.message else { return false }
@@ -123,8 +123,8 @@ struct WaitAnalyser {
       : makeReason(.held, .release(.number(envelope.id)))
   }
 
-  /// Returns the reason why the link currently blocks or loses messages of `kind`, or nil if it
-  /// does not.
+  /// Returns a `Reason` if the link is currently cut or lossy for messages of `kind`, otherwise
+  /// nil.
   func linkFault(
     _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ message: Message? = nil
   ) -> Reason? {
@@ -147,10 +147,11 @@ struct WaitAnalyser {
       .message(kind, from: from, to: to, problem), remedy: .heal(LinkPattern(from: from, to: to)))
   }
 
-  /// Returns a reason if one of the two nodes runs as two copies (twins) and its first copy is not
-  /// connected to the other node.
+  /// Explains that two nodes cannot communicate because one is connected only to the other's twin;
+  /// nil if that is not so.
   ///
-  /// The analyser examines only first copies, so it ignores connections to the second copy.
+  /// A twin is a second instance of a Byzantine replica. The analyser examines only the original
+  /// instance.
   private func twinDisconnectionReason(_ first: Principal, _ second: Principal) -> Reason? {
     for (endpoint, peer) in [(first, second), (second, first)] {
       guard case .replica(let replica) = endpoint,
@@ -163,7 +164,8 @@ struct WaitAnalyser {
     return nil
   }
 
-  /// Returns the reason why the recipient would reject `message`, or nil if it would not.
+  /// Returns the reason why the recipient would reject `message`; nil if it would not, or is not a
+  /// PBFT replica.
   ///
   /// The message is delivered to a scratch copy of the recipient.
   private func rejection(of message: Message, _ from: Principal, _ to: Principal) -> RuleResult? {
@@ -185,7 +187,8 @@ struct WaitAnalyser {
     if case .replica(let replica) = requester, world.isCrashed(replica) {
       return crashReason(replica)
     }
-    // Only PBFT has STATUS messages, which request retransmission.
+    // A link fault may block the request to resend. Check this for STATUS only under PBFT, because
+    // the other protocols have no such message.
     if kind == .request || world.supports(.certificates),
       let fault = linkFault(kind, requester, responder)
     {
@@ -231,8 +234,8 @@ struct WaitAnalyser {
     if case .rests(let reportedReason) = replica.timerState { inactiveReason = reportedReason }
     let idleReason = Reason.TimerIdleReason.rests(inactiveReason)
     if case .fewViewChanges = inactiveReason {
-      // Suggest resending the VIEW-CHANGE, because firing the view-change timer would only move the
-      // replica further ahead.
+      // Suggest resending the VIEW-CHANGE. Firing the view-change timer would only move this
+      // replica to an even higher view, without the others.
       let resendReason =
         timerReason(owner, .resend)
         ?? Reason(.noTimer(owner, .resend, .unaware), remedy: .fire(owner, .resend))
@@ -259,9 +262,10 @@ struct WaitAnalyser {
       + retryTimerReasons
   }
 
-  /// Returns `reason` with at least one command that the user can run to make progress.
+  /// Adds a suggested command to `reason` if it has none.
   ///
-  /// If `reason` has no such command, the usual suggestion is to run until the next event.
+  /// The suggestion is to run until the next event. If no event is scheduled, it is to fire a
+  /// replica's resend timer or to restart a crashed replica.
   func withFallbackRemedy(_ reason: Reason) -> Reason {
     guard reason.remedies.isEmpty else { return reason }
     if let due = world.nextEvent?.due {

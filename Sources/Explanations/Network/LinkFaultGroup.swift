@@ -37,8 +37,7 @@ struct LinkFaultGroup {
   ///
   /// `ends` lists every endpoint of the network, and `names` formats a list of endpoints.
   func text(among ends: [LinkEndpoint], names: ([LinkEndpoint]) -> String) -> String {
-    // There are no links between two clients, or between the two copies of a replica that runs
-    // twice.
+    // Clients have no links to each other, and neither do two instances of the same replica.
     let allLinks: [Ends] = ends.flatMap { from in
       ends.filter { $0.principal != from.principal && ($0.isReplica || from.isReplica) }
         .map { Ends(from: from, to: $0) }

@@ -147,8 +147,10 @@ extension NetworkSummary {
     }.joined(separator: ", ")
   }
 
-  /// Describes link faults, merging the links of one endpoint into a pattern, as in `R0>* +500ms`
-  /// or `R1<>R2 cut`.
+  /// Describes link faults, using one link pattern for several links where possible.
+  ///
+  /// For example, `R0>* +500ms` means that all links from R0 are delayed, and `R1<>R2 cut` means
+  /// that both directions are cut.
   private func phrases(_ faults: [ActiveLinkFault]) -> [String] {
     func outgoingLinks(_ endpoint: LinkEndpoint) -> [(LinkEndpoint, LinkEndpoint)] {
       endpoints.filter { $0.principal != endpoint.principal }.map { (endpoint, $0) }
@@ -161,10 +163,10 @@ extension NetworkSummary {
     return faults.compactMap { fault in
       guard unlistedFaults.contains(fault) else { return nil }
       let (from, to) = (fault.from, fault.to)
-      /// Returns one phrase, such as `R0>* cut`, for `fault`'s effect on all of `links`, and
-      /// removes those faults from `unlistedFaults`.
+      /// Describes all of `links` in one phrase, such as `R0>* cut`, and marks their faults as
+      /// listed.
       ///
-      /// Returns nil if any of the links lacks the fault or has already been described.
+      /// Returns nil if any of the links lacks the current fault or is already listed.
       func listOnce(_ name: String, _ links: [(LinkEndpoint, LinkEndpoint)]) -> String? {
         let linkFaults = links.lazy.map { ActiveLinkFault(from: $0, to: $1, effect: fault.effect) }
         guard linkFaults.allSatisfy({ unlistedFaults.contains($0) }) else { return nil }
@@ -183,10 +185,11 @@ extension NetworkSummary {
 
   // MARK: Names
 
-  /// Joins items into several versions of one line, from longest to shortest.
+  /// Builds several versions of one line, from longest to shortest.
   ///
-  /// Each item is a list of alternative texts, also from longest to shortest. A shorter list is
-  /// padded at the front with its longest text.
+  /// Each item lists the versions of one part of the line, also from longest to shortest. An item
+  /// with fewer versions repeats its first: `[aaa, aa, a]` and `[bb, b]` give `aaa bb`, `aa bb` and
+  /// `a b`.
   private static func joinVariants(_ items: [[String]], _ separator: String) -> [String] {
     let items = items.filter { !$0.isEmpty }
     let variantCount = items.map(\.count).max() ?? 0

@@ -33,8 +33,8 @@ package enum RuleCatalogue {
     return lines
   }
 
-  /// Lists the kinds of message that a rule checks, as in `PRE-PREPAREs and PREPAREs`; nil if it
-  /// checks none.
+  /// Lists the kinds of PBFT message that a rule checks, as in `PRE-PREPAREs and PREPAREs`; nil if
+  /// it checks none.
   package static func messageKinds(checkedBy rule: Rule) -> String? {
     let allKinds = Message.Kind.all(in: .pbft) + Message.Kind.optimisationKinds
     let kinds = allKinds.filter { Rule.path(for: $0).contains(rule) }

@@ -1,20 +1,22 @@
 internal import PBFT
 package import Simulation
 
-/// A prompt command that simulates alternative runs and adds the resulting run to the timeline as a
+/// A prompt command that simulates alternative runs and may add one of them to the timeline as a
 /// new branch.
 package enum SearchCommand: Hashable, Sendable {
-  /// `search view 3 --moves 4`: find faults that make a condition true.
+  /// Searches for faults that make a condition true, as in `search view 3 --moves 4`.
   case search(Condition, [Option: Int])
-  /// `needed violated agreement`: find out which of the faults injected in the current run are
-  /// necessary to make a condition true.
-  case needed(Condition)
-  /// `retract 12`: replay the current run without the command that was given at step 12.
+  /// Finds which of the current run's injected faults are necessary to make a condition true.
   ///
-  /// If no step is given, the next command or the latest fault is left out.
+  /// The user types, for example, `needed violated agreement`.
+  case needed(Condition)
+  /// Replays the current run without the command that was given at `step`, as in `retract 12`.
+  ///
+  /// If `step` is nil, the command right after the current step is omitted. If there is no such
+  /// command, the latest fault is omitted.
   case retract(step: Int?)
 
-  /// An option of `search`; each takes a number.
+  /// A numeric option of `search`, such as `--moves 4`; `explanation` describes each one.
   package enum Option: String, Sendable, CaseIterable {
     case byzantine, moves, seconds, plans, seed
 
@@ -60,8 +62,8 @@ extension Parser {
     }
     if consume("needed") { return .needed(isAtEnd ? SearchCommand.defaultGoal : try condition()) }
     skip()
-    // Hide the options while parsing the condition. Otherwise an option could be read as the
-    // condition's optional last argument.
+    // Parse the condition from the tokens before the first option. Otherwise a condition with an
+    // optional argument could consume the option as that argument.
     let allTokens: [Token] = tokens
     let firstOptionIndex: Int =
       allTokens.indices.first { Self.startsOption(allTokens[$0...]) } ?? allTokens.count

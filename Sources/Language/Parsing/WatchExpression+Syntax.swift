@@ -28,8 +28,8 @@ extension WatchExpression.Value {
   /// The value as displayed, such as `3`, `view change`, `prepared` or `"a b"`.
   package var text: String {
     switch self {
-    // The number may encode a ballot or a view after a reconfiguration, which `View` prints in two
-    // parts, such as `1.2`. Other numbers print as usual.
+    // Format the number as a `View`, because Paxos ballots and views in later epochs print in two
+    // parts, such as `1.2`. Ordinary numbers are unaffected.
     case .number(let number): View(number).name
     case .status(let status): status.rawValue
     case .milestone(let milestone): milestone?.name ?? "not proposed"

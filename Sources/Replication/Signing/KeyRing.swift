@@ -1,16 +1,19 @@
 /// The keys that one principal signs with, and the directory that its signatures are verified against.
 final class KeyRing: Sendable {
-  /// The key directory that supplies the owner's private keys.
+  /// The source of the private keys that this key ring signs with.
   ///
-  /// The owner's signatures are valid only if this directory equals `publicKeyDirectory`.
+  /// It must equal `publicKeyDirectory`, or receivers cannot verify the signatures.
   let privateKeyDirectory: KeyDirectory
   /// The directory of public keys that receivers verify against.
   let publicKeyDirectory: KeyDirectory
-  /// The master keys from which the sender's and the receivers' MAC keys derive.
+  /// The master keys for MACs: `sender` derives the keys that create them, and `receiver` derives
+  /// the keys that verify them.
   let masterKeys: (sender: [UInt8], receiver: [UInt8])
-  /// The owner's cached key pairs: one for the current membership epoch and one for long-term use.
+  /// The owner's two key pairs: one for the current epoch, and one that stays the same across
+  /// epochs.
   ///
-  /// Each entry also holds the public key that receivers verify against.
+  /// An epoch is the period between two changes of membership. Each entry also holds the public key
+  /// that receivers verify against.
   private let cache: [(name: KeyName, pair: KeyPair, publicKey: [UInt8])]
 
   init(

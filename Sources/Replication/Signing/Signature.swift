@@ -9,20 +9,22 @@ public enum Scheme: String, Hashable, Sendable, CaseIterable {
   case ideal
 }
 
-/// The result of verifying a message's signature, including the owner of the signing key.
+/// A message's signature, stored as the result of verifying it: who signed, and for which receivers
+/// it is valid.
 ///
 /// A signature is created with its message and cannot be moved to another message, so it is
-/// verified once, at creation. Messages carry this result instead of the signature's bytes, and are
-/// therefore cheap to copy. Two messages are equal if they have the same content and key and are
-/// valid for the same receivers.
+/// verified once, at creation. Omitting the signature's bytes makes messages cheap to copy.
+///
+/// Two valid signatures are equal if they have the same signer and the same replicas reject them.
+/// All invalid signatures are equal.
 public struct Signature: Hashable, Sendable {
-  /// The verification result packed into one integer, in one of three forms.
+  /// The signer and the signature's validity, packed into one integer.
   ///
-  /// - A valid signature has the signer's ``Principal/encodedID`` in the low 16 bits. The high 16
-  ///   bits mark the replicas that cannot verify it.
-  /// - A signature made with the key of the wrong membership epoch also has bit 15 set, and holds
-  ///   that epoch in the high bits.
-  /// - A corrupted signature is −1.
+  /// - Valid: the low 16 bits hold the signer's ``Principal/encodedID``. The high 16 bits are a
+  ///   mask of the replicas whose MAC is wrong.
+  /// - Signed with a key of the wrong membership epoch: the low 15 bits hold the signer, bit 15 is
+  ///   set, and the high 16 bits hold the key's epoch.
+  /// - Otherwise invalid: the value is −1.
   @usableFromInline package let packedBits: Int32
   /// The MACs that replace a digital signature, or empty if the message is signed.
   ///
@@ -36,10 +38,10 @@ public struct Signature: Hashable, Sendable {
     storedAuthenticator = .none
   }
 
-  /// Creates a verification result without using a key, for content that has already been signed.
+  /// Creates a signature that records `owner` as the signer, without performing any cryptography.
   ///
-  /// A digital signature is valid for all receivers, but a vector of MACs need not be:
-  /// `rejectingReplicas` are the replicas whose MAC is wrong.
+  /// A nil `owner` makes the signature invalid. If the message uses MACs, `rejectingReplicas` are
+  /// the replicas whose MAC is wrong.
   package init(
     signedBy owner: Principal?, exceptFor rejectingReplicas: ReplicaSet = ReplicaSet(mask: 0)
   ) {
@@ -64,8 +66,9 @@ public struct Signature: Hashable, Sendable {
       ? nil : KeyName(Principal(encodedID: Int(packedBits & 0x7FFF)), epoch: Int(packedBits >> 16))
   }
 
-  /// The packed bits with every invalid signature mapped to −1, since a receiver cannot distinguish
-  /// invalid signatures.
+  /// The value of `packedBits` if the signature is valid, otherwise −1.
+  ///
+  /// All invalid signatures compare equal, because a receiver cannot tell why verification failed.
   @inlinable var normalisedBits: Int32 { packedBits & 0x8000 == 0 ? packedBits : -1 }
 
   @inlinable public static func == (lhs: Self, rhs: Self) -> Bool {
@@ -79,7 +82,7 @@ public struct Signature: Hashable, Sendable {
     normalisedBits == -1 ? nil : Principal(encodedID: Int(packedBits & 0xFFFF))
   }
 
-  /// Returns whether `replica` made the signature and it is valid for every receiver.
+  /// Returns whether `replica` made the signature and, if MACs are used, none of them is wrong.
   @inlinable public func isSignedBy(_ replica: ReplicaID) -> Bool {
     packedBits == Int32(replica.number)
   }

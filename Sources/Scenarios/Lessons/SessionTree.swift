@@ -5,9 +5,9 @@ internal import Simulation
 /// The timeline branches of a saved session, reconstructed from the file without running the
 /// simulation.
 ///
-/// The file determines the number of steps: `step N` takes N steps, and every other command to the
-/// cluster takes one. The time to build the tree therefore depends only on the file's length, not
-/// on the cluster or the engine version.
+/// Step numbers can be counted from the text alone: a `step N` line advances N steps, and any other
+/// cluster command advances one. Building the tree therefore takes a time that depends only on the
+/// file's length, not on the cluster or the engine version.
 struct SessionTree {
   private struct Branch {
     let parent: Int?
@@ -106,9 +106,10 @@ struct SessionTree {
     return Array(segments.reversed().joined())
   }
 
-  /// Returns the branch that first simulated the given step.
+  /// Returns the index of the branch that stores the step at `moment`.
   ///
-  /// Steps up to a branch's fork belong to one of its ancestors.
+  /// A branch stores only the steps after its fork, so the result may be an ancestor of
+  /// `moment.branch`.
   private func originatingBranch(of moment: Moment) -> Int {
     var branch: Int = moment.branch
     while let parent = branches[branch].parent, moment.step <= branches[branch].forkStep {

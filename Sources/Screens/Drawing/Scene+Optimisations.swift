@@ -10,11 +10,14 @@ extension Scene {
   /// Other arrows start with a dot.
   static let digestReplyMark: String = "d"
 
-  /// Returns name-value pairs that describe the replica state used by MACs and the optimisations of
+  /// Returns display rows for the parts of a replica's state that belong to the optimisations of
   /// §5.
   ///
-  /// They cover its tentative and rolled-back executions, waiting read-only requests, proposals
-  /// with an invalid client MAC, and current MAC key.
+  /// The rows show, where present:
+  /// - the tentative execution and the rolled-back execution
+  /// - read-only requests that are waiting
+  /// - proposals with an invalid client MAC
+  /// - the current MAC key
   func optimisationStateRows(_ replica: Replica) -> [(name: String, value: String)] {
     func text(_ execution: TentativeExecution) -> String {
       let results: [String] = execution.outcomes.compactMap { outcome in

@@ -3,8 +3,9 @@ internal import PBFT
 internal import Scenarios
 package import Simulation
 
-/// A scenario that is played with pauses, called stops, together with the user's progress through
-/// it.
+/// A scenario that is played with pauses, together with the user's progress through it.
+///
+/// The user interface calls a pause a "stop".
 package struct Lesson: Sendable {
   package let scenario: Scenario
   /// A point at which the lesson has paused: its position in the history and its narration.
@@ -12,21 +13,21 @@ package struct Lesson: Sendable {
     let step: Int
     /// The index of the history branch on which the lesson paused; nil if that branch was deleted.
     var branch: Int?
-    /// The last step that the branch had when the lesson paused here; nil if unknown.
+    /// The length of the branch, in steps, at the time of the pause; nil if unknown.
     var branchEnd: Int?
     let narration: String
   }
 
   /// The points at which the lesson has paused so far, in order.
   var reachedStops: [Stop] = []
-  /// The index in `reachedStops` of the pause that the user visited most recently.
+  /// The index in `reachedPauses` of the pause that the user visited most recently.
   var lastVisitedStopIndex: Int?
   /// The index of the next scenario line to run.
   var nextLineIndex = 0
 
   /// Creates a lesson, optionally restoring the progress of a saved session.
   ///
-  /// `reachedStops` gives the branch and step of each pause that was already reached; if it is
+  /// `reachedPauses` gives the branch and step of each pause that was already reached; if it is
   /// empty, the lesson starts from the beginning.
   package init(_ scenario: Scenario, reachedStops: [Moment] = []) {
     self.scenario = scenario
@@ -44,10 +45,10 @@ package struct Lesson: Sendable {
     skipStopDetailLines()
   }
 
-  /// Skips the scenario lines, such as hints and answers, that only add detail to the pause just
-  /// reached.
+  /// Advances `nextLineIndex` past the lines that belong to the current pause, such as a task's
+  /// `hint` lines.
   ///
-  /// If such lines remained after the last pause, the lesson would appear unfinished.
+  /// Otherwise a lesson that ends with such lines would appear unfinished.
   private mutating func skipStopDetailLines() {
     while nextLineIndex > 0, nextLineIndex < scenario.lines.count,
       scenario.lines[nextLineIndex].statement.belongsToPreviousStop
@@ -58,7 +59,7 @@ package struct Lesson: Sendable {
 
   /// The branch and step of each pause reached so far, for saving in a session file.
   ///
-  /// The list ends before the first pause whose branch was deleted.
+  /// If a pause's branch was deleted, that pause and all later ones are omitted.
   package var reachedMoments: [Moment] {
     stopMoments.prefix { $0 != nil }.compactMap { $0 }
   }
@@ -72,7 +73,7 @@ package struct Lesson: Sendable {
     skipStopDetailLines()
   }
 
-  /// Updates the branch indices in `reachedStops` after history branches were deleted.
+  /// Updates the branch indices in `reachedPauses` after history branches were deleted.
   ///
   /// `oldNames` lists the names of the branches before the deletion, in index order.
   mutating func updateBranchIndices(_ oldNames: [String], toMatch history: History) {
@@ -169,8 +170,8 @@ extension Lesson.Stop {
 }
 
 extension Model {
-  /// Moves to the lesson's next pause, playing more of the scenario if that pause has not been
-  /// reached yet.
+  /// Moves to the lesson's next pause, playing more of the scenario if necessary; shows an error if
+  /// no pause is left.
   mutating func goToNextStop() {
     isRunning = false
     teachingAids.quizSession = nil
@@ -228,15 +229,17 @@ extension Model {
     }
   }
 
-  /// Shows a notice if the lesson had to continue on a new history branch, because the user added
-  /// steps after its previous pause.
+  /// Tells the user that the lesson has continued on a new history branch, unless another notice is
+  /// showing.
+  ///
+  /// The lesson needs a new branch if steps were added to the old one while the lesson was paused.
   mutating func reportLessonBranch() {
     guard notice == nil, let stop = lesson?.reachedStops.dropLast().last, let branch = stop.branch,
       let end = stop.branchEnd, history.branch != branch, history.branches.indices.contains(branch),
       history.branches[branch].end > end
     else { return }
-    // A single added step does not count as a change by the user, because the `search` command adds
-    // one such step before it creates a branch for the attack.
+    // Do not report a single extra step as the user's change. The `search` command adds such a step
+    // itself, so that its result starts a new branch.
     let addedActions: [RecordedAction] = history.recordedActions(
       of: branch, after: end, upTo: history.branches[branch].end)
     let hasChanges: Bool =
@@ -267,8 +270,8 @@ extension Model {
   /// Starts playback that ends at the lesson's next pause; returns false if ordinary playback
   /// should be used instead.
   ///
-  /// Ordinary playback applies without a lesson, after the lesson's end, and while the user is
-  /// experimenting or solving an assignment.
+  /// For example, ordinary playback applies without a lesson, after the lesson's end, and while the
+  /// user is experimenting or solving an assignment.
   mutating func runToStop() -> Bool {
     guard playback.direction == nil, let lesson else { return false }
     // While an assignment is unsolved, the user controls the cluster, so playback must not advance
@@ -279,8 +282,8 @@ extension Model {
     if lesson.reachedStops.indices.contains(nextStopIndex) {
       let stop = lesson.reachedStops[nextStopIndex]
       guard stop.step > history.step, stop.isOnCurrentBranch(of: history) else {
-        // Playback cannot reach the next pause. Jump to it, but only if the user has not moved
-        // since the previous pause.
+        // The next pause does not lie ahead on this branch, so playback cannot reach it. Jump to it
+        // if the history is still at the step of the current pause.
         guard let currentStopIndex, lesson.reachedStops[currentStopIndex].step == history.step
         else {
           return false
@@ -298,7 +301,7 @@ extension Model {
     return true
   }
 
-  /// Whether the lesson pauses at the current step.
+  /// Whether the current step is one at which the lesson has paused.
   var isAtStop: Bool {
     lesson?.reachedStops.contains { $0.step == history.step && $0.isOnCurrentBranch(of: history) }
       == true

@@ -41,7 +41,7 @@ struct WhyDrawing: Drawing {
     }
     let reasons = reasonLines(cell, width: innerWidth)
     // Allocate screen rows to the grid first and to the explanation second. The description of the
-    // last event gets the remaining rows.
+    // last event gets the remaining rows, but may always use two (one on a small screen).
     let gridRows = min(sequences.count, availableRows < 14 ? 3 : 6)
     let reasonRows = min(reasons.count, max(availableRows - gridRows - 3, 0))
     let eventRows = min(
@@ -116,8 +116,8 @@ struct WhyDrawing: Drawing {
       (isReached ? Style.success : .plain).changed(if: isNew))
   }
 
-  /// Returns the votes received and needed for a phase; nil if the phase needs no votes or nothing
-  /// has been proposed.
+  /// Returns the votes received and needed for a phase; nil if the replica counts no votes for that
+  /// phase or has no proposal at n.
   private static func tally(
     _ n: SequenceNumber, _ milestone: Milestone, _ id: ReplicaID, in world: World
   ) -> (have: Int, need: Int)? {
@@ -193,10 +193,10 @@ struct WhyLayout {
     )
   }
 
-  /// Returns the grid cell at a screen position.
+  /// Returns the grid cell at a screen position; nil if the position is not on a row.
   ///
-  /// If the position is on a row's label, the result is in that row and in the currently selected
-  /// column.
+  /// A position on a row's label, or beyond its last column, gives that row's cell in the currently
+  /// selected column.
   func cell(at position: Position, chosen cell: WhyCell) -> WhyCell? {
     guard let row = sequenceList.index(at: position) else { return nil }
     let column =

@@ -3,7 +3,7 @@ public import PBFT
 /// An action on a history branch, as a saved session stores it: a number of steps, a wait, or a
 /// command.
 public enum RecordedAction: Hashable, Sendable {
-  /// This many consecutive events were processed.
+  /// The given number of consecutive simulation steps, each of which processed one event.
   case steps(Int)
   /// Time passed without an event, as at the end of a `run` command.
   case wait(Duration)
@@ -31,8 +31,9 @@ extension History {
     return result
   }
 
-  /// Returns the actions of the current branch and its ancestors after step `first`, up to step
-  /// `last`.
+  /// Returns the actions that lead from step `first` to step `last` on the current branch.
+  ///
+  /// Actions from before the branch forked are read from its ancestors.
   package func recordedActions(after first: Int = 0, upTo last: Int) -> [RecordedAction] {
     path(of: branch).filter { max($0.firstStep, first + 1) <= min($0.lastStep, last) }.flatMap {
       recordedActions(

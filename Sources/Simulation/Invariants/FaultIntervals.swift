@@ -2,8 +2,9 @@ internal import PBFT
 
 /// The intervals of simulated time during which each replica was faulty.
 ///
-/// A crashed replica is faulty until it restarts. A replica that has been Byzantine stays faulty,
-/// and the invariants ignore all its messages, including those sent before it became Byzantine.
+/// A crashed replica is faulty until it restarts. A Byzantine replica stays faulty for the rest of
+/// the run. Its messages are excluded from invariant checks, even those that it sent while it was
+/// correct.
 struct FaultIntervals: Equatable, Sendable {
   struct Interval: Equatable, Sendable {
     let from: Instant

@@ -1,18 +1,21 @@
 internal import PBFT
 
-/// A log of every message sent, with one row per recipient, so that conditions such as `sent
-/// PREPARE <= 9` can count them.
+/// A log of sent messages, with one row per recipient, so that conditions such as `sent PREPARE <=
+/// 9` can count them.
 struct SentMessageLog: Equatable, Sendable {
   /// The fields of a sent message that a pattern can match, packed into sixteen bytes.
   private struct Row: Equatable, Sendable {
     /// The sender, encoded as a number.
     ///
-    /// In both `from` and `to`, the highest bit marks the second copy of a replica that runs twice
-    /// (a twin).
+    /// In both `from` and `to`, the highest bit marks a twin: a second instance of a Byzantine
+    /// replica.
     let from: UInt16
     let to: UInt16
     let kind: Message.Kind
-    /// The view, with its epoch in the upper eight bits; −1 if the message has no view.
+    /// The message's view, or −1 if it has none.
+    ///
+    /// The low 24 bits hold the view number. The high bits hold the epoch, which counts changes of
+    /// membership.
     let view: Int32
     let sequence: Int32
 
@@ -50,7 +53,7 @@ struct SentMessageLog: Equatable, Sendable {
     }
   }
 
-  /// One row per message, in sending order.
+  /// One row per message and recipient, in sending order.
   private var rows = ChunkedList<Row>()
 
   mutating func add(_ message: Message, on link: Link) { rows.append(Row(message, on: link)) }
@@ -93,10 +96,13 @@ struct SentMessageCounts: Sendable {
 extension World {
   /// The number of messages sent, counting a broadcast once per recipient.
   ///
-  /// It equals the ID of the latest message.
+  /// It equals the ID of the latest message, so it also counts duplicates made by the network and
+  /// messages that a faulty sender withheld.
   public var copiesSent: Int { lastMessageID }
 
   /// Returns the number of sent messages that match a pattern, including lost ones.
+  ///
+  /// Messages are counted only while `records` contains `.memory`.
   public func copiesSent(like pattern: LinkPattern) -> Int {
     var counts = SentMessageCounts()
     return counts.count(pattern, in: runRecord.sentMessages)

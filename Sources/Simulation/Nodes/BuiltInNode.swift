@@ -18,8 +18,8 @@ protocol BuiltInNode: Node {
   /// How long the replica currently waits for its leader before it tries to replace that leader.
   var electionTimeout: Duration { get }
 
-  /// Returns the promises and accepted entries that the replica would forget by restarting from
-  /// this disk.
+  /// Returns the Paxos promises and accepted entries that are not saved on `disk`, and that a
+  /// restart would therefore lose.
   func commitments(missingFrom disk: StableStorage) -> [RuleResult]
 }
 

@@ -37,8 +37,9 @@ func makeFolder(_ path: String) throws {
   } catch { throw fail("\(path): this folder cannot be created") }
 }
 
-/// Reads a scenario from `path`, or from `file` if that is given; an error ends the program with
-/// exit code 2.
+/// Reads and parses the scenario at `path`; an error ends the program with exit code 2.
+///
+/// If `file` is given, it supplies the text, and `path` appears only in messages.
 func readScenario(_ path: String, from file: InputFile? = nil) throws -> Scenario {
   do {
     let scenario: Scenario = try Scenario(

@@ -3,8 +3,8 @@ struct Roster {
   private(set) var students: [Student] = []
   /// Warnings about skipped or oddly named files, one line each.
   private(set) var warnings: [String] = []
-  /// The exercise file and the grader's output, which are skipped if they are found among the
-  /// submissions.
+  /// The files to skip when listing a folder of submissions: the exercise itself and the grader's
+  /// output.
   private let ignoredFiles: Set<FileIdentity>
 
   init(_ arguments: [String], ignoring ignoredPaths: [String]) throws {
@@ -97,12 +97,12 @@ struct Roster {
 
   /// Groups the submitted files and folders by student.
   ///
-  /// Entries whose Canvas or Moodle file names identify the same person are grouped together. Every
-  /// other entry counts as a separate student.
+  /// Entries in one folder are grouped together if their Canvas or Moodle file names identify the
+  /// same person. Every other entry counts as a separate student.
   private mutating func groupByStudent(_ entries: [ListedFile], _ folderArguments: Set<[UInt8]>) {
-    // Canvas file names contain a student's name and an upload number. Treat a file as a Canvas
-    // upload only if that pair is unique. Otherwise `week_10_2024_anna` and `week_10_2024_bob`
-    // would be grouped as one student.
+    // An ordinary file name can look like a Canvas upload: `week_10_2024_anna` and
+    // `week_10_2024_bob` both parse as upload 2024 by student `week_10`. To keep such files apart,
+    // treat a file as a Canvas upload only if no other file has the same student and number.
     var uploadCounts: [[String]: Int] = [:]
     for case let upload? in entries.map(\.canvasUpload) {
       uploadCounts[[upload.student, String(upload.number)], default: 0] += 1
@@ -128,7 +128,7 @@ struct Roster {
     }
   }
 
-  /// Gives a longer name to each student who shares a name with another.
+  /// Calls `qualify` to rename each student whose name is not unique.
   private mutating func qualifyNames(_ qualify: (inout Student) -> Void) {
     var nameCounts: [String: Int] = [:]
     for student in students { nameCounts[student.name, default: 0] += 1 }

@@ -32,7 +32,7 @@ import Testing
     }
   }
 
-  @Test func `every lesson topic keyword from an earlier release keeps its meaning`() throws {
+  @Test func `a lesson's topic line still accepts each old keyword, with the same meaning`() throws {
     let lines = try linesFromEarlierRelease(of: "topics.txt")
     #expect(lines.count == 31)
     for line in lines {
@@ -68,7 +68,7 @@ import Testing
   }
 
   @Test(arguments: ["17-a-number-for-nobody", "17-force-a-null-request"])
-  func `a student gets the same random run under an exercise's old and new names`(name: String)
+  func `renaming an exercise does not change the random seed used to grade a student`(name: String)
     throws
   {
     _ = try scratch.file("lose PREPARE *>* v0 n1\n", "anna.txt")

@@ -72,7 +72,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a lone VIEW-CHANGE changes no view until a client's retry makes others time out`()
+  @Test func `one backup's VIEW-CHANGE does not replace the primary until other backups time out`()
     throws
   {
     // The long client timeout delays bob's broadcast.
@@ -102,7 +102,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `nothing prepares or is re-proposed when each backup gets a different request`() throws
+  @Test func `if each backup gets a different proposal, the new view re-proposes none of them`() throws
   {
     var testCluster = TestCluster()
     try testCluster.perform(

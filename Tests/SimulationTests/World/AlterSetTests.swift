@@ -53,7 +53,7 @@ import Testing
     ("NEW-VIEW", "O 3 drop", .newViewComputed), ("NEW-VIEW", "O 3 digest null", .newViewComputed),
     ("NEW-VIEW", "O 3 n 4", .newViewComputed), ("NEW-VIEW", "O 3 view 0", .newViewComputed),
   ])
-  func `an altered VIEW-CHANGE or NEW-VIEW gets its verdict from the expected protocol rule`(
+  func `a replica rejects an altered VIEW-CHANGE or NEW-VIEW unless it is still valid`(
     kind: String, alteration: String, rule: Rule
   ) throws {
     let result = try #require(try resultOfAltering(alteration, in: kind))

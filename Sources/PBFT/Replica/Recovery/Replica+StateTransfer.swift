@@ -1,29 +1,30 @@
 /// Fetching batches and checkpoint states that the replica knows only by digest (§4.3, §4.4).
 extension Replica {
-  /// The highest checkpoint above `lastExecuted` with enough matching CHECKPOINTs to start a state
-  /// transfer, or nil.
+  /// The highest checkpoint ahead of this replica's state with enough matching CHECKPOINTs to start
+  /// a state transfer, or nil.
   public var fetchableCheckpoint: SequenceNumber? { checkpointAhead?.0 }
 
-  /// The highest checkpoint above `lastExecuted` that 2f + 1 replicas agree on, or nil.
+  /// The highest checkpoint ahead of this replica's state that has enough matching CHECKPOINTs, or
+  /// nil.
   ///
-  /// f + 1 replicas suffice if the checkpoint is above the high watermark, or if the cluster
-  /// forwards committed batches to lagging replicas.
+  /// Normally 2f + 1 are required. f + 1 suffice if the checkpoint is above the high watermark, or
+  /// if `settings.forwardsDecisions` is true.
   @inline(__always)
   var checkpointAhead: (SequenceNumber, Digest)? {
     var highestCheckpoint: (SequenceNumber, Digest)?
-    // A state transfer may be repairing this replica's state at a checkpoint below `lastExecuted`.
-    // Executions after that checkpoint cannot be trusted.
+    // If this replica is fetching an earlier checkpoint to replace its corrupt state, ignore what
+    // it executed after that checkpoint.
     let lastTrustedSequence = min(lastExecuted, transfer?.sequence ?? lastExecuted)
     for checkpoint in checkpoints
     where checkpoint.sequence > lastTrustedSequence
       && checkpoint.sequence > highestCheckpoint?.0 ?? .zero
     {
-      // f + 1 matching CHECKPOINTs include one from a correct replica (TOCS 2002, §4.4), whereas
-      // the 1999 paper's proof needs 2f + 1.
+      // The 1999 paper requires 2f + 1 matching CHECKPOINTs. Fetching with f + 1 is also safe,
+      // because at least one is from a correct replica (TOCS 2002, §4.4).
       let checkpointThresholds = thresholds(at: checkpoint.sequence)
-      // If forwarding of committed batches is enabled, only f + 1 CHECKPOINTs are required, since
-      // the other ways to catch up can fail. MACs cannot prove a stable checkpoint to a third
-      // replica, and a replica that fetched its state has no batches to forward.
+      // With `forwardsDecisions`, a lagging replica normally catches up from batches that others
+      // forward. But a replica that fetched its state has no batches to forward, and MACs cannot
+      // prove a stable checkpoint to a third party. So f + 1 CHECKPOINTs must suffice here too.
       let requiredCount =
         isAboveWindow(checkpoint.sequence) || settings.forwardsDecisions
         ? checkpointThresholds.stateTransfer : checkpointThresholds.stableCheckpoint
@@ -43,8 +44,10 @@ extension Replica {
   /// Starts a state transfer if f + 1 replicas vouch for a checkpoint above the high watermark
   /// (TOCS 2002, §6.2.2).
   ///
-  /// This replica cannot reach such a checkpoint by executing its log. `checkpoint` has just
-  /// arrived, and `voteCount` replicas have sent a matching CHECKPOINT.
+  /// The log ends at the high watermark, so this replica cannot catch up by executing requests.
+  ///
+  /// `checkpoint` is the message just received, and `voteCount` is the number of matching
+  /// CHECKPOINTs.
   mutating func fetchStateIfBehind(
     _ checkpoint: Checkpoint, votes voteCount: Int, _ effects: inout [Effect]
   ) {
@@ -55,9 +58,9 @@ extension Replica {
         highWatermark.number)
       reportDetail(.notYet(.checkpointVouched, values), &effects)
     }
-    // With MACs, also fetch a checkpoint within the watermarks once the resend timer has expired
-    // without progress. Key refreshes lose messages even in a healthy cluster, and waiting for a
-    // second expiry would trigger a view change.
+    // With MACs, even a healthy cluster loses messages whenever replicas replace their keys. So
+    // after one resend timeout without progress, also fetch a checkpoint within the watermarks.
+    // Waiting for a second timeout would trigger a view change.
     let hasWaited: Bool = settings.usesMACs && periodsWithoutProgress > 0
     guard let (n, digest) = checkpointAhead, isAboveWindow(n) || hasWaited else { return }
     startStateTransfer(n, digest, &effects)
@@ -74,8 +77,9 @@ extension Replica {
     let otherHolders = holders.filter { $0 != id }
     guard !otherHolders.isEmpty, isOn(.stateTransfer) else { return }
     if settings.executesTentatively { rollBack(&effects) }
-    // Keep the attempt count when switching to a later checkpoint. Otherwise a faulty replica that
-    // always sends its CHECKPOINT first would be the only source ever asked.
+    // The first attempt asks only one replica, so do not reset the attempt count when a later
+    // checkpoint replaces the one being fetched. Otherwise a faulty replica that always sends its
+    // CHECKPOINT first would be the only one ever asked.
     let attempt: Int = settings.usesLegacy(.askingOneSourceAtATime) ? 0 : transfer?.attempt ?? 0
     transfer = Transfer(sequence: n, digest: digest, sources: otherHolders, attempt: attempt)
     // Stop the request timer during the transfer (not in the paper). A timer for the NEW-VIEW keeps
@@ -92,7 +96,7 @@ extension Replica {
 
   /// Sends the FETCH messages for the state transfer in progress, if any.
   ///
-  /// If `receiver` is given, no other source is asked.
+  /// If `onlySource` is given, no other replica is asked.
   func fetchState(onlyFrom receiver: ReplicaID? = nil, _ effects: inout [Effect]) {
     guard let transfer else { return }
     for source in transfer.sourcesToAsk(under: settings) where receiver == nil || receiver == source
@@ -105,7 +109,7 @@ extension Replica {
 
   /// Fetches the batch of every logged PRE-PREPARE for which the replica knows only the digest.
   ///
-  /// It asks the replicas that proposed, certified or voted for the batch.
+  /// It normally asks the replicas that proposed, certified or voted for the batch.
   func fetchMissingBatches(_ effects: inout [Effect]) {
     for slot in log.slots where slot.prePrepare != nil && !slot.hasBatch {
       fetchBatch(at: slot.sequence, from: batchSources(for: slot), &effects)
@@ -114,8 +118,9 @@ extension Replica {
 
   private func batchSources(for slot: Slot) -> [ReplicaID] {
     guard let digest = slot.prePrepare?.digest else { return [] }
-    // With MACs, ask all members. VIEW-CHANGEs do not show which replica holds the batch, and the
-    // correct replica that holds it may be missing from the NEW-VIEW's set V.
+    // With MACs, ask all members for a re-proposed batch. VIEW-CHANGEs do not show which replica
+    // holds the batch, and the correct replica that holds it may be missing from the NEW-VIEW's set
+    // V.
     if settings.usesMACs, isReproposed(slot) { return settings.members.replicas }
     var replicas: [ReplicaID] = []
     for viewChange in newView?.viewChanges ?? [] {
@@ -156,8 +161,8 @@ extension Replica {
         .map { .state($0.snapshot) }
     }
     guard let content else {
-      // If the data has been garbage-collected, this replica's CHECKPOINT points the requester to a
-      // later state (§4.4).
+      // The data may have been garbage-collected. Send a CHECKPOINT instead, so that the requester
+      // learns of a state that it can fetch (§4.4).
       if let ownCheckpoint = ownCheckpoints.first, ownCheckpoint.sequence >= fetch.item.sequence {
         resend(.checkpoint(ownCheckpoint.message), to: fetch.replica, &effects)
       }
@@ -183,14 +188,16 @@ extension Replica {
           n, isDuplicate: log[n]?.batches.contains(batch) ?? (n <= lowWatermark))
       }
       guard batch.digest == digest || isOff(.dataDigest) else { return wrongDigestResult(data) }
-      // Fetched requests must be signed by their clients, like all other requests (§4.2).
+      // Fetched requests must be authentic, like all other requests (§4.2). With MACs, it is enough
+      // that some correct replica is known to have verified the request.
       for request in batch.requests
       where !request.isAuthentic(for: id) && isOn(.requestsAuthentic)
         && !isVouchedFor(request, in: batch, at: n, &effects)
       {
         return .forgedRequest(request)
       }
-      // Check the batch's clock reading here, because the PRE-PREPARE arrived without its batch.
+      // The primary's timestamp in the batch must be close to this replica's clock. That could not
+      // be checked earlier, because the PRE-PREPARE arrived without its batch.
       if isOn(.clockNear), !isReproposed(log[at: n]), !isClockAlreadyAccepted(of: batch, at: n),
         let result = rejectionOfClock(in: batch)
       {
@@ -266,8 +273,8 @@ extension Replica {
       sequence: n, digest: digest, replica: id, in: members(at: n).epoch, by: checkpointSigner)
     publishCheckpoint(checkpoint, snapshot, &effects)
     if !epochProofs.isEmpty { announceEpoch(&effects) }
-    // Complete a pending reconfiguration whose checkpoint is already stable and that was waiting
-    // only for the fetched state.
+    // A reconfiguration may have been waiting for this state. Complete it if the old epoch's last
+    // checkpoint is stable.
     if epochEnd <= lowWatermark { completeReconfiguration(&effects) }
     execute(&effects)
     updateTimer(&effects)
@@ -294,6 +301,9 @@ extension Replica {
 
   /// Checks the replica's own state at n against a stable checkpoint's digest, and repairs the
   /// state if they differ.
+  ///
+  /// The legacy behaviour `cancellingStateRepair` instead cancels any transfer of a checkpoint up
+  /// to n.
   mutating func verifyState(
     at n: SequenceNumber, _ digest: Digest, from sources: [ReplicaID], _ effects: inout [Effect]
   ) {

@@ -3,7 +3,7 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// The Ladder tab: a sequence diagram of every message from sender to recipient, with time running
+/// The Ladder tab: a sequence diagram of the messages from sender to recipient, with time running
 /// downwards.
 struct LadderTab: TabDefinition {
   var rows: LadderRows = LadderRows()
@@ -23,8 +23,9 @@ struct LadderTab: TabDefinition {
       "filter by message type, replica or client, sequence number or view", rank: 2),
   ]
 
-  /// This tab adds no commands to the line-based `--plain` mode, where `log` lists a replica's
-  /// messages instead.
+  /// The commands that print this tab's contents in `--plain` mode.
+  ///
+  /// There are none, because the `log` command already lists a replica's messages.
   static let queries: [TabQuery] = []
 
   static let listsMessages: Bool = true
@@ -60,6 +61,8 @@ struct LadderTab: TabDefinition {
       }
   }
 
+  /// Returns the parts of the screen that this tab draws: the diagram and the list of messages in
+  /// flight.
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
     [LadderDrawing(scene: scene, tab: self).part(bodyLayout.tabContent)]
       + InFlightDrawing(scene: scene).parts(bodyLayout)

@@ -11,6 +11,7 @@ struct AlterationWindow: ListWindow {
     world.inFlight.first { $0.id == messageID }.map(world.alterations) ?? []
   }
 
+  /// Returns whether the window should stay open, which it does while the message is in flight.
   mutating func refresh(from model: Model) -> Bool {
     model.world.inFlight.contains { $0.id == messageID }
   }

@@ -7,7 +7,7 @@ internal import Simulation
 struct QuorumsDrawing: ClickableDrawing {
   let scene: Scene
   let tab: QuorumsTab
-  /// The selected sequence number; nil means the one currently in progress.
+  /// The selected sequence number; if nil, `QuorumTable.defaultSequence(in:)` is shown.
   let sequence: SequenceNumber?
 
   var shownSequence: SequenceNumber { sequence ?? QuorumTable.defaultSequence(in: world) }
@@ -34,7 +34,8 @@ struct QuorumsDrawing: ClickableDrawing {
     )
   }
 
-  /// Returns the screen region of a replica's vote count for a phase; nil if it is not visible.
+  /// Returns the screen region of a replica's vote count for a PBFT phase; nil if it is not visible
+  /// or the cluster runs another protocol.
   func tallyRegion(of cell: WhyCell, at id: ReplicaID, in tabRegion: Region) -> Region? {
     guard world.supports(.certificates), cell.sequence == shownSequence else { return nil }
     let layout: QuorumsLayout = quorumsLayout(tabRegion, quorumsContent)
@@ -55,7 +56,8 @@ struct QuorumsDrawing: ClickableDrawing {
   /// The regions of the Quorums tab, shared by drawing and hit testing.
   struct QuorumsLayout {
     let title: [[Span]]
-    /// The row of replica names, plus a row of view numbers if the replicas' views differ.
+    /// The row of replica names, plus a row of view numbers if the views differ or a replica is
+    /// changing view.
     let heading: Region
     let list: Region
     let lines: [QuorumLine]
@@ -78,8 +80,8 @@ struct QuorumsDrawing: ClickableDrawing {
     let (heading, below) = remainingRegion.split(top: 1 + viewRows)
     remainingRegion = below
     let (costArea, regionAboveCost) = remainingRegion.split(bottom: region.rows < 11 ? 0 : 1)
-    // The table may shrink by up to two rows to make space for the explanation of missing votes.
-    // The explanation gets a third row only if the whole table still fits.
+    // The explanation below the table has up to three rows. It may take two of them (one on a small
+    // screen) even if that hides part of the table.
     let tableRows =
       content.prePrepareRows.count + content.replyRows.count
       + content.sections.reduce(0) { $0 + 1 + $1.rows.count }
@@ -207,8 +209,9 @@ struct QuorumsDrawing: ClickableDrawing {
     }
   }
 
-  /// Returns the digests that determine the colours of votes of this kind: state digests for
-  /// CHECKPOINTs, otherwise request digests.
+  /// Returns the table's state digests if `kind` is CHECKPOINT, and its request digests otherwise.
+  ///
+  /// The list is used to colour each vote by its digest.
   private func digests(of kind: Message.Kind, _ table: QuorumTable) -> [Digest] {
     guard kind == .checkpoint else { return table.digests }
     return table.checkpoints.rows.flatMap { $0.statuses.compactMap(\.digest) }.uniqued()
@@ -222,8 +225,8 @@ struct QuorumsDrawing: ClickableDrawing {
       let checkpointSuffix: String = kind == .checkpoint ? " \(table.checkpoint.number)" : ""
       let name: String = kind.messageKind.rawValue
       let longName: String = kind == .checkpoint ? "\(name) \(table.checkpoint.label)" : name
-      // The tallies already show how many votes are needed, so a short label can drop the `=2` from
-      // `2f=2`.
+      // A narrow label can shorten `2f=2` to `2f`, because the cells beside it also show the number
+      // of votes needed.
       let formula: Substring = requirement.prefix { $0 != "=" }
       let labels: [String] = [
         "\(longName) \(requirement)", "\(name)\(checkpointSuffix) \(requirement)",
@@ -238,7 +241,7 @@ struct QuorumsDrawing: ClickableDrawing {
       ]
     case .voteStatuses(.vote(_, let sender)): return [Span("  \(sender)", .label)]
     case .voteStatuses(.reply(let request)):
-      // Use the same wording for all reply rows: the longest one that fits every row.
+      // A reply's label has four formats. Use the longest format in which every reply's label fits.
       let labels = table.replies.map { row in
         let tallyText = "\(min(row.tally.have, row.tally.need))/\(row.tally.need)"
         let kind: Message.Kind = row.isRead ? .read : .reply
@@ -268,8 +271,8 @@ struct QuorumsDrawing: ClickableDrawing {
     }
   }
 
-  /// Returns the number of votes needed, as a formula such as `2f=2`, or as a plain number if a
-  /// disabled rule changes it.
+  /// Returns the number of votes needed, as a formula such as `2f=2`, or as `need 2` if no formula
+  /// of the paper gives that number.
   private func requirementText(_ kind: VoteKind, at n: SequenceNumber) -> String {
     let settings = world.settings(at: n)
     let requirement: VoteRequirement
@@ -282,7 +285,7 @@ struct QuorumsDrawing: ClickableDrawing {
     return requirement.compactFormula ?? "need \(requirement.effectiveCount)"
   }
 
-  /// Draws an arrow at the right of each table section that has hidden vote rows.
+  /// Draws an arrow beside each visible section header whose section has hidden vote rows.
   private func drawOverflowArrows(
     _ buffer: inout CellBuffer, _ layout: QuorumsLayout, _ content: QuorumsContent
   ) {

@@ -9,11 +9,11 @@ internal import Simulation
 struct ViewChangeTab: TabDefinition {
   /// The view whose view change is shown; nil shows the latest view change.
   var view: View?
-  /// The selected table cell or sequence-number column; nil if a replica is selected instead.
+  /// The message delivery or sequence number that is selected in the table; nil if there is none.
   var item: ViewChangeItem?
-  /// The view that the table showed when `item` was selected.
+  /// The view that the table showed when `tableSelection` was set.
   var viewOfItem: View?
-  /// The events of all view changes on the current branch.
+  /// The view-change events found so far on the current branch.
   var viewChangeEvents: EventArchive = EventArchive(of: .viewChanges)
 
   static let title: String = "View change"
@@ -69,10 +69,12 @@ struct ViewChangeTab: TabDefinition {
     [OfferedAction(action: .onTab(ViewChangeAction.showDetails), title: "Show details")]
   }
 
+  /// Returns the parts of the screen that this tab draws.
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
     ViewChangeDrawing(scene: scene, tab: self).parts(bodyLayout.tabArea)
   }
 
+  /// Returns the screen region of the table cell for the message with the given ID.
   func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region? {
     ViewChangeDrawing(scene: scene, tab: self).deliveryRegion(ofCopy: id, tabRegion)
   }
@@ -93,7 +95,9 @@ struct ViewChangeTab: TabDefinition {
     ) { tab, context, words in tab.viewChangeLines(for: words, in: context.scene) }
   ]
 
-  /// Returns the tab's contents for one view change as lines of plain text.
+  /// Resets the tab and returns its contents for one view change as lines of plain text.
+  ///
+  /// `words` may give the view number. Returns nil if they are invalid.
   mutating func viewChangeLines(for words: [String], in scene: Scene) -> [String]? {
     let viewNumber: Int? = words.firstNumber
     guard

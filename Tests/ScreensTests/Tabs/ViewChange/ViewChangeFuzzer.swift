@@ -101,8 +101,9 @@ extension ViewChangeFuzzer {
 }
 
 extension TraceEvent.Kind {
-  /// Returns whether this event is the replica entering `view` (if `active`) or starting the change
-  /// to it.
+  /// Returns whether this event reports that `replica` moved to `view`.
+  ///
+  /// Pass true for `active` to match the end of the view change, or false to match its start.
   func begins(_ view: View, at replica: ReplicaID, active: Bool) -> Bool {
     if case .observed(.replica(replica), .view(view, active, _)) = self { true } else { false }
   }
