@@ -47,12 +47,14 @@ package struct Theme: Hashable, Sendable {
   private let sixteen: [TextAttributes]
   private let monochrome: [TextAttributes]
 
-  /// Creates a theme from tables that are indexed by ``Role/rawValue``.
+  /// Creates a theme from one table for each colour depth.
+  ///
+  /// Each table has an entry for each text role, at the index ``Role/rawValue``.
   ///
   /// - Parameters:
   ///   - name: The name by which the user selects the theme.
-  ///   - indexed256: The table for 256 colours, which should set the background too and use indices
-  ///     from 16 up.
+  ///   - indexed256: The table for 256 colours. Its entries should set both foreground and
+  ///     background, using palette colours 16 to 255.
   ///   - sixteen: The table for 8 or 16 colours, which should keep the terminal's background.
   ///   - monochrome: The table for terminals without colour.
   package init(

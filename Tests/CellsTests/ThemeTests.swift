@@ -24,7 +24,7 @@ import Testing
     #expect(Theme(name: "none").attributes(for: Style(Role(200)), depth: .sixteen) == .standard)
   }
 
-  @Test func `applying reverse video to a style that is already reversed cancels it`() {
+  @Test func `reverse video applied twice gives normal video`() {
     let reversedRoleStyle = Style(Role(1))
 
     #expect(theme.attributes(for: reversedRoleStyle.reverse, depth: .none).emphasis == [])
@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test(arguments: [Glyphs.unicode, .ascii])
-  func `glyphs that can appear in the same position are distinct`(glyphs: Glyphs) {
+  func `different states of a vote, replica or message have different glyphs`(glyphs: Glyphs) {
     let voteGlyphs = [
       glyphs.received, glyphs.incomplete, glyphs.empty, glyphs.rejected, glyphs.done,
     ]

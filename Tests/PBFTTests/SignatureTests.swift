@@ -50,7 +50,7 @@ import Testing
   }
 
   @Test(arguments: Scheme.allCases)
-  func `a message signed with another participant's key is not authentic`(scheme: Scheme) {
+  func `a message fails authentication unless it is signed with its sender's key`(scheme: Scheme) {
     let fixture = ReplicaFixture(scheme: scheme)
     #expect(!fixture.prepare(0, 1, digest, from: 1, by: fixture.key(2)).isFromClaimedSender)
     #expect(!fixture.request(0, by: fixture.key(0)).isFromClaimedSender)
@@ -58,7 +58,7 @@ import Testing
     #expect(fixture.viewChange(1, from: 1).isFromClaimedSender)
   }
 
-  @Test func `simulated and real Ed25519 signatures produce equal messages`() {
+  @Test func `messages compare equal whether their signatures are simulated or real`() {
     let idealSchemeFixture = ReplicaFixture(scheme: .ideal)
     #expect(
       idealSchemeFixture.prepare(0, 1, digest, from: 1) == fixture.prepare(0, 1, digest, from: 1))

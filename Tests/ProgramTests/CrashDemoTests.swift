@@ -8,7 +8,7 @@ import TmuxSupport
 extension RealProgram {
   @Suite struct `Stepping through the primary-crash demo` {
     @Test(arguments: [(80, 24), (100, 28), (160, 45)])
-    func `the terminal shows each replica's true state throughout the primary-crash demo`(
+    func `the replica panes match the simulation at every step of the primary-crash demo`(
       columns: Int, rows: Int
     ) async throws {
       var mirror = try await MirroredTerminal.started(

@@ -74,7 +74,7 @@ extension RealTerminal {
       ),
       ("64;10;10M", "wheelUp press at 9,9"), ("65;300;10M", "wheelDown press at 299,9"),
     ])
-    func `a mouse report is decoded with its button, action and position`(
+    func `a mouse escape sequence is decoded into a button, an action and a position`(
       report: String, input: String
     ) async throws {
       let terminal = try await Probe.started()
@@ -108,7 +108,7 @@ extension RealTerminal {
       try await terminal.eventually("the mouse is taken", mouseFlag) { $0 == "1" }
     }
 
-    @Test func `waiting for input returns a tick event when the timeout expires`() async throws {
+    @Test func `waiting for input times out if no key is pressed`() async throws {
       let terminal = try await Probe.started()
 
       try terminal.press("t")
@@ -116,7 +116,7 @@ extension RealTerminal {
       try await terminal.waitForText("waited [Cells.Input.tick]")
     }
 
-    @Test func `the console works when standard input and output are pipes`() async throws {
+    @Test func `drawing and keyboard input work even when stdin and stdout are pipes`() async throws {
       let terminal = try Tmux()
       try terminal.run("clear; echo scenario | '\(Probe.path)' | cat")
       try await terminal.waitForText("probe 80x24")

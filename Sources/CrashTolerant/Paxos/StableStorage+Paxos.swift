@@ -1,8 +1,9 @@
 public import PBFT
 
 extension StableStorage {
-  /// Returns a rule violation for each promise or accepted entry that a Multi-Paxos replica would
-  /// forget by restarting from this disk.
+  /// Checks that a Multi-Paxos replica's promised ballot and accepted entries are on this disk.
+  ///
+  /// Returns one rule violation for each item that a restart would lose.
   public func forgottenPromises(of replica: PaxosReplica) -> [RuleResult] {
     let disk = crashTolerant ?? CrashTolerantDisk()
     var results: [RuleResult] = []

@@ -17,8 +17,8 @@ extension ViewChangeFormatter {
       + (hasSeveralVersions ? " (\(message.variantIndex + 1))" : "")
   }
 
-  /// Describes the view status of a replica's twin, a second instance with the same identity; nil
-  /// if it has no twin.
+  /// For a Byzantine replica that runs as two copies, says which view the second copy is in or is
+  /// changing to; nil for other replicas.
   func twinStatus(_ id: ReplicaID) -> String? {
     world.twin(of: id).map { replica in
       if replica.isActive {
@@ -60,18 +60,19 @@ extension ViewChangeFormatter {
     return texts.isEmpty && !derivation.isCorrect ? [flawText] : texts
   }
 
-  /// Explains why the NEW-VIEW proposes the request in `row`.
+  /// Returns alternative wordings, long and short, that explain one sequence number's entry in a
+  /// NEW-VIEW.
   ///
-  /// Returns alternative texts of different lengths. The longer texts also say whether the new
-  /// primary must fetch the request or has already fetched it.
+  /// If the entry is correct and the new primary lacked the request, the first wordings also
+  /// mention that the primary fetches it.
   package func reasons(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
     let reasons: [String] =
       derivation.decision.flatMap { row.isWrong ? nil : proposalExplanations(row, $0, derivation) }
       ?? formatter.reasons(row, derivation.rulesOff)
     guard !row.isWrong, let digest = row.expectedProposal?.digest else { return reasons }
     let name = formatter.name(of: digest)
-    // With MACs, the new primary fetches missing requests before it sends the NEW-VIEW, so look for
-    // fetches from the start of the view change.
+    // With MACs, the new primary fetches missing requests before it sends the NEW-VIEW. The fetch
+    // may therefore have happened at any step since the primary began the view change.
     let lastStep: Int = derivation.newView?.step ?? -1
     let firstStep: Int =
       settings.usesMACs ? viewChangeRecord.initiations[primary.index]?.step ?? lastStep : lastStep
@@ -103,7 +104,9 @@ extension ViewChangeFormatter {
       : "\(list(replicasThatExecuted)) already executed \(row.sequence.label) and will not execute it again"
   }
 
-  /// Describes a message's delivery to a replica, as a verb phrase to follow the replica's name.
+  /// Says what happened to a message at one replica, such as `lost it in a crash`.
+  ///
+  /// The caller puts the replica's name in front.
   package func deliveryPhrase(_ arrival: DeliveryRecord) -> String {
     let time = arrival.time.roundedSecondsText
     return switch arrival.status {

@@ -3,7 +3,8 @@ internal import Language
 extension String {
   /// Appends the text as a JSON string, in quotation marks.
   ///
-  /// Terminal controls and text-direction marks are escaped too, so the result is safe to print.
+  /// Terminal controls and text-direction overrides are escaped too, so the result is safe to
+  /// print.
   func appendQuotedForJSON(to output: inout String) {
     output += "\""
     defer { output += "\"" }

@@ -35,7 +35,8 @@ struct Lexer {
     self.lineNumber = lineNumber
     self.ignoresTypography = ignoresTypography
     self.firstColumn = firstColumn + allScalars[..<command.startIndex].count
-    // Treat a Markdown code fence as a comment, because both are lost when the file is saved again.
+    // Saving a parsed file drops its Markdown code fences, just as it drops its comments, so count
+    // a fence as a comment.
     hasComment = command.isEmpty && allScalars.contains { $0 == "`" || $0 == "~" }
   }
 
@@ -46,7 +47,8 @@ struct Lexer {
 
   /// Returns all tokens of the line.
   ///
-  /// A `#` starts a comment, unless it is part of a message number such as `#31`.
+  /// A `#` at the start of the line or after a space starts a comment, unless a digit follows, as
+  /// in the message number `#31`.
   mutating func tokens() throws(LanguageError) -> [Token] {
     var tokens: [Token] = []
     while index < scalars.count {
@@ -80,9 +82,9 @@ struct Lexer {
     return index + 1 >= scalars.count || !("0"..."9").contains(scalars[index + 1])
   }
 
-  /// The length of the `->` or `<->` at the current position; nil if there is none.
+  /// The length of the arrow, such as `->` or `<->`, at the current position; nil if there is none.
   ///
-  /// No other syntax has a dash before `>`, so an arrow is unambiguous.
+  /// A dash before `>` has no other meaning in the language, so it is safe to read it as an arrow.
   private var arrowLength: Int? {
     var end: Int = scalars[index] == "<" ? index + 1 : index
     let firstDash: Int = end
@@ -147,7 +149,8 @@ struct Lexer {
   /// The index of the quotation mark that closes the double quote at the current position.
   ///
   /// A closing mark of the same style (straight or curly) is preferred, so `"a “b”"` is one string.
-  /// If there is none, the other style can close the string, as in `"a”`.
+  /// If there is none, the first mark of the other style closes the string if it ends a word, as in
+  /// `"a”`.
   private var closingQuoteIndex: Int? {
     let openingQuote: Unicode.Scalar = scalars[index]
     var mismatchedQuoteIndex: Int?

@@ -39,10 +39,9 @@ enum TextEncoding: Hashable, Sendable {
     }
   }
 
-  /// Returns whether bytes without a byte order mark look like UTF-16.
+  /// Guesses whether text without a byte order mark is UTF-16, from its first two code units.
   ///
-  /// Read as UTF-16, such bytes begin with `#`, or with an ASCII character followed by a Latin-1
-  /// character.
+  /// The guess is yes if the first is `#`, or if the first is ASCII and the second is Latin-1.
   private static func isUTF16(_ bytes: [UInt8], highByte highByteOffset: Int) -> Bool {
     let lowByteOffset: Int = 1 - highByteOffset
     guard bytes.count >= 4, bytes[highByteOffset] == 0, (1..<0x80).contains(bytes[lowByteOffset])

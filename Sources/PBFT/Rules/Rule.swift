@@ -1,7 +1,8 @@
-/// The named conditions that make up the protocols; `RuleDefinition.of(_:)` describes each one.
+/// A protocol rule, such as "only the primary may send PRE-PREPAREs".
 ///
-/// Raw values are stable only within one version of the program. Scenarios, traces and the screen
-/// use the name instead: `within-watermarks` for `withinWatermarks`.
+/// `RuleDefinition.of(_:)`, below, states each rule in full. Raw values are stable only within one
+/// version of the program. Scenarios, traces and the screen use the rule's name instead:
+/// `within-watermarks` for `withinWatermarks`.
 public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   // Authentication and the size of the cluster
   case authentic, knownSender, clusterSize, quorum
@@ -9,7 +10,8 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   case requestFresh, requestNewest, requestAtPrimary, relayRequest, requestDuringViewChange
   // The primary (§4.2)
   case flowControl, assignNumber, logSlack, idleNull
-  // Checks shared by PRE-PREPARE, PREPARE and COMMIT (§4.2)
+  // Checks shared by PRE-PREPARE, PREPARE and COMMIT (§4.2). A replica is active unless it is
+  // changing views.
   case active, sameView, higherViewKept, bufferBound, withinWatermarks, oneVote
   // PRE-PREPARE
   case fromPrimary, digestMatches, requestsAuthentic, onePrePrepare
@@ -28,6 +30,7 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   case timerOnRequest, timerStops, timerCurrent, timeout, backOff, resend
   // View change (§4.4)
   case viewChangeCurrent, viewChangeOnce, stableProof, preparedProofs, viewChangeCounts, join
+  /// A replica joins a view change only if f + 1 other replicas (a weak quorum) request one.
   case joinWeak
   case newViewTimer, newViewFromPrimary, newViewCurrent, newViewQuorum, newViewComputed
   case proofsInViewChange, highestView, nullRequest
@@ -40,19 +43,21 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   case administratorAsks, changeForEpoch, oneChange, leastMembers, changeAtCheckpoint
   case oldVotesVoid, fillToCheckpoint, pendingWaits, stableHandOver, sameEpoch, epochProof
   case stayUntilTakenOver, oldKeysErased, repliesOfEpoch
-  // Several outstanding requests per client, and agreement on the primary's clock reading
+  // Pipelined client requests, and checks on the clock reading in a PRE-PREPARE
   case clientOrder, clientWindow, clockNear, clockOnce
   // MAC authentication, and the view change that works with MACs (§5.2; TOCS 2002, §4.3, §4.5,
-  // §5.2.2)
+  // §5.2.2). `ownWords` requires a message with MACs to come directly from its author.
   case ownWords, keyCurrent, requestVouched, prePreparedSet, claimsInWindow, viewChangeAck
   case checkpointChoice, noConflict, vouchedPrepared, bodyHeld, nullBelow, preparedNullKept
+  /// A replica executes a batch that f + 1 replicas report having executed.
   case decisionVouched
   // Tentative execution, digest replies and read-only requests (§5.1)
   case tentativePrepared, tentativeQuorum, tentativeSameView, rollBack, digestReply
   case onlyReads, readCommitted, readAfterRollBack, readQuorum, writeQuorum, noReadsAtChange
   // Viewstamped Replication and Multi-Paxos
   case majority, firstReply
-  // Viewstamped Replication: the normal case, the view change, recovery and state transfer
+  // Viewstamped Replication: the normal case, the view change, recovery and state transfer.
+  // `oneVoiceCalls` lets a single replica start a view change.
   case logInOrder, prepareOkCounts, committedByMajority, commitTold, viewChangingSilent
   case oneVoiceCalls, twoExchanges, doViewChangeQuorum, latestNormalView, lastNormalOnNormal
   case highestCommit, startViewOnce

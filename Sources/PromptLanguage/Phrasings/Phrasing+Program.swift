@@ -1,7 +1,7 @@
 internal import Language
 
-/// Informal wordings of the commands that show help, save or open files, restart the scenario and
-/// quit.
+/// Informal wordings of general commands, such as those that show help, save or open files, restart
+/// the scenario and quit.
 extension Phrasing {
   static let programPhrasings: [Phrasing] = helpPhrasings + filePhrasings
 

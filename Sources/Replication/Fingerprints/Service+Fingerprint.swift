@@ -23,7 +23,7 @@ extension ReplyTable.Entry: Fingerprintable {
 }
 
 extension Snapshot: Fingerprintable {
-  /// Combines the snapshot's contents, which avoids computing its digest.
+  /// Hashes the snapshot's contents directly, to avoid computing its digest.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(store.entries, replies.entries)
     if !memberships.isEmpty { fingerprint.combine(memberships) }
@@ -45,7 +45,9 @@ extension PrimaryRotation: Fingerprintable {
   }
 }
 
-/// A request is fingerprinted by its digest, which covers its content, and by its signature.
+/// Hashes a request's digest and signature.
+///
+/// The digest already covers the request's content.
 extension Request: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(digest, signature)

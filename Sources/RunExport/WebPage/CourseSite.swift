@@ -5,7 +5,7 @@ package import Screens
 /// A static website with one page for each lesson, links between the lessons, and an index page.
 package struct CourseSite {
   package struct Entry {
-    /// The name of the built-in lesson, which is safe in a URL.
+    /// The lesson's name, which needs no escaping in a URL.
     package let name: String
     package let scenario: Scenario
     let group: DemoGroup

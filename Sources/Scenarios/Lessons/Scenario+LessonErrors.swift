@@ -10,8 +10,9 @@ extension Scenario {
       errors.append(
         LanguageError(line: lines[index].number, column: 1, problem: problem, expected: expected))
     }
-    /// The line indices of the question and of the assignment that are being read; nil outside a
-    /// question or assignment.
+    /// The indices of the lines that opened the current question and the current assignment.
+    ///
+    /// Each is nil while no such block is open.
     var (askIndex, assignmentIndex): (Int?, Int?)
     var lastPauseIndex: Int?
     for (index, line) in lines.enumerated() {

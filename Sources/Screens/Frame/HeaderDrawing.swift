@@ -30,9 +30,10 @@ struct HeaderDrawing: Drawing {
     }
   }
 
-  /// Returns the most detailed set of items that fits on the left side of the header.
+  /// Returns the labels for the left side of the header, such as the view and the time.
   ///
-  /// The step, branch and seed are shown in the timeline row instead.
+  /// It picks the most detailed list that fits, or the shortest list if none fits. The timeline
+  /// row, not the header, shows the step, history branch and seed.
   private func leftItems(_ availableWidth: Int) -> [String] {
     let viewLabels = scene.currentViewLabels
     let playbackLabel =
@@ -67,10 +68,10 @@ struct HeaderDrawing: Drawing {
     return fittingItems ?? candidates[candidates.count - 1]
   }
 
-  /// Alternative labels for the cluster size, such as `4 replicas`, from longest to shortest.
+  /// Alternative labels for the cluster size, such as `4 replicas`, from most to least detailed.
   ///
-  /// If replicas can be added or removed, the labels include the epoch (the membership's number)
-  /// and any pending membership change.
+  /// If the cluster can be reconfigured, the labels also show the epoch number and any pending
+  /// membership change.
   var sizeLabels: [String] {
     let count: Int = scene.cluster.replicaCount
     let sizeText: String = "\(count) replicas"
@@ -105,7 +106,8 @@ struct HeaderDrawing: Drawing {
   /// Returns the right side of the header: the faults, whether the protocol tolerates them,
   /// disabled rules and any violation.
   ///
-  /// It uses the longest wording that fits. Faults are abbreviated if necessary, but never omitted.
+  /// The wording is shortened to leave room for the left side. Network faults are abbreviated if
+  /// necessary, but never omitted.
   func faultStatusSpans(_ columns: Int) -> [Span] {
     let leftSideWidth = 19
     let variants = [0, 1, 2, 3].map(faultStatusSpans(abbreviationLevel:))
@@ -119,8 +121,8 @@ struct HeaderDrawing: Drawing {
       variants[0].columns + $0.columns + 2 + 2 * leftSideWidth <= columns
     }
     if let detailedLabel { return networkSpans(detailedLabel) + variants[0] }
-    // If rules are disabled, use the shortest status text. This leaves room for the view and the
-    // leader, which matter more.
+    // A warning about disabled rules takes extra space, so use the shortest status text in that
+    // case. The view and the leader, on the left side, matter more.
     let allowedVariants: [[Span]] = scene.disabledRulesWarnings.isEmpty ? variants : [variants[3]]
     let compactVariants = networkLabels.suffix(3).flatMap { networkLabel in
       allowedVariants.map { networkSpans(networkLabel) + $0 }
@@ -135,9 +137,9 @@ struct HeaderDrawing: Drawing {
 
   /// Returns the header's text on faults and safety.
   ///
-  /// `abbreviationLevel` ranges from 0 (full text) to 3 (shortest). An invariant violation is
-  /// shortened first, since the text below the tab describes it in full. The warning about too many
-  /// faults is shortened next, and the disabled rules last.
+  /// `abbreviationLevel` ranges from 0 (full text) to 3 (shortest). Level 1 omits the name of a
+  /// violated invariant, because the violation is described lower on the screen. Level 2 also
+  /// shortens the warning about too many faults, and level 3 the warning about disabled rules.
   private func faultStatusSpans(abbreviationLevel: Int) -> [Span] {
     let headerStyle = Style(.header)
     let guarantee = world.guarantee

@@ -41,7 +41,7 @@ extension Key {
     }
   }
 
-  /// The reason why the key cannot be rebound; nil if it can.
+  /// The reason why the key is reserved and cannot be rebound; nil if it is not reserved.
   var reservedReason: String? {
     switch self {
     case .character(let character) where character.isASCII && character.isNumber:

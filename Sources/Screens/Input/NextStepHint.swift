@@ -1,6 +1,6 @@
 /// A hint about what the user can do next.
 ///
-/// The hint names a key in the full-screen interface, and a command in the line-based `--plain`
+/// Most hints name a key in the full-screen interface, and a command in the line-based `--plain`
 /// mode.
 package enum NextStepHint {
   case request, requestOrCommand, continueStepping, begin
@@ -9,7 +9,7 @@ package enum NextStepHint {
   case yes, no
   case help, goBack, nextExercise, hints
 
-  /// The wording for the full-screen interface, which names keys.
+  /// The wording for the full-screen interface.
   var keyboardText: String {
     switch self {
     case .request: "press n to send a new request"
@@ -32,7 +32,7 @@ package enum NextStepHint {
     }
   }
 
-  /// The wording for the line-based plain mode, which names commands.
+  /// The wording for the line-based `--plain` mode.
   var plainModeText: String {
     switch self {
     case .request: "type `request alice append x b` to send a request"
@@ -57,18 +57,18 @@ package enum NextStepHint {
 }
 
 extension SharedState {
-  /// Returns the text of a hint, which names a command in the line-based `--plain` mode and a key
-  /// otherwise.
+  /// Returns a hint's wording for the current interface: full-screen, or the line-based `--plain`
+  /// mode.
   package func hint(_ hint: NextStepHint) -> String {
     display.isPlainMode ? hint.plainModeText : hint.keyboardText
   }
 }
 
 extension Model {
-  /// The hint that tells the user how to reach the history's other branches.
+  /// The hint that tells the user how to switch to another branch of the simulation's history.
   ///
-  /// On a tab with a search field, lowercase letters are typed into the search, so the hint names
-  /// an uppercase key.
+  /// The usual key is `o`. On a tab with a search field, `o` would be typed into that field, so the
+  /// hint suggests `T` instead.
   var otherBranchesHint: String {
     tabs[tab].search != nil && !display.isPlainMode ? "press T to list both" : hint(.otherBranches)
   }

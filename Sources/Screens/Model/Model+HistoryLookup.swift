@@ -4,24 +4,25 @@ internal import Simulation
 /// Tracks the simulation state one step earlier, so that the screen can show what the last step
 /// changed.
 extension Model {
-  /// Returns an identifier for a step of the current branch: its number, and the branch that first
-  /// recorded it.
+  /// Returns the position of `step` in the branching history.
+  ///
+  /// If several branches share the step, the position names the branch in which the step first ran.
   func moment(_ step: Int) -> Moment { Moment(branch: history.owner(of: step), step: step) }
 
-  /// The current position in the history and the simulation state there, to be saved before the
-  /// model is updated.
+  /// The current history position and simulation state.
   ///
-  /// The copy is cheap: only the parts that change afterwards are duplicated.
+  /// Save this before updating the model, and pass it to `updatePreviousWorld(_:)` afterwards. The
+  /// copy is cheap, because it uses copy-on-write storage.
   var stateSnapshot: (moment: Moment, world: World) { (moment(history.step), world) }
 
-  /// Stores the simulation state of the step before the current one.
+  /// Caches the simulation state from one step earlier.
   ///
-  /// `start` is the state before the user's last action. It is reused after a single step forward;
-  /// otherwise the previous state is recomputed by replaying the history.
+  /// If the user has just moved one step forward, `beforeUpdate` already holds that state. After
+  /// any other move, the state is recomputed from the history.
   mutating func updatePreviousWorld(_ start: (moment: Moment, world: World)) {
     let step = history.step
-    // Return early if nothing has changed. A different configuration or simulated time at the same
-    // step means that the user has opened another simulation.
+    // Return early if the simulation has not moved. Compare the configuration and the time too,
+    // because a newly opened simulation may be at the same step.
     let hasSameConfiguration = start.world.configuration == world.configuration
     if hasSameConfiguration, moment(step) == start.moment, start.world.now == world.now { return }
     if hasSameConfiguration, step > 0, moment(step - 1) == start.moment {
@@ -31,7 +32,7 @@ extension Model {
     }
   }
 
-  /// Finishes all the history scans that the current tab needs.
+  /// Finishes the history scans that the current tab needs, unless the simulation is running.
   package mutating func finishHistoryScans() {
     while isScanningHistory, !isRunning { _ = update(.tick) }
   }

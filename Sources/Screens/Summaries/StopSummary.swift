@@ -2,15 +2,17 @@ package import Language
 package import Scenarios
 package import Simulation
 
-/// The narration, question and assignment at one stop (pause) of a lesson, without the speaker's
-/// notes.
+/// What a lesson shows the student at one pause: the narration, and any question or assignment.
+///
+/// The presenter's notes are not included.
 package struct StopSummary: Sendable {
   package let text: String
   /// The question that is asked or answered at this pause of the lesson.
   package let question: Scenario.QuestionBlock?
-  /// Whether the lesson reveals the answer here, rather than asking the question.
+  /// Whether this pause of the lesson reveals the answer to `question`, rather than asking it.
   package let revealsAnswer: Bool
-  /// The question's solution; nil if there is no question or the lesson has not reached the answer.
+  /// The question's solution; nil if there is no question or its solution is not available, as
+  /// before the lesson reaches the answer.
   package let solution: Solution?
   package let assignment: Assignment?
 
@@ -20,8 +22,9 @@ package struct StopSummary: Sendable {
 }
 
 extension Lesson {
-  /// The history position of each lesson pause reached so far; nil for a pause whose branch was
-  /// deleted.
+  /// The position in the simulation's history of each lesson pause reached so far.
+  ///
+  /// An element is nil if that branch of the history has been deleted.
   package var stopMoments: [Moment?] {
     reachedStops.map { stop in stop.branch.map { Moment(branch: $0, step: stop.step) } }
   }

@@ -2,10 +2,13 @@ internal import PBFT
 internal import Simulation
 
 /// Generates the actions of Byzantine replicas.
+///
+/// A `stage` is one view of the attack: stage 0 is the starting view, and each view change begins
+/// the next stage.
 extension PlanGenerator {
-  /// Randomly chooses the Byzantine replicas for an attack plan.
+  /// Randomly chooses up to `limit` replicas to be Byzantine in an attack.
   ///
-  /// Replicas that are already faulty come first, and primaries are favoured among the rest.
+  /// Replicas that are already faulty are chosen first. Any further choice favours primaries.
   func drawByzantineReplicas(atMost limit: Int) -> [ReplicaID] {
     var random: RandomSource = seeds[.byzantineReplicas]
     var chosenReplicas: [ReplicaID] = Array(
@@ -46,8 +49,8 @@ extension PlanGenerator {
       }
       let randomFault: FaultSpecification = random.faultSpecification(
         random.element(of: kinds), in: startingState.run.world)
-      // Ignore the random recipient list for the `lie-to-clients` fault. The list holds only
-      // replicas, but that fault affects messages to clients.
+      // Do not restrict the `lie-to-clients` fault to the randomly chosen recipients. They are all
+      // replicas, so no client would be lied to.
       let recipients: [Principal]? =
         randomFault.kind == .lieToClients
         ? nil : randomFault.target.recipients?.filter { $0 != .replica(replica) }
@@ -58,7 +61,8 @@ extension PlanGenerator {
     }
   }
 
-  /// Makes Byzantine replicas send conflicting proposals or votes to two groups of replicas.
+  /// Randomly decides whether Byzantine replicas send conflicting proposals or votes, and adds
+  /// those messages to the plan.
   mutating func addConflictingMessages(in stage: Int) {
     guard !byzantineReplicas.isEmpty else { return }
     var random: RandomSource = seeds[.requestAssignments, stage]
@@ -75,8 +79,8 @@ extension PlanGenerator {
         addFault([twinCommand(replica, assignments)], in: 0, at: Plan.Action.beforeTimeoutsTick)
       } else if !settings.protocol.hasCertificates {
         guard sendsProposals else { continue }
-        // List specific requests only in stage 0, before the plan's first view change. The
-        // `equivocate` command accepts such a list only for the current primary.
+        // The `equivocate` command can specify which replicas get which request only for the
+        // current primary. So specify this only before the first view change (stage 0).
         let groupProposals: [Equivocation.GroupProposal] = (0..<(stage == 0 ? 2 : 0)).map {
           requestIndex in
           .init(
@@ -112,14 +116,15 @@ extension PlanGenerator {
     .map {
       ($0, isSplit ? random.integerBelow(2) : commonRequestIndex)
     }
-    // Sort by request, because requests are labelled A, B, … in the order in which they are
-    // proposed.
+    // Send request 0 first, because the screen labels requests A, B, … in the order in which they
+    // are proposed.
     return assignments.sorted { $0.requestIndex < $1.requestIndex }
   }
 
-  /// Replaces the replica's PRE-PREPAREs with forged ones and matching votes.
+  /// Makes the replica send forged PRE-PREPAREs and vote for them.
   ///
-  /// Sometimes a second set of forged messages follows for the same sequence number.
+  /// If the replica is the primary, it also withholds its real PRE-PREPAREs. Sometimes a second
+  /// round of forged messages follows for the same sequence number.
   private mutating func addProposals(
     by replica: ReplicaID, to assignments: RequestAssignments, at sequence: SequenceNumber,
     in stage: Int,
@@ -155,8 +160,8 @@ extension PlanGenerator {
     return kinds.flatMap { kind in
       assignments.map { replica, requestIndex in
         let name: RequestName = startingState.competingRequests[requestIndex].name
-        // If both conflicting requests are from the same client, use the null request in place of
-        // the second, which is still queued behind the first.
+        // If one client owns both requests, the second is still queued behind the first. Use the
+        // null request as the conflicting request instead.
         let isQueued: Bool =
           requestIndex > 0 && name.client == startingState.competingRequests[0].name.client
         let digest: DigestName = isQueued ? .null : .requests([name])
@@ -171,8 +176,9 @@ extension PlanGenerator {
     }
   }
 
-  /// Returns a command that runs the replica as two copies, each connected to one group of replicas
-  /// and that group's client.
+  /// Returns a command that runs the replica as two copies, one for each conflicting request.
+  ///
+  /// Each copy is connected to its request's client and to the replicas assigned to that request.
   private func twinCommand(_ replica: ReplicaID, _ assignments: RequestAssignments) -> Command {
     let groups: [[Principal]] = (0..<2).map { requestIndex in
       assignments.filter { $0.requestIndex == requestIndex }.map { .replica($0.replica) }
@@ -183,7 +189,7 @@ extension PlanGenerator {
 }
 
 extension FaultKind {
-  /// Whether the fault has an effect only during a view change.
+  /// Whether the fault affects the messages of a view change.
   fileprivate var changesViewChangeMessages: Bool {
     switch self {
     case .hideProofs, .inventProofs, .inventCheckpoint, .twoFaced, .hideLog, .inventLog,

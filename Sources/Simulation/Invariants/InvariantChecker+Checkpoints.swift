@@ -1,8 +1,9 @@
 internal import PBFT
 
-/// The invariants on stable checkpoints and watermarks.
+/// Checks the invariants on stable checkpoints and watermarks.
 ///
-/// Both are checked against the signed CHECKPOINTs, never against a replica's own conclusions.
+/// The checker does not trust a replica's claim that a checkpoint is stable. It counts the signed
+/// CHECKPOINTs, and the replicas that really took the checkpoint.
 extension InvariantChecker {
   /// Whether 2f + 1 different replicas have signed the checkpoint (§4.3).
   func isProven(_ proof: StableProof) -> Bool {
@@ -17,11 +18,13 @@ extension InvariantChecker {
     return members.isQuorum(signers)
   }
 
-  /// Returns the latest genuine checkpoint, up to `maxSequence`, that the NEW-VIEW's VIEW-CHANGEs
-  /// list.
+  /// Returns the sequence number of the latest genuine checkpoint listed in a NEW-VIEW, up to
+  /// `maxSequence`.
   ///
-  /// A checkpoint is genuine if a correct replica has taken it. With MACs, checkpoints are listed
-  /// without proof, and a fabricated checkpoint must not let a NEW-VIEW omit earlier requests.
+  /// With MACs, VIEW-CHANGEs list checkpoints without proof, and a fabricated checkpoint must not
+  /// let a NEW-VIEW omit earlier requests. A checkpoint counts as genuine if a correct replica has
+  /// taken it, or if it is too old to check. If none qualifies, the result is the start of the
+  /// view's epoch.
   func latestGenuineCheckpoint(in newView: NewView, upTo maxSequence: SequenceNumber)
     -> SequenceNumber
   {
@@ -40,9 +43,11 @@ extension InvariantChecker {
     return latestSequence
   }
 
-  /// Checks that f + 1 correct replicas took the checkpoint that a replica declares stable.
+  /// Checks that f + 1 correct replicas took the checkpoint that a correct replica declares stable.
   ///
-  /// With fewer, there may be no replica from which to fetch the checkpoint's state (§4.3).
+  /// With fewer, there may be no replica from which to fetch the checkpoint's state (§4.3). The
+  /// check is skipped if the checkpoint's records have been discarded. A valid proof also advances
+  /// the low watermark recorded for the replica.
   mutating func checkStableCheckpoint(_ proof: StableProof, at replica: ReplicaID) -> [Violation] {
     guard !isFaulty(replica), let digest = proof.digest else { return [] }
     let n = proof.sequence
@@ -64,18 +69,16 @@ extension InvariantChecker {
     return violations
   }
 
-  /// Whether n is at most the replica's high watermark H and, if `discardsLog` is true, above its
-  /// low watermark h.
+  /// Whether n is at most the replica's high watermark H and, if `checksLowWatermark` is true,
+  /// above its low watermark h.
   @inline(__always)
   func isInWindow(_ n: SequenceNumber, of replica: ReplicaID, discardsLog: Bool) -> Bool {
     n <= lowWatermarks[replica.index] + settings.logSize
       && (n > lowWatermarks[replica.index] || !discardsLog)
   }
 
-  /// Checks that `n`, which the replica has accepted or executed, lies between the replica's
-  /// watermarks (§4.2, §4.3).
-  ///
-  /// The low watermark is checked only if `discardsLog` is true.
+  /// Reports a violation if a correct replica has accepted or executed sequence number `n` outside
+  /// its watermarks (§4.2, §4.3).
   mutating func checkWatermarks(
     _ n: SequenceNumber, _ view: View, _ replica: ReplicaID, discardsLog: Bool
   ) -> [Violation] {

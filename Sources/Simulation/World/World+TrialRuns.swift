@@ -1,15 +1,17 @@
 package import PBFT
 
-/// Running a copy of the simulation with minimal recording, for callers that need only the outcome.
+/// Runs a simulation quickly, for callers that need only its outcome and not its trace.
 extension World {
   /// The reason why ``processEvents(dueBy:orUntil:maxEvents:)`` stopped.
   package enum StopReason: Sendable {
     case noEventDue, reachedGoal, reachedEventLimit
   }
 
-  /// Returns a faster copy that behaves identically.
+  /// Returns a copy of the simulation that runs faster, for testing whether `condition` becomes
+  /// true.
   ///
-  /// It uses simulated signatures, and records trace events only if `condition` needs them.
+  /// The copy uses simulated signatures. It stops recording trace events unless `condition` needs
+  /// them.
   package func trialCopy(for condition: Condition) -> World {
     var copy: World = snapshot
     copy.use(.ideal)
@@ -20,7 +22,8 @@ extension World {
     return copy
   }
 
-  /// Processes the events due by `end`, stopping early as soon as the goal holds.
+  /// Processes up to `maxEvents` of the events due by `end`, stopping after the first event that
+  /// leaves `goal` true.
   ///
   /// The clock stays at the time of the last event.
   package mutating func processEvents(
@@ -57,8 +60,10 @@ extension World {
 }
 
 extension Condition {
-  /// Whether evaluating the condition requires trace events, because it counts how often protocol
-  /// rules gave a verdict such as accepted or refused.
+  /// Whether evaluating the condition requires trace events.
+  ///
+  /// This is true of conditions that count a protocol rule's results, such as the number of
+  /// messages that it rejected.
   fileprivate var needsTraceEvents: Bool {
     switch self {
     case .refused, .notYet, .nothingNew, .acceptedRule: true

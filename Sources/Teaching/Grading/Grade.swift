@@ -5,8 +5,10 @@ package struct Grade: Hashable, Sendable {
   /// The student who handed in the file, if known.
   package var student: String?
   package let goals: [Goal]
-  /// The line that stopped the run because it is invalid, was rejected or breaks the rules of the
-  /// task.
+  /// The error that ended grading early, if any.
+  ///
+  /// Examples are an unreadable file, an invalid or rejected command, and a command that the
+  /// exercise forbids.
   package internal(set) var problem: Problem?
   /// The number of commands that the submission used.
   package let commandCount: Int
@@ -15,10 +17,10 @@ package struct Grade: Hashable, Sendable {
     package let text: String
     package let points: Int
     package let isReached: Bool
-    /// The step at which the goal was reached; nil if there is no such step.
+    /// The simulation step that decided the goal, if any.
     ///
-    /// For a goal that must hold throughout the run, this is instead the step at which it was
-    /// violated.
+    /// An ordinary goal is decided when it is reached. A goal that must hold throughout the run is
+    /// decided when it is violated.
     package let step: Int?
     /// The reasons why the goal was missed, as the `why` command prints them, with each cause
     /// indented under its effect.

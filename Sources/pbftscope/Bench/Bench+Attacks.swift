@@ -5,8 +5,8 @@ internal import Simulation
 
 /// Benchmarks for how fast the `search` command runs, and which attacks it finds.
 extension Bench {
-  /// The protocol rules that each prevent a fork: with any one of them disabled, correct replicas
-  /// can execute different requests.
+  /// Protocol rules that agreement depends on: with any one of them disabled, correct replicas can
+  /// execute different requests.
   private static let rulesPreventingForks: [Rule] = [
     .proofsInViewChange, .committed, .active, .highestView, .durablePrepared, .durablePrePrepared,
     .durableView, .onePrePrepare, .prepared, .newViewQuorum, .newViewComputed, .notFromPrimary,
@@ -71,10 +71,11 @@ extension Bench {
         + "\"memoryGrowth\":\((MemoryUsage.residentBytes ?? 0) - residentBytesBefore)")
   }
 
-  /// Reports whether the search can rediscover the violation that each rule's demo scenario shows.
+  /// For each rule whose demo scenario expects an invariant violation, reports whether the search
+  /// finds that violation.
   ///
-  /// The rules in `rulesPreventingForks` are skipped. The search uses the demo's configuration, but
-  /// none of its commands.
+  /// The rules in `rulesPreventingDivergence` are skipped. The search uses the demo's
+  /// configuration, but none of its commands.
   private func measureOtherRules(_ name: String) throws {
     guard isSelected(name) else { return }
     for rule in Rule.allCases where !Self.rulesPreventingForks.contains(rule) {
@@ -102,7 +103,7 @@ extension Bench {
 }
 
 extension Scenario {
-  /// The last invariant violation named in the scenario's `expect` lines.
+  /// The invariant violation from the last `expect` line that requires one; nil if no line does.
   fileprivate var expectedViolation: Condition? {
     func violation(in condition: Condition) -> Condition? {
       switch condition {

@@ -9,8 +9,8 @@ struct CourseFolder {
   /// Writes a web page for each lesson, an index page and redirect pages, and returns the number of
   /// lessons.
   ///
-  /// All pages are generated before any is written. Only empty files and earlier exports may be
-  /// overwritten; if another file is in the way, nothing is written.
+  /// All lesson pages are generated before any is written. Only empty files and earlier exports may
+  /// be overwritten; if another file is in the way, nothing is written.
   func write(_ options: ExportOptions) throws -> Int {
     let site: CourseSite = CourseSite(
       try BuiltInScenario.lessons.map {

@@ -54,8 +54,8 @@ struct SoakReport {
       + labelledValues.map { $0.padded(width) + $1 }
   }
 
-  /// The lines that describe the failure and name its saved scenario; empty if no simulation
-  /// failed.
+  /// The lines that describe the failure and name its saved scenario; empty if there is no
+  /// minimised failure.
   var failureLines: [String] {
     guard let failure, let minimisedFailure else { return [] }
     let reductionSentence: String =

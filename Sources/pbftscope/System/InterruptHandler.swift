@@ -14,7 +14,8 @@ enum InterruptHandler {
     return signals
   }
 
-  /// Runs `body` with Ctrl-C blocked, so that `body` can poll `isPending()` and stop early.
+  /// Runs `body` with Ctrl-C blocked, so that `body` can poll `isInterruptPending()` and stop
+  /// early.
   static func blockingInterrupt<Result>(during body: () -> Result) -> Result {
     var (blockedSignals, previousMask) = (interruptSignalSet, sigset_t())
     pthread_sigmask(SIG_BLOCK, &blockedSignals, &previousMask)

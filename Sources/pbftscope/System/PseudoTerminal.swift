@@ -12,7 +12,7 @@ internal import Platform
 
     /// Starts `program`, by default the running executable, in a pseudo-terminal of the given size.
     ///
-    /// The program keeps its journals and settings in the folder `state`. Returns nil if the
+    /// `state` is the folder for the program's autosaved sessions and settings. Returns nil if the
     /// terminal or the process cannot be created.
     init?(
       _ arguments: [String], of program: String? = nil, columns: UInt16, rows: UInt16,
@@ -74,8 +74,8 @@ internal import Platform
       close(masterDescriptor)
     }
 
-    /// Reads the program's output until the time limit or until `expectedText` appears; returns
-    /// whether the text appeared.
+    /// Reads the program's output until `expectedText` appears, the time limit passes or the output
+    /// ends; returns whether the text appeared.
     @discardableResult
     func read(for limit: Duration, until expectedText: String? = nil) -> Bool {
       let readStart = ContinuousClock.now
@@ -102,7 +102,7 @@ internal import Platform
     /// Sends bytes to the program as terminal input.
     func send(_ bytes: [UInt8]) { _ = Platform.write(masterDescriptor, bytes, bytes.count) }
 
-    /// The CPU time used by all threads of the process; nil if `/proc` does not report it.
+    /// The CPU time used by the current threads of the process; nil if `/proc` does not report it.
     var processorTime: Duration? {
       let folder = "/proc/\(processID)/task"
       guard let tasks = try? FileManager.default.contentsOfDirectory(atPath: folder) else {

@@ -31,7 +31,7 @@ import Testing
     }
   }
 
-  @Test func `a settings file may end its lines with CR, and be in UTF-16`() throws {
+  @Test func `a settings file with CR line endings is read in both UTF-8 and UTF-16`() throws {
     try FileManager.default.createDirectory(
       atPath: "\(scratch.path)/pbftscope", withIntermediateDirectories: true)
     func doctorOutput(_ text: String, _ encoding: String.Encoding) throws -> String {
@@ -47,7 +47,7 @@ import Testing
     #expect(DisplayPreferences(parsing: "# mine\rtheme light\r").theme?.name == "light")
   }
 
-  @Test func `the diff command accepts traces in other encodings and a piped-in scenario`() throws {
+  @Test func `the diff command reads its input from UTF-8 files, UTF-16 files and pipes`() throws {
     let scenario = try scratch.file("request alice put x é\nstep 3\n")
     _ = try Program.run("run \(scenario) --trace \(scratch.path)/a.jsonl")
     let trace = try scratch.text(of: "a.jsonl")
@@ -63,7 +63,7 @@ import Testing
     }
   }
 
-  @Test func `--plain mode accepts UTF-16 input with code fences and typographic characters`()
+  @Test func `commands pasted with Markdown fences and curly quotes work in --plain mode`()
     throws
   {
     func output(_ text: String, _ encoding: String.Encoding) throws -> String {
@@ -75,7 +75,7 @@ import Testing
     #expect(try output(pastedInput, .utf16) == cleanOutput)
   }
 
-  @Test func `a session mangled by a word processor can still be graded`() throws {
+  @Test func `a student's solution earns full marks even in UTF-16 with no-break spaces`() throws {
     let exercise = "exercises/02-two-two-partition"
     let savedPath = "\(scratch.path)/saved.pbft"
     _ = try Program.shell(
@@ -90,7 +90,7 @@ import Testing
 
   private static let session = "world seed=1\nsession 1 \"0.1\"\nrequest alice get x\n"
 
-  @Test func `a resumed session can be appended to a file that lacks a final line break`() throws {
+  @Test func `resuming a session adds a missing final newline before appending to the file`() throws {
     let text = Self.session + "note \"my last words\""
     let path = try scratch.file(text)
     #expect(try resume(path, typing: "crash R2").contains("note: my last words"))
@@ -99,7 +99,7 @@ import Testing
     #expect(lines.contains("note \"my last words\"") && lines.contains("crash R2"))
   }
 
-  @Test func `resuming a session leaves its file unchanged if appending would be unsafe`() throws {
+  @Test func `resuming does not modify a session file that is UTF-16 or has a damaged last line`() throws {
     for (lastLine, encoding) in [
       ("step 1", String.Encoding.utf8), ("crsh R1\n", .utf8), ("", .utf16),
     ] {

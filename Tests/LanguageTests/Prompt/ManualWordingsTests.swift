@@ -3,7 +3,7 @@ import Simulation
 import Testing
 
 @Suite struct `The manual's table of alternative command wordings` {
-  @Test func `each alternative wording in the manual gives the command listed for it`() throws {
+  @Test func `each informal command in the manual translates to the standard command next to it`() throws {
     var root = URL(fileURLWithPath: #filePath)
     for _ in 0..<4 { root.deleteLastPathComponent() }
     let manualPageURL = root.appendingPathComponent(

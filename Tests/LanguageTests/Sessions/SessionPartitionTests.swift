@@ -7,7 +7,7 @@ import Testing
 @Suite struct `Partitions in sessions` {
   private let header = "world seed=3 clients=3 scheme=ideal\n"
 
-  @Test func `in version 1 session files, a partition puts unlisted clients in its first group`()
+  @Test func `loading a version 1 session adds clients that a partition omits to its first group`()
     throws
   {
     let version1Text = header + "session 1 \"0.1\"\npartition R2 R3 | R0 R1 bob\n"
@@ -35,7 +35,7 @@ import Testing
       let loadedSession = try SessionReader.read(file)
       #expect(loadedSession.history.world == history.world)
       #expect(loadedSession.scenario.session?.lines.count == 4)
-      // Repeating the same command at the same step must not create a branch.
+      // Rewinding and repeating the same command must reuse the recorded history, not fork it.
       var replayedHistory = loadedSession.history
       replayedHistory.seek(0)
       try replayedHistory.perform(try #require(scenario.commands.first))

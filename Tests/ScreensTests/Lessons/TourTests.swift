@@ -62,7 +62,7 @@ import Testing
   }
 
   @Test(arguments: [(64, 20), (80, 24), (100, 28)])
-  func `the tour's text is not truncated on projector-sized screens`(_ columns: Int, _ rows: Int)
+  func `the tour's text is not truncated in terminals as small as 64x20`(_ columns: Int, _ rows: Int)
     throws
   {
     var driver = try driverOnTour()

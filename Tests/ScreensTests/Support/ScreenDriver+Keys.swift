@@ -20,10 +20,10 @@ extension ScreenDriver {
     return words.count
   }
 
-  /// A copy of the driver that draws in ASCII.
+  /// A copy of this test driver with the screen switched to ASCII glyphs.
   ///
-  /// The `i` key turns ASCII on. It is pressed on the Cluster tab, because on some other tabs it
-  /// would start a search.
+  /// The copy briefly opens the Cluster tab to press `i`, the key for ASCII, because some other
+  /// tabs treat letters as search text.
   var inASCII: ScreenDriver {
     var driver = self
     driver.model.cursor.tab = .cluster
@@ -52,8 +52,8 @@ extension ScreenDriver {
     }
   }
 
-  /// The text of each command recorded on the current branch up to the current step, without the
-  /// initial client request.
+  /// The text of each command recorded on the current branch up to the current step, except the
+  /// first, which is normally the initial client request.
   var commands: [String] {
     model.history.recordedCommands(upTo: model.history.step).dropFirst().map(\.command.text)
   }

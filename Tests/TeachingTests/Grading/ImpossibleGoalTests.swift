@@ -3,7 +3,7 @@ import Teaching
 import Testing
 
 @Suite struct `An exercise with a condition that can never hold` {
-  @Test func `an exercise whose condition needs a disabled feature is rejected with a hint`()
+  @Test func `a goal about rollbacks is rejected if tentative execution is off`()
     throws
   {
     let scenario = try Scenario(

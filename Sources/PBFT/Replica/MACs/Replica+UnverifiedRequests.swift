@@ -1,9 +1,11 @@
 /// Handles client requests whose MACs are valid at some replicas but invalid at others (TOCS 2002,
 /// §4.3).
 extension Replica {
-  /// Buffers or rejects a PRE-PREPARE with a request that this replica cannot authenticate.
+  /// Decides what to do with a PRE-PREPARE whose request this replica cannot authenticate.
   ///
-  /// Returns nil if a correct replica is known to have authenticated the request.
+  /// If a correct replica is known to have authenticated the request, the result is nil and
+  /// processing can continue. Otherwise the PRE-PREPARE is buffered (at most one per sequence
+  /// number) or rejected.
   mutating func checkUnverifiedRequest(
     _ request: Request, in batch: Batch, of prePrepare: PrePrepare, _ effects: inout [Effect]
   ) -> RuleResult? {
@@ -15,8 +17,8 @@ extension Replica {
     if !unverifiedProposals.contains(where: { $0.prePrepare.sequence == n }) {
       macState.unverifiedProposals.append(UnverifiedProposal(prePrepare: prePrepare, batch: batch))
     }
-    // Create an empty log slot, so that the replica will ask for the missing messages for n to be
-    // retransmitted.
+    // Make sure that n has a log slot, so that the replica asks the others to resend their messages
+    // for n.
     log.addSlotIfMissing(n)
     return .kept(.requestVouched, voucherValues(for: request, in: batch, at: n))
   }
@@ -28,7 +30,8 @@ extension Replica {
   ) -> Bool {
     guard settings.requestsUseMACs else { return false }
     if waitingRequests.contains(where: { $0.request.digest == request.digest }) { return true }
-    // A new view re-proposes only what f + 1 replicas have pre-prepared.
+    // Trust a batch that a NEW-VIEW re-proposes: f + 1 replicas pre-prepared it, so at least one
+    // correct replica accepted its requests.
     if let slot = log[n], slot.prePrepare?.digest == batch.digest, isReproposed(slot) {
       return true
     }
@@ -40,8 +43,8 @@ extension Replica {
     return true
   }
 
-  /// Counts the replicas that vouch for this batch: the primary, plus each backup that has sent a
-  /// PREPARE for it.
+  /// Counts the replicas that vouch for this batch: the primary, plus each backup whose PREPARE for
+  /// it is in the log.
   ///
   /// Any f + 1 of them include a correct replica.
   package func voucherCount(for batch: Batch, at n: SequenceNumber) -> Int {
@@ -56,7 +59,7 @@ extension Replica {
       voteThresholds.weakQuorum)
   }
 
-  /// Processes each buffered PRE-PREPARE that f + 1 replicas support, and drops obsolete
+  /// Processes each buffered PRE-PREPARE that now has f matching PREPAREs, and drops obsolete
   /// PRE-PREPAREs.
   mutating func retryUnverifiedProposals(_ effects: inout [Effect]) {
     for proposal in unverifiedProposals {
@@ -75,11 +78,11 @@ extension Replica {
     }
   }
 
-  /// Discards requests that other replicas may be unable to authenticate; called when this replica
-  /// leaves a view.
+  /// Discards the buffered, unverified PRE-PREPAREs when this replica leaves a view.
   ///
-  /// A former primary would otherwise force one view change after another for a request that only
-  /// it can verify. A correct client sends its request again.
+  /// If requests use MACs, the primary also stops waiting for requests that it proposed but that
+  /// did not prepare. Their MACs may be valid only at the primary, which would then time out in one
+  /// view after another. A correct client sends its request again.
   mutating func dropUnverifiedRequests() {
     macState.unverifiedProposals.removeAll()
     guard settings.requestsUseMACs, isActive, isPrimary else { return }

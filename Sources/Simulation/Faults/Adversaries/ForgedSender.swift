@@ -1,8 +1,9 @@
 internal import PBFT
 
-/// An adversary that sends an extra copy of each message in the name of another replica.
+/// A Byzantine replica that sends each of its own messages twice: once normally, and once in the
+/// name of another replica.
 ///
-/// The copy is signed with the faulty replica's own key.
+/// The forged copy is authenticated with the Byzantine replica's own key.
 struct ForgedSender: Adversary {
   let claimedSender: ReplicaID
 
