@@ -13,7 +13,7 @@ import Testing
     #expect(main == Region(x: 0, y: 0, columns: 60, rows: 23))
   }
 
-  @Test func `splits and insets are clamped to the size of the region`() {
+  @Test func `an oversized split or margin never gives an area outside the original region`() {
     #expect(screen.split(top: 100).top == screen)
     #expect(screen.split(top: 100).rest.isEmpty)
     #expect(screen.split(left: -5).rest == screen)

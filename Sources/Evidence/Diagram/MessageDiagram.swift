@@ -3,8 +3,8 @@ package import PBFT
 /// A diagram like Figure 1 of the paper, computed from a run, with a line per node and an arrow per
 /// message.
 ///
-/// The model is independent of cells and pixels. Time runs to the right, and each arrow joins two
-/// of ``nodes`` at horizontal positions from 0 to 1.
+/// Time runs to the right. Horizontal positions are fractions of the width, from 0 to 1, so the
+/// diagram can be drawn at any size.
 package struct MessageDiagram: Hashable, Sendable {
   /// The part of a run that one diagram shows.
   package enum Subject: Hashable, Sendable {
@@ -134,12 +134,13 @@ package struct MessageDiagram: Hashable, Sendable {
     instant.fraction(from: timeRange.lowerBound, to: timeRange.upperBound)
   }
 
-  /// Returns the arrow's digest if the diagram has conflicting digests, and otherwise nil.
+  /// Returns the digest that an arrow carries, if it is one of several in ``digests``; otherwise
+  /// nil.
   package func competingDigest(of arrow: Arrow) -> Digest? {
     digests.count > 1 ? digests.first { $0 == arrow.message.digest } : nil
   }
 
-  /// Whether an arrow carries a digest that conflicts with the diagram's first digest.
+  /// Whether an arrow proposes or votes for a rival batch: any of ``digests`` except the first.
   package func isConflicting(_ arrow: Arrow) -> Bool {
     competingDigest(of: arrow).map { $0 != digests[0] } ?? false
   }
@@ -148,15 +149,15 @@ package struct MessageDiagram: Hashable, Sendable {
 extension MessageDiagram.Subject {
   /// Determines which diagram a message belongs to.
   ///
-  /// The result is nil for STATUS, state-transfer and recovery messages, which the Diagram tab does
-  /// not show.
+  /// The result is nil for messages that the Diagram tab does not show, such as STATUS,
+  /// state-transfer and recovery messages.
   init?(_ message: Message, in replicationProtocol: ReplicationProtocol) {
     switch (message, message.kind.role(in: replicationProtocol), message.view, message.sequence) {
     case (.request(let request), _, _, _): self = .request(request.client, request.timestamp)
     case (.reply(let reply), _, _, _): self = .request(reply.client, reply.timestamp)
     case (.read(let read), _, _, _): self = .request(read.request.client, read.request.timestamp)
-    // A DECIDED message (a forwarded committed batch) has no view. Like a CHECKPOINT, it joins the
-    // latest diagram of its sequence number.
+    // A DECIDED message forwards a committed batch and has no view. Treat it as a CHECKPOINT, so
+    // that it appears in the latest diagram for its sequence number.
     case (.decided(let decided), _, _, _): self = .checkpoint(decided.sequence)
     case (.checkpoint, _, _, let n?): self = .checkpoint(n)
     case (_, .move, _, _): return nil
@@ -166,8 +167,9 @@ extension MessageDiagram.Subject {
     }
   }
 
-  /// Returns a column for each phase of the exchange that `messages` belong to, including phases
-  /// not yet reached.
+  /// Returns the diagram's columns, as message kinds from left to right.
+  ///
+  /// A diagram of the normal case or of a view change also has columns for phases not yet reached.
   func columns(for messages: [Message], under settings: Settings) -> [Message.Kind] {
     switch self {
     case .checkpoint: return [.checkpoint]

@@ -24,8 +24,10 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the fields that follow the node's name in an observation's line of the plain-text
+  /// Returns the details of a protocol event, such as its view and digest, for the plain-text
   /// trace.
+  ///
+  /// The trace prints them after the name of the replica or client.
   func plainFields(_ observation: Observation, of owner: Principal) -> [String] {
     switch observation {
     case .judged(let ruleResult), .held(let ruleResult): traceFields(ruleResult)
@@ -68,6 +70,7 @@ extension EventFormatter {
     }
   }
 
+  /// Returns the trace fields for a new view's re-proposals: min-s, max-s and the set O.
   private func traceFields(_ selection: Selection?) -> [String] {
     guard let selection else { return [] }
     let expectedRows = selection.rows.map { "\($0.sequence) \(name(of: $0.digest))" }
@@ -162,7 +165,7 @@ extension EventFormatter {
     return String(resultSentence.dropLast(redundantEnding.count))
   }
 
-  /// Returns a clause that lists the requests that a new view re-proposes; empty if `selection` is
+  /// Returns a clause that lists up to 20 of a new view's re-proposals; empty if `selection` is
   /// nil.
   private func reproposalClause(_ selection: Selection?) -> String {
     guard let selection else { return "" }

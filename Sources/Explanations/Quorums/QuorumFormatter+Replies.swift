@@ -17,8 +17,9 @@ extension QuorumFormatter {
     return tallyText + ", but only digests, so it still needs the result itself"
   }
 
-  /// Describes a reply's status when it depends on an optimisation of §5.1; nil if the ordinary
-  /// description applies.
+  /// Explains why a client does or does not count a reply under the optimisations of §5.1.
+  ///
+  /// Returns nil if the explanation is the same as in basic PBFT.
   func sentence(_ status: VoteStatus, in row: ReplyRow, named reply: String) -> String? {
     guard let countedReplies = row.countedReplies else { return nil }
     let client: ClientID = row.request.client

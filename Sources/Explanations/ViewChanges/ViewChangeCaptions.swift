@@ -33,10 +33,10 @@ package struct ViewChangeCaptions: Sendable {
     world.settings(of: table.view).voteRequirement(for: .newView)
   }
 
-  /// The table's title: a name, and alternative texts to show after the name.
+  /// The table's title, as a name such as `Change to view 1` and a choice of suffixes.
   ///
-  /// The alternatives describe the new primary and its quorum, and are ordered from longest to
-  /// shortest.
+  /// The suffixes (`facts`) describe the new primary and its quorum. They are ordered from longest
+  /// to shortest, and the last is empty.
   package var title: (name: String, facts: [String]) {
     let voteKindText: String = replicationProtocol.viewChangeVoteKind.pluralName
     guard let primary = table.primary else {
@@ -102,10 +102,10 @@ package struct ViewChangeCaptions: Sendable {
       ? [] : pbftFormatter == nil ? ["normal", "view"] : ["check-", "point"]
   }
 
-  /// Returns alternative texts for the heading that spans all sequence-number columns.
+  /// Returns the shared heading of the sequence-number columns, in several lengths.
   ///
-  /// Set `namesSequences` if the individual columns are too narrow to show "seq" before their
-  /// numbers.
+  /// If `namesSequences` is true, the heading includes the word "seq". Use this when the columns
+  /// are too narrow to show that word themselves.
   package func entryHeading(namesSequences: Bool) -> [String] {
     let (verb, viewTerm): (String, String) =
       switch replicationProtocol {
@@ -124,7 +124,8 @@ package struct ViewChangeCaptions: Sendable {
       + (namesSequences ? ["at seq", "seq"] : [verb])
   }
 
-  /// Returns alternative headings for the columns that show the delivery of one kind of message.
+  /// Returns the heading of the columns that show who received a message of this kind, followed by
+  /// any shorter form.
   package func deliveryHeading(_ kind: Message.Kind) -> [String] {
     guard pbftFormatter == nil else { return ["delivery"] }
     return [kind.rawValue] + (kind == .doViewChange ? ["log"] : kind == .promise ? ["1b"] : [])
@@ -146,7 +147,7 @@ package struct ViewChangeCaptions: Sendable {
       ? "\(name) \(index + 1)" : pbftFormatter == nil ? name : "\(name) (O)"
   }
 
-  /// A row's status in a word or two.
+  /// Returns a short label for a row's status, such as `timed out`; the label may be empty.
   package func statusLabel(for row: ViewChangeTable.Row) -> String {
     if row.isUnused, !row.isFalsified { return pbftFormatter == nil ? "not used" : "not in V" }
     return switch row.status {
@@ -166,7 +167,8 @@ package struct ViewChangeCaptions: Sendable {
     }
   }
 
-  /// Describes a message's delivery to one recipient in a word or two; empty if it was not sent.
+  /// Describes a message's delivery to one recipient in a word or two; empty if there is no such
+  /// message or its status is unknown.
   package func statusLabel(for delivery: ViewChangeTable.Delivery) -> String {
     if delivery.needsAcknowledgement { return "needs ACK" }
     let startsNewView: Bool = delivery.kind == .newView || delivery.kind == .startView

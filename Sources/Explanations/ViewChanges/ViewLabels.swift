@@ -19,14 +19,14 @@ package struct ViewLabels: Hashable, Sendable {
 extension World {
   /// Returns the labels for the cluster's current view and primary.
   ///
-  /// A requested view may have no active replica yet: a replica leaves its view when it sends
-  /// VIEW-CHANGE, and enters the next only with the NEW-VIEW (§4.4).
+  /// During a view change, the labels may name a view that no replica has entered yet. A replica
+  /// leaves its view when it sends VIEW-CHANGE, but enters the next only with the NEW-VIEW (§4.4).
   package func viewLabels(arrow: String, namesProtocol: Bool = true) -> ViewLabels {
     guard let builtInProtocol = `protocol` else { return customProtocolLabels }
     let (requestedView, enteredView) = highestViews
     let primary = settings.primary(of: requestedView)
-    // Multi-Paxos has no shared views, so its labels show the highest ballot that any replica has
-    // promised.
+    // Multi-Paxos has no shared views, so its labels show the highest ballot that a correct replica
+    // has promised.
     let viewTerm = builtInProtocol.terms.view
     let protocolPrefix: String =
       namesProtocol ? builtInProtocol.terms.protocolLabel.map { "\($0) " } ?? "" : ""

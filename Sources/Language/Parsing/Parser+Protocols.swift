@@ -22,9 +22,10 @@ extension Parser {
     }
   }
 
-  /// Calls `read` with the parser temporarily set up for the first protocol in `protocols`.
+  /// Calls `read`, parsing as if the cluster ran the first of `protocols`.
   ///
-  /// The parser then accepts the replica and client names of a cluster that runs that protocol.
+  /// The protocol affects which names are valid. For example, to tolerate one fault PBFT has
+  /// replicas R0 to R3, but VR has only R0 to R2.
   mutating func withVocabulary<Value>(
     of protocols: [ReplicationProtocol],
     _ read: (inout Parser) throws(LanguageError) -> Value
@@ -37,8 +38,10 @@ extension Parser {
 }
 
 extension Vocabulary {
-  /// Returns the names that are valid in an equivalent cluster: one that runs the `other` protocol
-  /// and tolerates the same number of faults.
+  /// Returns the vocabulary (the valid replica and client names) for a cluster that runs the
+  /// `other` protocol.
+  ///
+  /// That cluster is sized to tolerate as many faults as this one, and at least one.
   package func equivalent(in other: ReplicationProtocol) -> Vocabulary {
     guard other != `protocol` else { return self }
     let toleratedFaultCount = max(1, (replicaCount - 1) / (`protocol`.replicas(tolerating: 1) - 1))

@@ -42,9 +42,9 @@ extension Client {
     }
   }
 
-  /// Makes the next pipelined request the oldest outstanding request, and restarts the retry timer.
+  /// Moves the first pipelined request into `outstandingRequest`, and restarts the retry timer.
   ///
-  /// This is called when the previous oldest request has been answered.
+  /// Call this once the previous `outstandingRequest` has been answered.
   mutating func promoteNextPipelinedRequest(_ effects: inout [Effect]) {
     let oldest = pipelinedRequests.removeFirst()
     makeOutstanding(oldest)

@@ -3,7 +3,7 @@
 /// A MAC convinces only its receiver, so acknowledgements take the place of j's signature.
 public struct ViewChangeAck: Signed {
   public let view: View
-  /// *j*, the author of the VIEW-CHANGE.
+  /// The replica *j*, whose VIEW-CHANGE is acknowledged.
   public let subject: ReplicaID
   public let digest: Digest
   public let replica: ReplicaID

@@ -20,10 +20,10 @@ extension Message {
     case result(String)
   }
 
-  /// Returns a copy with at most one field changed, signed again by `signer`.
+  /// Returns a copy with `change` applied, signed again by `signer`.
   ///
-  /// The claimed sender stays the same unless it is the changed field. A change to a field that the
-  /// message lacks is ignored.
+  /// The claimed sender stays the same unless it is the changed field. A change that this kind of
+  /// message does not support is ignored.
   public func altered(_ change: Change?, by signer: Signer) -> Message {
     switch self {
     case .request(let m):
@@ -90,12 +90,13 @@ extension Message {
     }
   }
 
-  /// A copy of the message with corrupted bytes, which always fails authentication.
+  /// A copy of the message with an invalid signature or invalid MACs, as if its bytes were
+  /// corrupted.
   public var corrupted: Message { altered(nil, by: Signer.broken.withAuthenticator(authenticator)) }
 }
 
-// These message types have their own `altered` methods because they are also embedded in other
-// messages.
+// The next four message types have their own `altered` methods because they are also embedded in
+// other messages.
 
 extension PrePrepare {
   public func altered(_ change: Message.Change?, by signer: Signer) -> PrePrepare {

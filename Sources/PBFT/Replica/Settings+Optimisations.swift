@@ -28,7 +28,7 @@ extension Settings {
     set { optimisations.set(.signedRequests, to: newValue) }
   }
 
-  /// Whether a replica executes a request as soon as it has prepared (§5.1).
+  /// Whether a replica may execute a prepared request before it commits (§5.1).
   public var executesTentatively: Bool {
     @inline(__always) get { optimisations.contains(.tentativeExecution) }
     set { optimisations.set(.tentativeExecution, to: newValue) }
@@ -54,12 +54,15 @@ extension Settings {
     set { optimisations.set(.digestReplies, to: newValue) }
   }
 
+  /// The default time for which a replica uses its MAC keys before it replaces them.
   public static let defaultKeyRefresh: Duration = .seconds(10)
 
   /// Whether MACs or any optimisation of section 5 is on.
   public var hasOptimisations: Bool { @inline(__always) get { !optimisations.isEmpty } }
 
-  /// Whether a request has a MAC for each replica, so that it can be valid at only some of them.
+  /// Whether requests carry one MAC per replica instead of a signature.
+  ///
+  /// Such a request may pass authentication at some replicas and fail at others.
   public var requestsUseMACs: Bool { usesMACs && !signsRequests }
 
   /// Whether every request needs 2f + 1 replies.
@@ -70,8 +73,8 @@ extension Settings {
 
   /// Whether replicas forward committed batches, in DECIDED messages, to a replica that lags.
   ///
-  /// Forwarding is needed with MACs, because other replicas' votes cannot be passed on. It is also
-  /// needed if clients wait for 2f + 1 replies, because a client may need the reply of a replica
+  /// Two settings need this. With MACs, a replica cannot prove a commit by passing on other
+  /// replicas' votes. With a reply quorum of 2f + 1, a client may need a reply even from a replica
   /// that has left the view.
   public var forwardsDecisions: Bool { @inline(__always) get { usesMACs || needsReplyQuorum } }
 
@@ -95,7 +98,8 @@ extension Settings {
     return optimisationSettings.first(where: \.isOn)?.text
   }
 
-  /// An error message if the optimisation settings conflict with other settings, otherwise nil.
+  /// An error message if the optimisation settings are invalid or conflict with other settings,
+  /// otherwise nil.
   var optimisationProblem: String? {
     if signsRequests, !usesMACs {
       return
@@ -105,6 +109,7 @@ extension Settings {
     if `protocol` != .pbft {
       return "\(setting): this is a variant of PBFT, which \(`protocol`.name) does not have"
     }
+    // `compatibility` is the earlier release of this program that the replicas emulate.
     if let compatibility, compatibility != .third {
       return "\(setting): release \(compatibility.rawValue) did not have it (add compat=off)"
     }

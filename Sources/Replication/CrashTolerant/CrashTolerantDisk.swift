@@ -1,12 +1,12 @@
-/// One write to the disk of a VR or Multi-Paxos replica.
+/// One write to the disk of a replica in a crash-fault-tolerant protocol (VR or Multi-Paxos).
 ///
 /// It holds state that must be durable before the replica sends a message that depends on it.
 public enum CrashTolerantRecord: Hashable, Sendable {
   /// The replica has accepted a log entry in a view or ballot.
   case entry(AcceptedEntry)
-  /// The log is truncated after this sequence number.
+  /// The log now ends at this sequence number; any later entries are removed.
   case end(SequenceNumber)
-  /// The replica has entered a view (VR) or promised a ballot (Multi-Paxos).
+  /// The replica has changed its view or status (VR), or promised a ballot (Multi-Paxos).
   ///
   /// `lastNormal` is the last view in which the replica was in normal operation, and shows how
   /// recent its log is (VR Revisited §4.2).
@@ -48,7 +48,8 @@ public enum CrashTolerantRecord: Hashable, Sendable {
 /// ``CrashTolerantRecord`` written to it.
 public struct CrashTolerantDisk: Hashable, Sendable {
   public private(set) var view = View(0)
-  /// Whether the replica is in normal operation in `view`, rather than changing view or recovering.
+  /// Whether the last view record written says that the replica is in normal operation; initially
+  /// true.
   public private(set) var isNormal = true
   /// The last view in which the replica's status was "normal".
   public private(set) var lastNormalView = View(0)
@@ -56,7 +57,7 @@ public struct CrashTolerantDisk: Hashable, Sendable {
   public private(set) var lastExecuted = SequenceNumber.zero
   /// The log entries, sorted by sequence number.
   package private(set) var log: SharedList<AcceptedEntry> = SharedList()
-  /// A copy of the whole log.
+  /// The log entries, copied into an array.
   public var entries: [AcceptedEntry] { Array(log) }
   /// The number of recoveries that the replica has started, which survives a disk loss.
   public private(set) var nonce = 0
@@ -78,11 +79,10 @@ public struct CrashTolerantDisk: Hashable, Sendable {
     }
   }
 
-  /// Returns what survives a disk loss: the recovery count and, if `keepingView` is set, the
-  /// highest view entered.
+  /// Returns the disk as it is after losing its data.
   ///
-  /// Each of the two values needs only eight bytes of storage. VR Revisited §4.3 keeps the count,
-  /// and the 1988 VR paper keeps the view.
+  /// The recovery count survives, as in VR Revisited §4.3. If `keepingView` is true, the view
+  /// number survives too, as in the 1988 VR paper. Each needs only eight bytes of separate storage.
   public func afterDataLoss(keepingView: Bool) -> CrashTolerantDisk {
     var wipedDisk = CrashTolerantDisk()
     wipedDisk.isEmpty = true

@@ -3,9 +3,10 @@ internal import Language
 package import PBFT
 internal import Simulation
 
-/// A command in progress, which is executed a few steps at a time because it may take long.
+/// A possibly long operation, such as a `run` command, that is executed a few simulation steps at a
+/// time.
 ///
-/// The value also records the state of the history before the command began.
+/// It also records where the history stood when the operation began.
 struct PendingWork: Sendable {
   /// The command, breakpoint search or lesson line that started the work.
   enum Origin: Sendable {
@@ -13,10 +14,10 @@ struct PendingWork: Sendable {
     case time(TimeCommand)
     /// The simulation runs forwards until a breakpoint's condition becomes true.
     case breakpoint
-    /// The lesson is advancing to its next pause, and is running one line of its script.
+    /// One line of a lesson's script is running.
     case lesson(LessonSegment)
-    /// The lesson's steps are being replayed to find the first user-set breakpoint before the
-    /// lesson's next pause.
+    /// The steps that a lesson has just run are replayed, to check whether they hit one of the
+    /// user's breakpoints.
     case userBreakpoint
   }
 
@@ -24,8 +25,9 @@ struct PendingWork: Sendable {
   var resumableOperation: ResumableOperation
   /// Whether the command was typed at the `:` prompt, where any error is then shown.
   var wasTypedAtPrompt = false
-  /// The history's branch count and step count when the work began, and whether the user had
-  /// rewound to a past step.
+  /// The state of the history when the work began.
+  ///
+  /// `startedInPast` is true if the user had rewound to an earlier step.
   let (initialBranchCount, initialStepCount, startedInPast): (Int, Int, Bool)
   let startStep: Int
   let initialBranchNames: [String]
@@ -69,15 +71,17 @@ extension Model {
     pending.work != nil || pending.search != nil || pending.pastedLines != nil
   }
 
-  /// Starts the work; returns false if it fails before this call returns.
+  /// Makes `work` the pending work and starts to run it; returns false on an error.
   @discardableResult
   mutating func begin(_ work: PendingWork) -> Bool {
     pending.work = work
     return beginWork()
   }
 
-  /// Runs the first steps of the pending work, or all of it if `runsWorkInSlices` is false; returns
-  /// false on an error.
+  /// Starts to run the pending work; returns false on an error.
+  ///
+  /// If `pending.runsWorkInSlices` is true, only the first steps run now. Otherwise the work runs
+  /// until it ends or is interrupted.
   @discardableResult
   mutating func beginWork() -> Bool {
     isRunning = false
@@ -90,7 +94,9 @@ extension Model {
     return true
   }
 
-  /// Starts a command typed at the `:` prompt, where any error is then shown.
+  /// Starts a command that the user typed at the `:` prompt.
+  ///
+  /// If the command fails, the prompt shows the error.
   mutating func begin(typed work: PendingWork) {
     var work = work
     work.wasTypedAtPrompt = true
@@ -104,7 +110,7 @@ extension Model {
     return continueWork(for: .max)
   }
 
-  /// Continues for `steps` steps; returns false if the work has ended with an error.
+  /// Continues the pending work for at most `steps` steps; returns false if it ends with an error.
   private mutating func continueWork(for steps: Int) -> Bool {
     var remainingSteps = steps
     while var work = pending.work, remainingSteps > 0 {
@@ -172,10 +178,10 @@ extension Model {
 
   // MARK: Running in slices
 
-  /// Continues the pending work until it is done, or until the clock reaches `limit`.
+  /// Continues the pending work until it is done or `clock` reaches `limit`.
   ///
-  /// `clock` returns the real time since the work began. The caller must carry out the returned
-  /// effect before calling again.
+  /// `clock` returns the real time since the work began. The method returns early if a pasted line
+  /// needs a side effect, which the caller must perform before calling again.
   package mutating func proceed(until limit: Duration, clock: () -> Duration) -> UpdateEffect {
     guard isWorking else { return .none }
     var previousState = stateSnapshot
@@ -191,14 +197,14 @@ extension Model {
       if effect == .none { _ = continueWork(for: Self.stepsPerSlice) }
     } while isWorking && pending.search == nil && effect == .none && clock() < limit
     if isWorking, effect == .none {
-      // The screen highlights what the last step changed, so capture the state just before that
-      // step.
+      // Take a snapshot and run one more step, so that the screen highlights only that step's
+      // changes.
       previousState = self.stateSnapshot
       _ = continueWork(for: 1)
     }
     pending.progress = isWorking && effect == .none ? Notice(progressText(after: clock())) : nil
-    // Close the prompt only while a command is running. If a pasted line fails, its error then
-    // stays visible until the next pasted line starts.
+    // Close the prompt while a command runs. Leave it open between pasted lines, because it may be
+    // showing the previous line's error.
     if pending.progress != nil, pending.work != nil { overlay = nil }
     refreshDerivedState(previousState)
     return effect
@@ -266,7 +272,7 @@ extension Model {
 
   // MARK: Progress
 
-  /// Returns a progress message that is worded to fit 80 columns.
+  /// Returns a progress message, kept short for an 80-column screen.
   ///
   /// An example is `running: step 120,344, 31.20 of 99,999 s, 21,000 steps/s; Esc stops`.
   private func progressText(after time: Duration) -> String {

@@ -7,8 +7,8 @@ struct TabQuery: Sendable {
   let explanation: String
   /// Whether the query reports state that only PBFT has.
   let requiresPBFT: Bool
-  /// The required number of arguments, or nil for any; a line with a different number is not
-  /// treated as this query.
+  /// The number of arguments that an input line must have to match this query; nil if any number is
+  /// allowed.
   let argumentCount: Int?
   /// Returns the output lines for the given arguments, or nil if the arguments are invalid.
   let answer: @Sendable (inout Model, [String]) -> [String]?
@@ -27,15 +27,15 @@ extension TabQuery {
     self = query
   }
 
-  /// The largest number that a query accepts as an argument.
+  /// The largest view or sequence number that a query accepts as an argument.
   static let maxNumericArgument = 1 << 40
 }
 
 extension TabDefinition {
   /// Creates a command that prints this tab's contents in the line-based `--plain` mode.
   ///
-  /// The command first loads from the history the data that `needs` lists. It then calls `answer`
-  /// with a copy of the tab's state.
+  /// `needs` lists the scans of the history that must finish before the command runs. `answer`
+  /// produces the output lines from a copy of the tab's state.
   static func query(
     _ name: String, as pattern: String? = nil, argumentCount count: Int? = nil,
     requiresPBFT: Bool = false,

@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Commands that act on in-flight messages.
+/// Commands that deliver, drop, duplicate, alter, hold or release messages.
 extension World {
   /// Applies a validated command to the messages that the command selects.
   mutating func performOnMessage(_ command: Command, _ traceEvents: inout [TraceEvent]) {
@@ -44,8 +44,8 @@ extension World {
     lastMessageID += 1
     let id = lastMessageID
     var copy = envelope.copy(id: id, sent: now, due: due)
-    // The original message may have been addressed to a second copy of the replica (its twin) that
-    // has since stopped.
+    // A twin is a second running copy of a replica. If the recipient no longer has a twin, address
+    // the duplicate to the replica itself.
     if case .replica(let replica) = copy.to, twins[replica.index] == nil { copy.toTwin = false }
     eventQueue.add(copy)
     emit(

@@ -1,6 +1,8 @@
 public import PBFT
 
-/// A manual change to one in-flight message from a faulty sender.
+/// A manual change to one in-flight message.
+///
+/// Except for ``corrupt``, it models a faulty sender.
 public indirect enum Alteration: Hashable, Sendable {
   /// `view 3`: replaces the view.
   case view(View)
@@ -18,17 +20,17 @@ public indirect enum Alteration: Hashable, Sendable {
   case withheld
   /// `repeat 500ms`: delivers a duplicate this long after the original.
   case repeated(after: Duration)
-  /// `stale`: replaces the message with the previous one of the same kind that was sent on the same
+  /// `stale`: replaces the message with an earlier, different message of the same kind on the same
   /// link.
   case stale
   /// `corrupt`: damages the message so that it fails authentication.
   ///
   /// The network can do this even to a correct sender's messages.
   case corrupt
-  /// `P 1 digest B`, `O 2 drop`, `V R3 view 2`: alters one element of the set C, P, V or O in a
-  /// VIEW-CHANGE or NEW-VIEW.
+  /// Alters one entry of the paper's sets C and P (in a VIEW-CHANGE) or V and O (in a NEW-VIEW).
   ///
-  /// The element is signed again with the sender's key, even if another replica created it.
+  /// For example, `O 2 drop` removes the PRE-PREPARE for sequence number 2 from O. A changed entry
+  /// is signed again with the sender's key, even if another replica created it.
   case entry(ViewChangeSet, ViewChangeSet.Entry, Alteration)
 
   /// The keywords that start an alteration, in the order in which the help lists them.
@@ -37,7 +39,7 @@ public indirect enum Alteration: Hashable, Sendable {
       "drop", "repeat", "stale", "corrupt",
     ] + ViewChangeSet.allCases.map(\.rawValue)
 
-  /// The keywords of the alterations that apply to one element of a set (C, P, V or O) in a
+  /// The keywords of the alterations that apply to one entry of a set (C, P, V or O) in a
   /// VIEW-CHANGE or NEW-VIEW.
   public static let entryKeywords = ["view", "n", "digest", "sender", "drop"]
 

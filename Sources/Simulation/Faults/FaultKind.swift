@@ -2,8 +2,7 @@ public import PBFT
 
 /// The kinds of Byzantine fault that a replica can be given.
 ///
-/// The cases are in menu order: faults of a primary, of any replica, and of the primary of a new
-/// view.
+/// The cases are in menu order. The basic PBFT faults come first, grouped by ``Role``.
 public enum FaultKind: String, Hashable, Sendable, CaseIterable {
   case wrongDigest = "wrong-digest"
   case secondProposal = "second-proposal"
@@ -21,6 +20,7 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
   case wrongVotes = "wrong-votes"
   case repeatVotes = "repeat-votes"
   case lieToClients = "lie-to-clients"
+  /// The replica requests a needless view change.
   case askForView = "ask-for-view"
   case hideProofs = "hide-proofs"
   case inventProofs = "invent-proofs"
@@ -38,14 +38,18 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
   /// The primary sends a NEW-VIEW without a valid quorum of VIEW-CHANGEs.
   case thinNewView = "thin-new-view"
   // The following faults exist only in VR and Multi-Paxos.
+  /// The replica acknowledges a sequence number without having received its proposal.
   case falseVotes = "false-votes"
   case hideLog = "hide-log"
   case inventLog = "invent-log"
   case replaceLog = "replace-log"
   // The following faults exist only in PBFT with MACs.
   case badMAC = "bad-mac"
+  /// The replica's VIEW-CHANGEs falsely claim that it prepared a request.
   case inventPrepared = "invent-prepared"
+  /// The replica's VIEW-CHANGEs falsely claim that it pre-prepared a request.
   case inventPrePrepared = "invent-pre-prepared"
+  /// The replica sends its VIEW-CHANGE only to the new primary, with no MACs for the backups.
   case privateViewChange = "private-view-change"
   case inventViewChanges = "invent-view-changes"
 
@@ -129,7 +133,7 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// The allowed number of copies of each vote for the `repeat-votes` fault.
+  /// The minimum and maximum number of times that the `repeat-votes` fault can send each vote.
   public static let repeatCountRange = 2...20
 
   /// Whether a replica can have several faults of this kind with different parameters.
@@ -147,10 +151,11 @@ extension FaultSpecification {
   /// The filter that selects the messages passed to the adversary.
   var scope: FaultTarget {
     switch kind {
-    // An adversary that skips a sequence number must also shift all later ones.
+    // Match every sequence number: after skipping one, the adversary must also renumber the later
+    // proposals.
     case .skipNumber: FaultTarget(to: target.recipients, views: target.views)
-    // Do not filter by recipient, because every receiver must get the same authenticator, including
-    // the invalid MACs meant for others.
+    // Match messages to every recipient, not only the targeted ones. All recipients must get the
+    // same list of MACs, including the invalid ones.
     case .badMAC: FaultTarget(numbers: target.sequences, views: target.views)
     default: target
     }
@@ -208,6 +213,6 @@ extension FaultSpecification {
   }
 }
 
-/// The fault `by-hand`: it changes nothing until the user alters a message that the replica has
-/// sent.
+/// An adversary that does nothing by itself, so that the user can alter the replica's messages
+/// manually (the `by-hand` fault).
 struct ManualAdversary: Adversary {}

@@ -2,9 +2,9 @@ public import PBFT
 
 /// A second simulation that runs another protocol for comparison.
 ///
-/// It receives the same commands as the main history, at the same simulated times. Its state
-/// depends only on the steps that lead to the main history's current step, so it follows when the
-/// user goes back or switches branches.
+/// It receives the same commands as the main simulation, at the same simulated times. If the user
+/// rewinds the main history or switches branches, this simulation follows, and the abandoned steps
+/// leave no effect on it.
 public struct MirroredSimulation: Sendable {
   public let configuration: Configuration
   /// This simulation's own history, kept at the same simulated time as the main history.
@@ -40,8 +40,8 @@ public struct MirroredSimulation: Sendable {
 
   /// Brings this simulation to the current time of `history`.
   ///
-  /// It performs the commands given since the last call, and restarts from the beginning if the
-  /// history has moved back.
+  /// It performs the commands given since the last call. It first restarts from the beginning if
+  /// `history` has gone back in time or has undone a command.
   public mutating func follow(_ history: History) {
     let commonStep = min(cursor.lastCommonStep(with: history), history.step)
     if commonStep < lastCommandStep || world.now > history.world.now { restart() }
@@ -58,7 +58,7 @@ public struct MirroredSimulation: Sendable {
     run(until: history.world.now)
   }
 
-  /// The step of the main history that holds the last command copied to this simulation.
+  /// The step of the main history at which the most recently mirrored command was given.
   private var lastCommandStep = 0
 
   private mutating func restart() {
@@ -95,8 +95,8 @@ extension Configuration {
     guard `protocol` != settings.protocol else { return self }
     let toleratedFaultCount = settings.cluster.faultsTolerated
     var newSettings = Settings(of: `protocol`, like: settings)
-    // If both protocols support the same cluster sizes, they need equally many replicas to tolerate
-    // f faults, so keep the cluster size.
+    // Keep the cluster size between protocols that need the same number of replicas, such as VR and
+    // Multi-Paxos.
     let hasSameSizes = settings.protocol.supportedSizes == `protocol`.supportedSizes
     newSettings.cluster =
       hasSameSizes

@@ -3,8 +3,9 @@ internal import PBFT
 /// The requests of one client, with the sequence number, batch index and result of each execution
 /// at any replica.
 struct ClientRequestLog: Sendable {
-  /// One execution of a request, shared by all replicas that agree on its sequence number, batch
-  /// index and result.
+  /// A request and, once it is executed, its sequence number, batch index and result.
+  ///
+  /// Replicas that agree on those three values share one entry.
   struct Entry: Equatable, Sendable {
     let request: Request
     /// Whether the client really sent the request; false for a forged request.
@@ -25,7 +26,7 @@ struct ClientRequestLog: Sendable {
   /// Whether any request was executed at two different log positions, produced two different
   /// results, or was executed although the client never sent it.
   private(set) var hasAnomaly = false
-  /// The highest timestamp whose entries may have been discarded.
+  /// The highest request timestamp among the entries discarded so far.
   private(set) var discardedUpTo = Timestamp(0)
   /// Whether two requests count as the same if their digests are equal, even if their
   /// authenticators differ.
@@ -51,7 +52,8 @@ struct ClientRequestLog: Sendable {
 
   /// Returns a timestamp's key in the hash table `positionIndex`.
   ///
-  /// The timestamp is doubled to leave a free bucket for a second entry with the same timestamp.
+  /// Keys are even, so consecutive timestamps use every other bucket. A second entry with the same
+  /// timestamp can then take the free bucket in between.
   private static func key(_ timestamp: Timestamp) -> UInt64 {
     UInt64(truncatingIfNeeded: timestamp.number) << 1
   }
@@ -66,8 +68,10 @@ struct ClientRequestLog: Sendable {
     return matchingPositions
   }
 
-  /// Records that a replica executed a request, and returns the entry's position; nil if the
-  /// request's entries have been discarded.
+  /// Records that a replica executed a request, and returns the execution's position in `entries`.
+  ///
+  /// Returns nil if no entry matches the execution and the request's timestamp is at most
+  /// `discardedUpTo`.
   mutating func recordExecution(
     _ request: Request, _ sequence: SequenceNumber, _ index: Int, _ result: String,
     _ replicaBit: UInt16
@@ -100,9 +104,9 @@ struct ClientRequestLog: Sendable {
     return entryPosition
   }
 
-  /// Discards the entries up to the last one executed at or below sequence number n.
+  /// Discards the oldest entries, provided that more than 32 can be discarded at once.
   ///
-  /// Does nothing unless that would discard more than 32 entries.
+  /// The discarded range ends with the last executed entry whose sequence number is at most `n`.
   mutating func forget(upTo n: Int) {
     guard
       let lastDiscardedIndex = entries.lastIndex(where: {
@@ -120,7 +124,7 @@ struct ClientRequestLog: Sendable {
 }
 
 extension ClientRequestLog: Equatable {
-  /// Compares two logs, ignoring the position index, which is derived from the entries.
+  /// Compares the contents of two logs, ignoring `comparesDigests` and the derived `positionIndex`.
   static func == (lhs: ClientRequestLog, rhs: ClientRequestLog) -> Bool {
     lhs.entries == rhs.entries && lhs.hasAnomaly == rhs.hasAnomaly
       && lhs.discardedUpTo == rhs.discardedUpTo

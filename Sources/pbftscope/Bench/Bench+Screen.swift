@@ -5,10 +5,10 @@ internal import Simulation
 
 /// Benchmarks for drawing frames, without a terminal.
 extension Bench {
-  /// Measures the milliseconds needed to draw each tab on a 200x60 screen, during a view change
-  /// under load.
+  /// Measures the milliseconds needed to draw each selected tab on a 200x60 screen, after the
+  /// primary crashes under load.
   ///
-  /// Each tab is measured both early and late in a run.
+  /// Each tab has one benchmark early in a run and one late in a run.
   func measureFrames(_ name: String) throws {
     for (name, startStep) in [(name, 0), ("\(name)-late", steps)] {
       let tabs = Tab.allCases.filter { isSelected("\(name)-\($0.stableName)") }
@@ -23,8 +23,10 @@ extension Bench {
     }
   }
 
-  /// Measures the time to draw one tab, and the time to handle the preceding key press, which may
-  /// compute the tab's contents.
+  /// Steps the simulation with repeated key presses, and measures the time to draw one tab after
+  /// each.
+  ///
+  /// The key presses are timed separately, because handling one may compute the tab's contents.
   private func measureFrame(_ name: String, _ model: Model, _ tab: Tab) {
     var model = model
     let size = Size(columns: 200, rows: 60)

@@ -15,13 +15,15 @@ final class LineReader {
   /// The number of the line that was read last, counted from one.
   var lineNumber: Int { reader.lineNumber }
 
-  /// The next line, or nil at the end; an error ends the program with exit code 2.
+  /// Returns the next line, or nil at the end.
+  ///
+  /// On a read error, it prints a message and throws exit code 2.
   func nextText() throws -> String? {
     try nextLine().map { String(decoding: $0, as: UTF8.self) }
   }
 
-  /// Returns the next line of a trace as UTF-8 bytes, skipping blank lines and Markdown code
-  /// fences.
+  /// Returns the next line of a trace as UTF-8 bytes, skipping blank lines, comments and Markdown
+  /// code fences.
   func nextTraceLine() throws -> [UInt8]? {
     var blankLineCount: Int = 0
     while let line = try nextLine() {

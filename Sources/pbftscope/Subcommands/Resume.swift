@@ -98,7 +98,8 @@ struct Resume: ParsableCommand {
 
   /// Opens and replays the journal (autosave file) of the session to resume.
   ///
-  /// If the newest journal cannot be loaded, the error suggests an older one.
+  /// If no file was named and the newest journal cannot be loaded, the error suggests an older one,
+  /// if any loads.
   private func recover(
     _ folder: StateFolder, _ limit: Int, _ preferences: ResolvedPreferences
   ) throws(FileError) -> (JournalFile, RecoveredSession) {

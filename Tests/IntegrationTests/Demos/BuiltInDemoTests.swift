@@ -90,14 +90,16 @@ import Testing
     #expect(!script.contains("…"))
   }
 
-  /// The `.packaging/package` script finds these strings in the shell completion scripts and
-  /// patches them, because ArgumentParser's scripts do not treat `open` as the default command.
+  /// ArgumentParser's completion scripts do not treat `open` as the default command, so
+  /// `.packaging/package` patches them.
+  ///
+  /// It searches for these strings to find the lines to patch.
   @Test(arguments: [
     ("bash", ["compgen -W 'open resume "]),
     ("zsh", ["_describe -V subcommand subcommands", #""_pbftscope_${words[1]}""#]),
     ("fish", [#"positional "pbftscope open" -eq 1"#]),
   ])
-  func `shell completion scripts contain the text that the packaging script edits`(
+  func `the packaging script's search strings appear in the shell completion scripts`(
     _ shell: String, _ anchors: [String]
   )
     throws
@@ -114,7 +116,7 @@ import Testing
 }
 
 @Suite struct `Running several scenarios in one command` {
-  @Test func `running several scenarios exits with the worst of their exit codes`() throws {
+  @Test func `a run of several scenarios exits with the highest of their exit codes`() throws {
     let scratch = try ScratchDirectory()
     let failingPath = try scratch.file("world n=4\nexpect view 7\n", "wrong.pbft")
     let unparsablePath = try scratch.file("nonsense\n", "broken.pbft")

@@ -21,7 +21,7 @@ import Testing
     try expectGolden(page, at: Self.path)
   }
 
-  /// A Markdown list of every key action, with its keys and its help text.
+  /// A Markdown list of the named key actions, with their keys and help texts.
   private static var actionList: String {
     KeyBinding.Group.allCases.compactMap { group in
       let lines = KeyTable.table.filter { $0.group == group }.compactMap { entry in

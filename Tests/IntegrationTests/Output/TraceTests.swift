@@ -6,7 +6,8 @@ import Scenarios
 import Simulation
 import Testing
 
-/// Tests that a JSON trace contains everything needed to verify each quorum that it reports.
+/// Tests the contents of JSON traces, including the votes needed to verify prepare and commit
+/// quorums.
 @Suite struct `JSON traces` {
   typealias Line = [String: Any]
 
@@ -43,7 +44,7 @@ import Testing
     return (lines.removeFirst(), lines)
   }
 
-  /// Returns the PBFT demos that disable no rule.
+  /// Returns the PBFT demos that start with all rules enabled.
   ///
   /// With a rule disabled, a phase may need fewer votes; VR and Multi-Paxos are tested separately.
   private static func demosOfPBFT() throws -> [String] {
@@ -55,7 +56,7 @@ import Testing
   }
 
   @Test(arguments: try demosOfPBFT())
-  func `the trace contains enough votes for every phase that a replica reaches`(demo: String) throws
+  func `the trace shows a quorum of votes before a replica prepares or commits a request`(demo: String) throws
   {
     let (header, lines) = try trace(of: demo)
     let f = try #require(header["f"] as? Int)
@@ -67,8 +68,8 @@ import Testing
       if let view = line["view"] as? Int { primaryByView[view] = line["author"] as? String }
     }
     for line in lines {
-      // A faulty replica logs its own vote even if it never sends it, so treat a withheld vote as
-      // sent.
+      // Treat a withheld vote as sent: the faulty replica that withholds it still counts it towards
+      // its own quorum.
       let isWithheld = line["why"] as? String == "withheld"
       let kind = isWithheld ? "send" : line["kind"] as? String
       let ownerField = kind == "receive" ? "to" : kind == "judged" ? "at" : "from"
@@ -121,7 +122,8 @@ import Testing
       default: break
       }
     }
-    // Expect fewer steps for VR and Multi-Paxos, which send fewer messages than PBFT.
+    // Check that the run is not trivially short. The minimum is lower for VR and Multi-Paxos, which
+    // send fewer messages than PBFT.
     #expect(step > (header["protocol"] == nil ? 50 : 40))
   }
 

@@ -54,7 +54,7 @@ import Testing
     (.proposals, "empty", "empty"),
     (.rule, "committed", "committed"), (.word, "view change", "view change"),
   ])
-  func `a student's answer is normalised in letter case, item order and separators`(
+  func `parsing a student's answer ignores letter case, list order and separators`(
     kind: AnswerValue.Kind, typedText: String, expectedText: String
   )
     throws
@@ -110,7 +110,7 @@ import Testing
       ),
       ("task \"x\"\ngoal R0 crashed\nsolution restart R0", "the solution fails at"),
     ] as [(String, String?)])
-  func `a lesson whose claims contradict the simulation reports errors when it is played`(
+  func `running a lesson reports its author's mistakes, such as a wrong quiz answer`(
     text: String, problem: String?
   ) throws {
     let failures = try failures(text)
@@ -134,7 +134,7 @@ import Testing
     ("task \"x\"\ngoal idle\nstep", "follows the task"), ("stop\nstop", "between this stop"),
     ("free \"x\"\nstep\nuntil idle", "not part of free play or a task"),
   ])
-  func `a lesson statement in an invalid position is detected without playing the lesson`(
+  func `a misplaced statement, such as a choice outside a question, is reported as an error`(
     text: String, problem: String
   ) throws {
     let errors = try Scenario(parsing: text).lessonErrors
@@ -169,7 +169,7 @@ import Testing
     #expect(attempt.taskViolation != nil && attempt.points == 1)
   }
 
-  @Test func `an exercise's set-up commands never count as the student's, even after rewinding`()
+  @Test func `an exercise's setup commands do not count towards the student's command limit`()
     throws
   {
     let scenario = try Scenario(
@@ -188,7 +188,7 @@ import Testing
     }
   }
 
-  @Test func `a student earns no points in an exercise by only waiting`() throws {
+  @Test func `a student who enters no commands earns no points`() throws {
     var (attempt, history) = try beginAttempt("keep not violated\ngoal R1 crashed")
     attempt.runUntilSettled(in: &history)
     #expect(attempt.points == 0 && !attempt.isSolved)

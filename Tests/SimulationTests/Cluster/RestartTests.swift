@@ -122,7 +122,7 @@ import Testing
     }
   }
 
-  @Test func `a restart keeps the in-memory state when disks are not simulated`() throws {
+  @Test func `a restarted replica keeps its state if disk simulation is turned off`() throws {
     var world = World(Configuration(scheme: .ideal), observing: .invariants)
     _ = try world.perform(.request(alice, .append(key: "x", value: "a")))
     _ = try world.perform(.run(.seconds(1)))
@@ -132,7 +132,7 @@ import Testing
     #expect(world.replicas[1].lastExecuted == n1)
   }
 
-  @Test func `a batch is not prepared if its requests arrive after the replica has left the view`()
+  @Test func `a replica does not prepare a request that it receives only after leaving the view`()
     throws
   {
     // R2 votes for a digest in view 1 without having its requests, and receives them only after
@@ -164,7 +164,7 @@ import Testing
   // MARK: Crashes at random moments
 
   @Test(arguments: 0..<4)
-  func `a replica never contradicts its earlier messages after a random restart`(part: Int) {
+  func `a replica that is restarted at random times never contradicts its earlier votes`(part: Int) {
     var restartCount = 0
     var repeatedVoteCount = 0
     for seed in Seeds.part(part, of: 4, outOf: 200) {

@@ -29,7 +29,7 @@ import Testing
   }
 
   @Test
-  func `a corrupted replica fetches a newer checkpoint if the others discarded the older one`()
+  func `a corrupted replica recovers even if the checkpoint it asks for has been discarded`()
     throws
   {
     var testCluster = TestCluster()
@@ -61,7 +61,7 @@ import Testing
     #expect(testCluster.replica(r2).lastExecuted == SequenceNumber(4))
   }
 
-  @Test func `corrupting an empty store adds a bogus key, which state transfer removes`() throws {
+  @Test func `state transfer removes a bogus key from a corrupted key-value store`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.corruptState(r2))
     #expect(testCluster.replica(r2).state.store["bogus"] == "?")
@@ -83,7 +83,8 @@ import Testing
     return testCluster
   }
 
-  /// Runs until R3 starts a state transfer, and returns the transfer's source and checkpoint.
+  /// Sends two more requests and runs until R3 starts a state transfer; returns the transfer's
+  /// source and checkpoint.
   private func runUntilTransferStarts(_ testCluster: inout TestCluster) throws -> (
     source: ReplicaID, n: SequenceNumber
   ) {
@@ -129,7 +130,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a slow state transfer restarts at a newer stable checkpoint`()
+  @Test func `a replica whose state transfer is delayed fetches a newer checkpoint instead`()
     throws
   {
     var testCluster = try clusterWithLaggingR3()
@@ -150,7 +151,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `forging a state-transfer reply fails if no replica has asked for state`() throws {
+  @Test func `the "forge" command refuses to send state to a replica that is not fetching any`() throws {
     var testCluster = TestCluster()
     #expect(throws: CommandError.self) {
       try testCluster.forge(r0, r3, .dataState(SequenceNumber(2)))

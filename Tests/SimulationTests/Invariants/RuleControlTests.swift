@@ -24,7 +24,7 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `if joining a view change does not need f + 1 votes, one faulty replica can force it`(
+  func `one faulty replica can force a view change if the others do not wait for f + 1 votes`(
     isRuleOff: Bool
   )
     throws

@@ -41,7 +41,7 @@ struct ClusterLayout {
 
 /// Draws the Cluster tab, which shows the clients and a box or table row for each replica.
 ///
-/// A large screen also shows the network drawing or the sequence diagram.
+/// A large screen also shows the network drawing, the sequence diagram, or both.
 struct ClusterDrawing: Drawing {
   let scene: Scene
   var logScroll: LogScroll?
@@ -154,8 +154,8 @@ extension ClusterDrawing {
   }
 }
 
-/// Draws the row below the replicas, with each client's request or result and a count of the
-/// messages in flight.
+/// Draws the row below the replicas, with as many clients' requests or results as fit and a count
+/// of the messages in flight.
 extension ClusterDrawing {
   func drawClients(_ buffer: inout CellBuffer, _ region: Region) {
     let row: Region = region.inset(horizontally: 1)

@@ -48,7 +48,9 @@ extension StartDrawing {
     let lines: [StartLine]
   }
 
-  /// The regions of the tab: one column, or two if it is wide enough.
+  /// Lays out the list above the detail area.
+  ///
+  /// The list has two columns if the tab is wide enough and has more than two sections.
   func startLayout(_ region: Region) -> (columns: [StartColumn], detail: Region) {
     let detailRows = min(4, max(region.rows * 2 / 5, 0))
     let (detailRegion, upperRegion) = region.split(bottom: detailRows)
@@ -162,7 +164,9 @@ extension StartDrawing {
     return Span("\(text(glyphs.done)) \(pluralised(count, "command"))", .success)
   }
 
-  /// Returns a demo's kind and number, such as `Lesson 4`, or its file name if it has no number.
+  /// Returns a demo's label, such as `Lesson 4` or `Rule demo`.
+  ///
+  /// A lesson or exercise without a number is labelled with its file name.
   private func label(_ demo: DemoFile) -> String {
     let number: Int? = Int(demo.name.prefix { $0.isNumber })
     return switch demo.kind {
@@ -209,7 +213,7 @@ extension StartDrawing {
       ])
   }
 
-  /// Returns the details of a row: what Enter does, and the equivalent command.
+  /// Returns the details of a row, such as what Enter does and the equivalent command.
   func startDetail(_ row: StartRow) -> [[Span]] {
     func commandLine(_ text: String) -> [Span] {
       [Span("Command: ", .label), Span(text, Style(.key))]

@@ -5,12 +5,12 @@ internal import Scenarios
 internal import Search
 internal import Simulation
 
-/// Converts an attack that the search found into a scenario.
+/// Builds a scenario that replays an attack found by the search.
 extension SearchStart {
-  /// Returns a scenario that reaches the search's start state, replays the attack and checks that
-  /// the goal condition holds.
+  /// Returns a scenario that sets up the cluster, replays the attack and checks that the attack
+  /// reaches its goal.
   ///
-  /// The scenario pauses to show the sentences of `explanation`.
+  /// The scenario pauses along the way to show `explanation`, sentence by sentence.
   func scenario(with attack: Attack, _ explanation: AttackExplanation) -> Scenario {
     var lines: [Scenario.Statement] = statements + [.lesson(.show(.diagram))]
     var replayWorld: World = world
@@ -23,8 +23,9 @@ extension SearchStart {
         title: "An attack that reaches: \(attack.goal.text)", configuration: world.configuration,
         statements: lines.dropLast() + checks + lines.suffix(1))
     }
-    // Replay the attack with all protocol rules enabled; the `.control` line asserts that the
-    // attack then fails. If it does fail, the disabled rules are what made the attack possible.
+    // A `.control` statement is an expectation for a second run with all protocol rules enabled.
+    // Keep it only if the attack fails in that run, which shows that the attack needs a disabled
+    // rule.
     let scenarioWithControlCheck: Scenario = scenario(checking: [
       .expect(attack.goal), .control(.not(attack.goal)),
     ])
@@ -36,10 +37,10 @@ extension SearchStart {
       ? scenarioWithControlCheck : scenario(checking: [.expect(attack.goal)])
   }
 
-  /// Returns the scenario lines for a command and the sentences that explain it.
+  /// Returns scenario statements that perform `command` and show `sentences` as narration.
   ///
-  /// A `run` command is split into shorter runs, so that each sentence appears at the time of its
-  /// event. Times are rounded up to a whole millisecond.
+  /// A `run` command is split into shorter runs, so that each sentence appears when the event that
+  /// it describes happens. Times are rounded up to a whole millisecond.
   private static func lines(
     for command: Command, _ sentences: [BranchBuilder.StepNote], in world: inout World
   ) -> [Scenario.Statement] {
