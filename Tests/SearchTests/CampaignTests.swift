@@ -45,8 +45,8 @@ import Testing
   }
 
   @Test func `a random run is abandoned at the step limit, or earlier if asked to stop`() {
-    // With this seed, a client is forced to retry so often that it waits for days of simulated
-    // time.
+    // Seed 16,000 gives a very long run. A client is forced to retry many times, and its timeout
+    // doubles until it waits for days of simulated time.
     let disabledRules: RuleSet = [.timeout, .resend, .reconnect]
     let longRun = RandomWalk.outcome(of: 16_000, rulesOff: disabledRules)
     #expect(
@@ -103,7 +103,7 @@ import Testing
   }
 
   @Test
-  func `random runs detect a replica left behind when catch-up after reconnecting is disabled`()
+  func `random runs find a lagging replica if replicas do not catch up after reconnecting`()
     throws
   {
     var campaign = Campaign(rulesOff: [.reconnect])

@@ -19,10 +19,10 @@ import Testing
       campaign.statistics.livenessFailureCount == 0 && campaign.statistics.abandonedRunCount < 4)
   }
 
-  /// The limit of 4,000 runs comes from a separate model that was used to design the VR and
-  /// Multi-Paxos implementations.
+  /// 4,000 runs should be enough to find each violation.
   ///
-  /// That model found a violation for each disabled rule within 4,000 runs.
+  /// A separate design model of VR and Multi-Paxos found a violation for each disabled rule within
+  /// that many runs.
   @Test(arguments: [
     (Rule.recoveringSilent, ReplicationProtocol.vr), (.latestNormalView, .vr),
     (.lastNormalOnNormal, .vr), (.transferKeepsLog, .vr), (.logInOrder, .vr),

@@ -23,7 +23,7 @@ import TmuxSupport
     return identifiers(in: line.prefix { !"([=;".contains($0) }).last
   }
 
-  @Test func `each C file uses only definitions from its own or lower layers`() throws {
+  @Test func `no C file uses a definition from a file that internal.h lists after it`() throws {
     let markPrefix = "// MARK: "
     let layers = try lines(of: "internal.h").filter { $0.hasPrefix(markPrefix) }
       .map { String($0.dropFirst(markPrefix.count)) }

@@ -29,7 +29,10 @@ extension Narrator {
     } + firstVariants
   }
 
-  /// The unanswered requests, lowest sequence number first, because that is the order of execution.
+  /// The unanswered requests, roughly in order of execution.
+  ///
+  /// Requests that lack only replies come first, then those that wait for votes or a phase (lowest
+  /// sequence number first), and then the rest.
   package var waitingRequests: [WaitingRequest] {
     func sortKey(_ waiting: WaitingRequest) -> Int {
       switch waiting.reason.fact {
@@ -58,6 +61,9 @@ extension Narrator {
 
   /// A text that explains in full why each unanswered request is waiting, and then lists the
   /// network faults.
+  ///
+  /// If the protocol does not support such explanations, the text only names the first waiting
+  /// client.
   package var reasonsForWaiting: String {
     guard world.supports(.inspection) else {
       return awaitedDescriptions.first ?? "no client is waiting for a result"
@@ -118,8 +124,8 @@ extension Narrator {
   /// Returns the condition that an unanswered request is currently waiting for.
   package func wait(of waiting: WaitingRequest) -> Wait {
     var reason: Reason = waiting.reason
-    // A tentative or rolled-back execution does not reveal which message is missing, so use the
-    // underlying cause instead.
+    // "Executed tentatively" or "rolled back" does not tell the user which message is missing. If
+    // such a reason has a single cause, report that cause instead.
     while [.tentative, .rolledBack].contains(reason.fact.topic), reason.causes.count == 1 {
       reason = reason.causes[0]
     }
@@ -201,10 +207,11 @@ extension Narrator {
     }
   }
 
-  /// Describes the state transfer that a replica is waiting for; nil if `fact` is not about a state
-  /// transfer.
+  /// Describes the state transfer that a lagging replica is waiting for, instead of executing the
+  /// requests that it missed.
   ///
-  /// The replica never executes the sequence numbers that the transferred state covers.
+  /// Returns nil if `fact` is about something else, state transfer is disabled, or the replica has
+  /// caught up.
   private func awaitedStateTransfer(_ fact: Reason.Fact) -> DescribedCondition? {
     switch fact {
     case .outdated(let id, _, let n, _, _), .transfer(let id, let n, _, _):

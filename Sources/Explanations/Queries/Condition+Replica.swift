@@ -2,7 +2,9 @@ package import PBFT
 package import Simulation
 
 extension Condition {
-  /// Returns the same condition, restricted to the single replica `replica`.
+  /// Returns the same condition, but about `replica` instead of the replicas that it names.
+  ///
+  /// A condition that concerns no replica, such as one on the time, is unchanged.
   package func applied(to replica: ReplicaID) -> Condition {
     let scope = Scope.replica(replica)
     return switch self {

@@ -16,7 +16,8 @@ struct BoxDrawingGlyph {
   let lineThickness: Int
   var isDashed = false
 
-  /// The thin box-drawing characters, in the same order as `heavyGlyphs` and `armsByGlyphIndex`.
+  /// The thin box-drawing characters, in the same order as `heavyGlyphs` and
+  /// `directionsByGlyphIndex`.
   private static let lightGlyphs = Array("─│┌┐└┘├┤┬┴┼╵╷╴╶".unicodeScalars)
   private static let heavyGlyphs = Array("━┃┏┓┗┛┣┫┳┻╋╹╻╸╺".unicodeScalars)
   private static let armsByGlyphIndex: [Arms] = [
@@ -25,7 +26,8 @@ struct BoxDrawingGlyph {
     [.up, .down, .left, .right], .up, .down, .left, .right,
   ]
 
-  /// Looks up a box-drawing character, and returns nil for any other character.
+  /// Looks up a light, heavy or dashed box-drawing character; returns nil if the character is not
+  /// supported.
   init?(_ glyph: Unicode.Scalar) {
     if let index = Self.lightGlyphs.firstIndex(of: glyph) {
       (arms, lineThickness) = (Self.armsByGlyphIndex[index], 2)
@@ -44,8 +46,8 @@ struct BoxDrawingGlyph {
 /// The glyphs that are drawn as SVG paths rather than text, because some fonts lack them or draw
 /// them at the wrong width.
 enum GlyphShapes {
-  /// Returns the SVG path of a glyph in the cell with this top-left corner, or nil if the glyph is
-  /// drawn as text.
+  /// Returns the SVG path of a glyph in the cell with this top-left corner, or nil if this type has
+  /// no shape for the glyph.
   static func path(of glyph: Unicode.Scalar, _ left: Int, _ top: Int) -> String? {
     let (width, height) = (CellMetrics.width, CellMetrics.height)
     let (x, y) = (left + width / 2, top + height / 2)
@@ -61,8 +63,8 @@ enum GlyphShapes {
     case "□": rectangle(left + 2, y - 7, 14, 14) + "M\(left + 4) \(y - 5)v10h10v-10z"
     case "◆": "M\(x) \(y - 9)l8 9l-8 9l-8 -9z"
     case "◇": "M\(x) \(y - 9)l8 9l-8 9l-8 -9zM\(x) \(y - 6)l-5 6l5 6l5 -6z"
-    // An arrowhead spans the full width of its cell, so that it touches the line in the adjacent
-    // cell.
+    // A left or right arrowhead spans the full width of its cell, so that it touches the line in
+    // the adjacent cell.
     case "►", "▶", "▸": "M\(left) \(y - 7)l\(width) 7l-\(width) 7z"
     case "◄", "◀", "◂": "M\(left + width) \(y - 7)l-\(width) 7l\(width) 7z"
     case "▲": "M\(x) \(y - 8)l8 16h-16z"
@@ -99,8 +101,8 @@ enum GlyphShapes {
       + "a\(radius) \(radius) 0 1 1 -\(2 * radius) 0z"
   }
 
-  /// Returns a circle drawn in the opposite direction to `disc`, so that it cuts a hole in the
-  /// filled shape.
+  /// Returns a circle drawn in the opposite direction to `circlePath`, so that it cuts a hole in
+  /// the filled shape.
   private static func hole(_ x: Int, _ y: Int, _ radius: Int) -> String {
     "M\(x - radius) \(y)a\(radius) \(radius) 0 1 0 \(2 * radius) 0"
       + "a\(radius) \(radius) 0 1 0 -\(2 * radius) 0z"

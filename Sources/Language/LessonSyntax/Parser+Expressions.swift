@@ -1,8 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// The keywords that can start an answer expression; a replica or a literal value can also start
-/// one.
+/// The keywords that can follow `answer` in a lesson, offered as suggestions after a parse error.
 private let expressionWords = ["whether", "who", "primary", "copies", "rule", "n", "f", "quorum"]
 
 extension Parser {
@@ -50,9 +49,9 @@ extension Parser {
     return try expression(of: try replica())
   }
 
-  /// Parses the rest of an expression that starts with a replica.
+  /// Parses what follows a replica's name in an answer, such as `has COMMIT 1` after `R1`.
   ///
-  /// If no property or vote count follows, the replica itself is the answer.
+  /// If nothing follows, or only an `if` condition, the answer is the replica itself.
   private mutating func expression(of replica: ReplicaID) throws(LanguageError) -> AnswerExpression
   {
     if isAtEnd || nextIs("if") { return try literalAnswer(.replica(replica)) }
@@ -66,8 +65,8 @@ extension Parser {
     return .watchExpression(try watchExpression(of: replica))
   }
 
-  /// Returns an expression for the literal answer `value`, parsing the `if` condition that may
-  /// follow it.
+  /// Parses the optional `if CONDITION` after a fixed answer such as `yes`, and returns both as one
+  /// expression.
   private mutating func literalAnswer(_ value: AnswerValue) throws(LanguageError)
     -> AnswerExpression
   {
@@ -101,8 +100,8 @@ extension AnswerExpression {
   package var text: String {
     switch self {
     case .whether(let condition): "whether \(condition.text)"
-    // A `who` condition is stored with R0 as a placeholder for the replica being tested, so omit
-    // "R0" from the text.
+    // `who prepared 1` is stored as `R0 prepared 1`, where R0 stands for any replica. Remove that
+    // placeholder.
     case .who(let condition): "who \(condition.text.dropFirst("R0 ".count))"
     case .watchExpression(let watchExpression): watchExpression.text
     case .primary(let view): "primary \(view.name)"

@@ -1,6 +1,8 @@
 internal import PBFT
 
-/// The keywords that end a simple condition, and so must be quoted when used as a value.
+/// The keywords that can follow a condition.
+///
+/// A value that equals one of them must be quoted, or the parser would end the condition there.
 let conditionTerminators: Set<String> = ["and", "or", "within", "because", "say"]
 
 /// Quotes the text, unless it is a single plain word that is not a keyword such as `and` or
@@ -60,8 +62,10 @@ package enum TimeLiteral {
       + timeUnit.name
   }
 
-  /// Formats `number` as `places` decimal digits, then removes trailing zeros down to
-  /// `minimumDigits`.
+  /// Returns the digits after the decimal point for the fraction `number` / 10 ^ `places`.
+  ///
+  /// For example, 50 with 3 places gives `05`. Trailing zeros are removed as long as
+  /// `minimumDigits` digits remain.
   package static func fraction(_ number: Int, places: Int, atLeast minimumDigits: Int) -> String {
     var digits = (number == 0 ? "" : String(number)).leftPadded(places, with: "0")
     while digits.count > minimumDigits, digits.hasSuffix("0") { digits.removeLast() }
@@ -96,8 +100,8 @@ package enum TimeLiteral {
     return Int(digits)
   }
 
-  /// Converts the digits after the decimal point to microseconds; nil if the result is not a whole
-  /// number.
+  /// Converts the digits after the decimal point to microseconds; nil if they are invalid or too
+  /// precise.
   private static func fractionValue(_ digits: Substring, unit: Int) -> Int? {
     guard !digits.isEmpty, digits.unicodeScalars.allSatisfy({ ("0"..."9").contains($0) }) else {
       return nil

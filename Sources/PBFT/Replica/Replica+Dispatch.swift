@@ -1,4 +1,4 @@
-/// Authenticates each event and passes it to its handler.
+/// Passes each event to its handler; received messages are authenticated first.
 extension Replica {
   /// Handles one event and appends the resulting effects in order.
   public mutating func step(_ event: Event, into effects: inout [Effect]) {
@@ -37,23 +37,25 @@ extension Replica {
     return result
   }
 
-  /// Retries deferred work and updates the timers; called at the end of every event.
+  /// Retries deferred work and updates the resend and idle timers; called at the end of every
+  /// event.
   @inline(__always)
   mutating func finishEvent(_ effects: inout [Effect]) {
     if settings.hasOptimisations { retryDeferredWork(&effects) }
     updateResendTimer(&effects)
     if settings.idleInterval != nil { updateIdleTimer(&effects) }
-    // Every handler relies on these invariants, whichever rules are disabled.
+    // The event handlers rely on these two invariants, which must hold even if protocol rules are
+    // disabled.
     assert(lowWatermark == stableProof.sequence, "h is the last stable checkpoint")
     assert(enteredView <= view && view.epoch == settings.members.epoch)
   }
 
-  /// Calls the handler for the message's type.
+  /// Checks a message's sender and, if the check passes, calls the handler for the message's type.
   @inline(__always)
   private mutating func receive(
     _ message: Message, link: Principal, _ effects: inout [Effect]
   ) -> RuleResult {
-    // Every message must be properly signed (§4.2).
+    // Messages must be properly authenticated (§4.2).
     if !isVoteSignedByMember(message) || !isMember,
       let result = checkSender(of: message, link: link, &effects)
     {
@@ -67,7 +69,8 @@ extension Replica {
     case .checkpoint(let checkpoint): return receive(checkpoint, &effects)
     case .viewChange(let viewChange): return receive(viewChange, &effects)
     case .newView(let newView): return receive(newView, &effects)
-    // The remaining messages are not in §4, and are handled during a view change too.
+    // STATUS and the following messages up to DECIDED are not in §4, and are handled during a view
+    // change too.
     case .status(let status): return receive(status, &effects)
     case .fetch(let fetch): return receive(fetch, &effects)
     case .data(let data): return receive(data, &effects)
@@ -76,7 +79,8 @@ extension Replica {
     case .viewChangeAck(let ack): return receive(ack, &effects)
     case .newKey(let newKey): return receive(newKey, &effects)
     case .decided(let decided): return receive(decided, &effects)
-    // Replies are for clients, and `.benign` messages are for VR and Multi-Paxos replicas.
+    // A PBFT replica rejects REPLYs, which are for clients, and VR or Multi-Paxos messages
+    // (`.benign`).
     case .reply, .benign: return .refused(.replyCurrent)
     }
   }
@@ -107,7 +111,7 @@ extension Replica {
     -> RuleResult?
   {
     var rejection: RuleResult? = checkMembership(ofSenderOf: message)
-    // A message counts only if the sender that it names has signed it (§4).
+    // Reject a message that was not authenticated by its claimed sender (§4).
     if rejection.isNil, !satisfies(.authentic, message.isAuthentic(for: id)) {
       rejection = .refused(.authentic)
     }
@@ -124,10 +128,10 @@ extension Replica {
     }
   }
 
-  /// Handles a previously buffered message.
+  /// Handles a previously buffered message by calling `handle`.
   ///
-  /// The report of its acceptance or rejection is inserted into `effects` before the handler's own
-  /// effects.
+  /// In `effects`, a record of whether the message was accepted comes before the effects that
+  /// `handle` produces.
   mutating func processDeferred(
     _ message: Message, _ effects: inout [Effect],
     by handle: (inout Replica, inout [Effect]) -> RuleResult

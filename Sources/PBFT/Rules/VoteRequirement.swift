@@ -1,15 +1,17 @@
 /// The number of votes that a protocol step needs, with the paper's formula for that number.
 ///
-/// Disabling a rule can change the number, so that the formula does not apply. All displayed vote
-/// thresholds use this type, which avoids showing a false equation in that situation.
+/// Disabling a protocol rule can change the number. Vote thresholds are displayed through this
+/// type, so that the screen does not show a false equation such as `2f + 1 = 2`.
 public struct VoteRequirement: Hashable, Sendable {
-  /// The protocol steps that need votes, each with a value in ``Thresholds``.
+  /// The protocol steps that need a minimum number of votes; ``Thresholds`` holds those numbers.
   public enum Step: Hashable, Sendable, CaseIterable {
     /// The PREPAREs that a request needs to become *prepared*, which also form its prepared
     /// certificate (§4.2).
     case prepares
-    /// The COMMITs needed for *committed-local*, or the VIEW-CHANGEs that start the NEW-VIEW timer
-    /// (§4.2, §4.5.2).
+    /// The 2f + 1 COMMITs needed for *committed-local* (§4.2).
+    ///
+    /// A replica needs the same number of VIEW-CHANGEs to start its timer during a view change
+    /// (§4.5.2).
     case quorum
     /// The CHECKPOINTs needed to make a checkpoint stable (`stable`) or to fetch its state
     /// (`vouching`) (§4.3).
@@ -39,12 +41,16 @@ public struct VoteRequirement: Hashable, Sendable {
 
   /// Whether the cluster tolerates only crashes, so that quorums are majorities: *q = n − f*.
   private let isCrashTolerant: Bool
-  /// The number of replicas that can cast the vote, set only if n exceeds 3f + 1 and the paper's
-  /// formula does not apply.
+  /// The number of replicas that may vote: the 5 in `4 of 5`.
+  ///
+  /// It is set only for a PBFT quorum when n exceeds 3f + 1, where the paper's formula does not
+  /// apply.
   private let eligibleVoterCount: Int?
 
-  /// Creates the requirement for a step; `now` is the threshold actually in force, and defaults to
-  /// the paper's.
+  /// Creates the vote requirement for a protocol step.
+  ///
+  /// `now` is the number of votes actually needed; it defaults to the number needed with all rules
+  /// enabled.
   public init(_ step: Step, in cluster: Cluster, now: Int? = nil) {
     self.step = step
     standardCount =
@@ -75,12 +81,13 @@ public struct VoteRequirement: Hashable, Sendable {
     }
   }
 
-  /// Whether the threshold is unchanged by disabled rules.
+  /// Whether the number of votes needed is the same as with all protocol rules enabled.
   public var isStandard: Bool { effectiveCount == standardCount }
 
-  /// The threshold as text, such as `2f + 1 = 3`, to complete a phrase such as "2 of …".
+  /// The number of votes needed, as text such as `2f + 1 = 3`.
   ///
-  /// A PBFT quorum is shown without its formula if n exceeds 3f + 1.
+  /// Unlike `description`, it omits the number of voters, so it can follow a vote count and "of". A
+  /// PBFT quorum is shown without its formula if n exceeds 3f + 1.
   public var thresholdText: String {
     let standardText =
       eligibleVoterCount == nil ? "\(formula) = \(standardCount)" : "\(standardCount)"
@@ -95,8 +102,10 @@ public struct VoteRequirement: Hashable, Sendable {
 }
 
 extension VoteRequirement: CustomStringConvertible {
-  /// The requirement as text: normally `2f + 1 = 3`, `4 of 5` if n is not 3f + 1, or `2 instead of
-  /// 2f + 1 = 3` if a rule is disabled.
+  /// The requirement as text, such as `2f + 1 = 3`.
+  ///
+  /// If n exceeds 3f + 1, a PBFT quorum has the form `4 of 5`. If a disabled rule changes the
+  /// number, the form is `2 instead of 2f + 1 = 3`.
   public var description: String {
     eligibleVoterCount.map { isStandard ? "\(standardCount) of \($0)" : thresholdText }
       ?? thresholdText
@@ -118,7 +127,8 @@ extension Thresholds {
 }
 
 extension Settings {
-  /// Returns the votes that a step needs under the current membership and disabled rules.
+  /// Returns how many votes a protocol step needs, given the current cluster size and any disabled
+  /// rules.
   @inline(__always)
   public func voteRequirement(for step: VoteRequirement.Step) -> VoteRequirement {
     VoteRequirement(step, in: members.cluster, now: voteThresholds[step])
@@ -126,8 +136,8 @@ extension Settings {
 }
 
 extension Cluster {
-  /// Replaces formulas such as `2f + 1` in a sentence with this cluster's vote counts, if n exceeds
-  /// 3f + 1.
+  /// Replaces formulas such as `2f + 1` in a sentence with this cluster's vote counts, if it is a
+  /// PBFT cluster and n exceeds 3f + 1.
   public func replacingFormulas(in sentence: String) -> String {
     guard replicaCount > minimumReplicaCount, byzantineFaultsTolerated == faultsTolerated else {
       return sentence

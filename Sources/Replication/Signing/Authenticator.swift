@@ -1,7 +1,7 @@
 /// The vector of MACs on a message (§5.2).
 ///
 /// It records only which receivers have a MAC, and the session key used for each. The MAC bytes are
-/// verified when they are computed and are not stored.
+/// not stored, because the simulation determines their validity when the message is created.
 public struct Authenticator: Hashable, Sendable {
   /// A 64-bit value with four bits for each replica: 0 if the replica has no MAC, otherwise its
   /// session key number plus one.
@@ -10,7 +10,7 @@ public struct Authenticator: Hashable, Sendable {
   /// alignment.
   @usableFromInline var halves: (low: UInt32, high: UInt32)
 
-  /// The number of keys that a pair of replicas uses in rotation.
+  /// The number of distinct session key numbers; after that many key changes, the numbers repeat.
   public static let keyCount: Int = 15
 
   /// No MACs: the message has a digital signature.
@@ -18,8 +18,8 @@ public struct Authenticator: Hashable, Sendable {
 
   /// The authenticator of a REPLY, which has a single MAC for the client.
   ///
-  /// It is encoded with all bits set. A replica's other authenticators never have that value,
-  /// because a replica has no MAC for itself.
+  /// It is encoded with all bits set. No other authenticator from a replica has this value, because
+  /// the sender's own four bits are always zero.
   static var addressedToClient: Authenticator { Authenticator(bits: .max) }
 
   @inlinable init(bits: UInt64) {
@@ -47,13 +47,13 @@ public struct Authenticator: Hashable, Sendable {
     return entry == 0 ? nil : entry - 1
   }
 
-  /// Returns whether the message has a digital signature, a MAC for a client, or a MAC for
-  /// `receiver`.
+  /// Returns false if the authenticator has MACs for other replicas but none for `receiver`, and
+  /// true otherwise.
   @usableFromInline func isAddressed(to receiver: ReplicaID) -> Bool {
     isEmpty || self == .addressedToClient || keyNumber(for: receiver) != nil
   }
 
-  /// Returns a copy whose MAC for `receiver` uses another session key.
+  /// Returns a copy that has a MAC for `receiver` with the given session key.
   ///
   /// `counter` identifies the NEW-KEY message in which the receiver announced that key.
   func using(key counter: Int, for receiver: ReplicaID) -> Authenticator {

@@ -3,8 +3,9 @@ internal import Simulation
 
 /// Converts `partition` commands to and from their form in a saved session.
 ///
-/// In a session file, a client that no group lists belongs to the first group; the earliest session
-/// files rely on this. A client that can reach all groups must therefore be listed in every group.
+/// The two forms treat an unlisted client differently. In a command, that client can reach all
+/// groups. In a session file, it belongs to the first group, as existing files require. Saving
+/// therefore adds such a client to every group.
 extension Command {
   /// Returns the command in the form that a session file stores, for a cluster with `count`
   /// clients.

@@ -20,7 +20,8 @@ package struct SessionProblem: Error, Sendable, CustomStringConvertible {
   /// The part of the file that was loaded; nil if even the scenario could not be parsed.
   package internal(set) var loadedPart: SessionReader.LoadedSession?
 
-  /// The problem with its position, followed by how much of the file can still be loaded.
+  /// The problem with its position and any advice, followed by how much of the file can still be
+  /// loaded, if any.
   package var description: String {
     var text = "line \(line)"
     if let column { text += ", column \(column)" }

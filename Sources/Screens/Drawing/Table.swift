@@ -2,8 +2,8 @@ internal import Cells
 
 /// A table with headings, whose columns are sized to their contents.
 ///
-/// If it is too wide, it first drops the least important columns, then narrows the gaps, and
-/// finally shortens the headings.
+/// Empty columns are omitted. If the table is too wide, it first drops the least important columns,
+/// then narrows the gaps, and finally shortens the headings.
 struct Table {
   struct Column {
     let heading: String

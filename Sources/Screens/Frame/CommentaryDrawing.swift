@@ -41,7 +41,8 @@ struct CommentaryDrawing: Drawing {
       return lines
     }
     let noticeLines: [[Span]] = allocateRows(noticeSpans(size.columns))
-    // Reserve a row for the last event, however long the violation and the note are.
+    // Truncate the invariant violation and the user's note so that, if possible, one row remains
+    // for the last event.
     let violationAndNoteLines: [[Span]] =
       allocateRows(violationSpans, leaving: 1) + allocateRows(noteSpans, leaving: 1)
     // Omit what the cluster is waiting for if that could reveal the answer to a lesson's question,
@@ -72,10 +73,11 @@ struct CommentaryDrawing: Drawing {
         ? allocateRows([Span(firstFitting(size.columns, waitingTexts))]) : [])
   }
 
-  /// Returns the current notice or progress text.
+  /// Returns the text of the notice line.
   ///
-  /// If there is neither, and the next step would replay a recorded command, the text announces
-  /// that command.
+  /// The line shows the first of these that exists: a progress notice, an ordinary notice, the
+  /// progress of a history search, or (while paused) the recorded command that the next step would
+  /// replay.
   private func noticeSpans(_ columns: Int) -> [Span] {
     guard let notice = progressNotice ?? notice else {
       return scene.lookups.scannedStep.map {

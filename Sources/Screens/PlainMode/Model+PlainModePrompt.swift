@@ -3,8 +3,8 @@ internal import Language
 internal import PromptLanguage
 internal import Simulation
 
-/// Lets the line-based `--plain` mode execute the commands of the full-screen interface's command
-/// prompt.
+/// Execution of typed commands in the line-based `--plain` mode, which reuses the full-screen
+/// interface's command prompt.
 extension Model {
   /// Executes a command or evaluates a condition, and prints the result; prints an error if the
   /// line is neither.
@@ -29,8 +29,7 @@ extension Model {
     }
   }
 
-  /// Interprets a line that failed strict parsing as informally worded commands; returns nil if
-  /// that fails too.
+  /// Parses a line as informally worded commands; returns nil if it cannot be understood.
   func interpretation(of line: String) -> [PromptCommand]? {
     try? PromptCommand.interpreting(
       line, rejectedWith: LanguageError(line: 1, column: 1, problem: ""), in: promptContext)
@@ -96,7 +95,8 @@ extension Model {
     -> UpdateEffect
   {
     switch command {
-    // The line-based `--plain` mode has its own versions of these commands.
+    // In the line-based `--plain` mode, `respond(to:_:)` prints the output of these commands as
+    // text.
     case .help, .state, .log, .simple(.whereAmI), .simple(.faults), .simple(.invariants):
       return respond(to: command.text, printLine)
     case .simple(.play):

@@ -11,12 +11,10 @@ protocol TabDefinition: Sendable {
   /// The name in the tab bar.
   static var title: String { get }
 
-  /// The tab's identifier in settings and benchmarks.
+  /// The tab's identifier in settings and benchmarks, which stays the same across releases.
   ///
-  /// Its first letter is the key that opens the tab.
-  ///
-  /// It is derived from the title by default; a tab overrides it to keep a name from an earlier
-  /// release.
+  /// Its first letter, in upper case, is the key that opens the tab. The default is derived from
+  /// the title, so a renamed tab must override it.
   static var stableName: String { get }
 
   /// A short description of what the tab shows.
@@ -45,7 +43,8 @@ protocol TabDefinition: Sendable {
   /// selecting one.
   static var messageSelectionHint: String { get }
 
-  /// The text typed to search the tab's list; nil if letters act as shortcuts on this tab.
+  /// The search text that filters the tab's list; nil if typed letters act as keyboard shortcuts
+  /// instead.
   var search: TypedFilter? { get }
   mutating func setSearch(_ filter: TypedFilter, in scene: Scene)
 
@@ -55,11 +54,13 @@ protocol TabDefinition: Sendable {
   /// The legend for the symbols that this tab introduces.
   static func legend(_ scene: Scene) -> [LegendSection]
 
-  /// Returns the data derived from the history, such as the message log, that must be kept up to
-  /// date while the tab is shown.
+  /// Returns the kinds of data, such as the message log, that the tab needs from the history.
+  ///
+  /// This data is kept up to date while the tab is shown.
   func lookups(on display: Display) -> [Lookup]
-  /// Whether the tab is still loading its content from the history, which continues on each timer
-  /// tick.
+  /// Whether the tab is still loading its content from the history.
+  ///
+  /// Loading continues on each timer tick.
   var isScanningHistory: Bool { get }
   /// Returns the region in which the tab shows the message with this ID, so that a lesson can
   /// highlight it.
@@ -152,7 +153,7 @@ extension AnyTabAction: Hashable {
 }
 
 extension Action {
-  /// Wraps an action that belongs to one tab.
+  /// Converts a tab-specific action to a general `Action`.
   static func onTab(_ action: some TabAction) -> Action {
     .tabSpecific(AnyTabAction(action: action))
   }

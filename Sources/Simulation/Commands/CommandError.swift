@@ -13,10 +13,9 @@ public struct CommandError: Error, Hashable, Sendable, CustomStringConvertible {
   public var description: String { help.isEmpty ? reason : "\(reason); \(help)" }
 }
 
-/// Evaluates an expression that already succeeded when the command was validated, and traps if it
-/// throws.
+/// Repeats a lookup that succeeded while a command was being validated, and returns its result.
 ///
-/// The simulation must not have changed since the validation.
+/// It traps if the lookup now throws, so the simulation must not have changed since the validation.
 func assumingValidated<Value>(_ lookup: @autoclosure () throws(CommandError) -> Value) -> Value {
   do throws(CommandError) {
     return try lookup()

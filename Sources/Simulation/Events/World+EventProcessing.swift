@@ -83,7 +83,8 @@ extension World {
 
   /// Applies the effects (messages, disk writes, timers) that a replica or client has produced.
   ///
-  /// For a Byzantine replica, it then sends the extra messages that its faults generate.
+  /// A Byzantine replica then sends the extra messages that its faults generate. If the replica
+  /// runs as two copies, only the first copy sends them.
   @inline(__always)
   mutating func applyEffects(of owner: Principal, _ traceEvents: inout [TraceEvent]) {
     if !pendingEffects.isEmpty { drainPendingEffects(of: owner, &traceEvents) }
@@ -98,7 +99,8 @@ extension World {
     // Borrow the `pendingEffects` array and swap it back afterwards, so that its memory is reused.
     var effects: [Effect] = []
     swap(&effects, &pendingEffects)
-    // `removeLast()` moves an effect out of the array, whereas iterating would copy it.
+    // Reverse the array and take the effects from its end. This keeps their order and avoids the
+    // copy of each effect that a `for` loop would make.
     if effects.count > 1 { effects.reverseByMoving() }
     while !effects.isEmpty { applyEffect(effects.removeLast(), of: owner, &traceEvents) }
     swap(&effects, &pendingEffects)
@@ -140,13 +142,13 @@ extension World {
       if !records.isEmpty { handleObservation(.epoch(members), of: owner, &traceEvents) }
     case .observed(let observation):
       if usesOtherProtocol { recordRecovery(observation, of: owner) }
-      // Observations need no further handling if the simulation records nothing.
+      // Skip this work if nothing, such as the trace or the invariant checks, is enabled.
       if !records.isEmpty { handleObservation(observation, of: owner, &traceEvents) }
     }
   }
 
-  /// Updates the simulation's membership when the first correct replica begins a new epoch (the
-  /// period after a reconfiguration).
+  /// Adopts the new membership after a reconfiguration, as soon as the first correct replica has
+  /// adopted it.
   private mutating func beginEpoch(_ members: Membership, by owner: Principal) {
     guard case .replica(let replica) = owner, !isFaulty(replica), !actsAsTwin,
       members.epoch > settings.members.epoch
@@ -155,10 +157,11 @@ extension World {
     settings.adopt(members)
   }
 
-  /// Marks a replica as restarted once it is active in a view.
+  /// Tells the invariant checker that a replica has recovered, if `observation` shows that it is
+  /// active in a view.
   ///
-  /// A replica that has lost its state counts as crashed until it is active again (Viewstamped
-  /// Replication Revisited, §4.3).
+  /// A replica that has lost its state counts as crashed until then (Viewstamped Replication
+  /// Revisited, §4.3).
   private mutating func recordRecovery(_ observation: PBFT.Observation, of owner: Principal) {
     guard case .view(_, active: true, _) = observation, case .replica(let replica) = owner else {
       return
@@ -178,8 +181,8 @@ extension World {
 
   /// Returns the slot of a replica's or client's timer in the event queue.
   ///
-  /// This method is inlined because a call would copy the whole `World`. The same applies to every
-  /// read-only method that runs for each event.
+  /// Like other non-mutating methods on the hot path, it is inlined because a call would copy the
+  /// whole `World`.
   @inline(__always)
   func timerSlot(_ owner: Principal, _ name: TimerName) -> Int {
     if actsAsTwin, case .replica(let replica) = owner { return twinTimerSlot(replica, name) }

@@ -58,8 +58,10 @@ extension Replica: AdversaryHost {
   func validationError(for plan: Equivocation) -> CommandError? { plan.validationError(for: self) }
 }
 
-/// VR and Multi-Paxos adversaries send no extra responses, and a fault can be injected whatever
-/// state the replica is in.
+/// Lets an adversary control a VR or Multi-Paxos replica.
+///
+/// Unlike in PBFT, the adversary sends no extra responses to received messages, and the replica's
+/// state never rules out a fault.
 extension FaultyNodeContext: AdversaryHost {
   func outgoing(
     _ message: Message, to recipient: Principal, through adversary: inout any Adversary,
@@ -83,10 +85,10 @@ extension FaultyNodeContext: AdversaryHost {
 }
 
 extension World {
-  /// Returns the replica state that adversaries read.
+  /// Returns the state of `replica` for an adversary to read.
   ///
-  /// A Byzantine replica may run as two copies. While the second copy (the twin) is acting, its
-  /// state is returned.
+  /// If a Byzantine replica runs as two copies, this is the state of the copy that is handling the
+  /// current event.
   func adversaryHost(_ replica: ReplicaID) -> any AdversaryHost {
     guard usesOtherProtocol else { return activeCopy(of: replica) }
     let twin: AnyNode? = actsAsTwin ? twins[replica.index]?.anyNode : nil

@@ -1,7 +1,7 @@
 /// A 64-bit hash of a simulation's state, for display and comparison, such as `~a41fc09e5b2d7716`.
 ///
 /// Equal states have equal hashes in every process and on every machine. Two different states
-/// collide with a probability of 1 in 2⁶⁴.
+/// collide with a probability of about 1 in 2⁶⁴.
 public struct StateHash: Hashable, Sendable, CustomStringConvertible {
   public let bits: UInt64
 

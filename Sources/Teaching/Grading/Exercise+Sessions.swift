@@ -7,8 +7,10 @@ internal import Simulation
 /// Grading of saved sessions, by replaying the student's commands from the original exercise's
 /// starting state.
 extension Exercise {
-  /// Returns whether the session belongs to this exercise, even if it was saved with an older or
-  /// newer version of the exercise.
+  /// Returns whether the session belongs to this exercise.
+  ///
+  /// A matching title or task text is enough, so the session may come from another version of the
+  /// exercise.
   func matchesScenario(of session: SubmittedSession) -> Bool {
     guard let task = session.scenario.exercise?.assignment else { return false }
     return (scenario.title != nil && session.scenario.title == scenario.title)

@@ -31,7 +31,7 @@ struct EventLoop {
   private var overwritableFiles: OverwritableFiles
   private let stateFolder: StateFolder?
   private var solvedExercisesFile: SolvedExercisesFile?
-  /// The last saved screenshot as SVG, and the names of its files.
+  /// The SVG text of the last screenshot, and the names of the files that it was saved to.
   var lastScreenshot: (svg: String, names: [String])?
 
   init(
@@ -91,8 +91,8 @@ struct EventLoop {
   private mutating func runUntilQuit(_ console: inout Console) -> QuitReason? {
     _ = model.update(.resize(console.size))
     let firstFrame = draw(model, console.size)
-    // A local terminal has reported its background colour by this point, so the first frame gets
-    // the right theme.
+    // The theme depends on the terminal's background colour, which was requested earlier. A local
+    // terminal has usually replied by now, in time for the first frame.
     if let background = console.takeBackgroundReply() { _ = model.update(background) }
     console.present(firstFrame, theme: model.preferences.theme)
     loadDemoList()
@@ -129,7 +129,10 @@ struct EventLoop {
     }
   }
 
-  /// Whether a Ctrl-C was probably meant for a long command that finished less than a second ago.
+  /// Returns whether a Ctrl-C was probably meant for a long command that finished less than a
+  /// second ago.
+  ///
+  /// If so, it shows a notice, and the next Ctrl-C quits.
   private mutating func isLateInterrupt() -> Bool {
     guard let workEnd, workEnd.duration(to: .now) < .seconds(1) else { return false }
     self.workEnd = nil
@@ -194,7 +197,8 @@ struct EventLoop {
     quitReason = reason
   }
 
-  /// Writes new commands to the journal, and shows a notice when autosave fails or recovers.
+  /// Autosaves new commands and the list of solved exercises, and shows a notice when autosave
+  /// fails or recovers.
   mutating func writeJournal() {
     switch journal?.record(model) {
     case .failed(let problem):
@@ -212,7 +216,9 @@ struct EventLoop {
     }
   }
 
-  /// Writes the final journal entries; a failure is reported once the terminal has been restored.
+  /// Autosaves the session for the last time, and reports any failure on stderr.
+  ///
+  /// The report appears once the terminal has been restored.
   mutating func flushJournal() {
     _ = journal?.record(model, isLast: true)
     if let problem = journal?.lastWriteError {
@@ -276,7 +282,7 @@ struct EventLoop {
   /// Finishes the current session's autosave journal.
   ///
   /// Returns text that says whether the session was saved, for the caller to append to its next
-  /// notice.
+  /// notice. The text is empty if there is nothing to report.
   private mutating func closeJournal() -> String {
     _ = journal?.record(model, isLast: true)
     if let journal { model.library.isAutosaved = journal.lastWriteError == nil }
@@ -305,8 +311,8 @@ struct EventLoop {
       }
       let autosaveNote = closeJournal()
       switchToRun(loadedRun, from: path)
-      // A later save may overwrite this file only if the file is a saved session (not a scenario)
-      // and was loaded in full.
+      // A later save may overwrite this file only if nothing would be lost. The file must be a
+      // saved session (not a scenario) that has no comments and was replayed exactly and in full.
       overwritableFiles =
         loadedRun.canResaveLosslessly && line == nil ? overwritableSource : OverwritableFiles()
       return (autosaveNote, loadedRun.report)

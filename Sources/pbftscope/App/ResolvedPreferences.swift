@@ -10,7 +10,8 @@ struct ResolvedPreferences {
   /// The errors in the settings file, one line each.
   let settingsErrors: [String]
 
-  /// The theme to use until the terminal has reported its background colour.
+  /// The theme that the user chose, or else a guess to use until the terminal has reported its
+  /// background colour.
   var theme: Theme {
     displayPreferences.theme ?? Themes.matching(ProcessInfo.processInfo.environment["COLORFGBG"])
   }

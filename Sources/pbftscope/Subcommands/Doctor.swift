@@ -25,8 +25,7 @@ struct Doctor: ParsableCommand {
     if terminalInfo.error != nil { throw ExitCode(1) }
   }
 
-  /// One line of the report, with a topic such as `terminal`, a text, and whether it reports a
-  /// problem.
+  /// One line of the `doctor` report, on a topic such as `terminal`.
   private struct Diagnostic {
     var isProblem = false
     let topic, text: String

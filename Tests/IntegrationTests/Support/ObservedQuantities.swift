@@ -1,12 +1,14 @@
 import PBFT
 import Simulation
 
-/// Records which kinds of value, such as a view or a vote count, have appeared in the results of
-/// each protocol rule.
+/// Records which values, such as a view number or a vote count, each protocol rule reports when it
+/// checks a message.
 struct ObservedQuantities: Sendable {
   private var quantities: [Rule: Set<Quantity>] = [:]
-  /// The rules that reported undeclared values or reported values in the wrong order, with one
-  /// example for each rule.
+  /// An example of wrong output for each rule whose reported values do not match its `quantities`
+  /// list.
+  ///
+  /// Either a value is not in that list, or the values are in a different order.
   private(set) var mismatches: [Rule: Values] = [:]
 
   subscript(rule: Rule) -> Set<Quantity> { quantities[rule] ?? [] }

@@ -4,11 +4,11 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// A long operation runs a few steps at a time (in slices), which must give the same result as
-/// running it all at once.
+/// A long operation runs a few steps at a time, which must give the same result as running it all
+/// at once.
 @Suite struct `Running long operations a few steps at a time` {
   @Test(arguments: 0..<4)
-  func `an operation gives the same history and output whether run incrementally or at once`(
+  func `commands give the same history and output when run a few steps at a time as all at once`(
     shard: Int
   )
     throws
@@ -65,7 +65,7 @@ import Testing
     #expect(interruptionCount > 3 || Seeds.fromEnvironment != nil)
   }
 
-  @Test func `an interrupted run ends in the same state as a shorter run`() throws {
+  @Test func `a run interrupted after 700 steps ends in the same state as a run of exactly 700 steps`() throws {
     var interruptedHistory = History(Configuration(seed: 5, scheme: .ideal))
     try interruptedHistory.perform(.load(every: .milliseconds(80)))
     var shorterHistory = interruptedHistory
@@ -78,7 +78,7 @@ import Testing
     #expect(interruptedHistory.branches.map(\.end) == shorterHistory.branches.map(\.end))
   }
 
-  @Test func `an unfinished search leaves the history at its starting step`() throws {
+  @Test func `an unfinished search for a violation does not change the simulation's current step`() throws {
     var history = History(Configuration(seed: 5, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(80)))
     try history.perform(.forward(1_500))
@@ -95,7 +95,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `reading a session incrementally gives the same result or error as reading it at once`(
+  func `loading a saved session in parts gives the same result or error as loading it at once`(
     shard: Int
   )
     throws
@@ -135,12 +135,11 @@ import Testing
   }
 }
 
-/// Runs an operation a random number of steps (a slice) at a time, and decides at random when to
-/// interrupt it.
+/// Runs an operation in groups of 1 to 12 steps, and may interrupt it at random between two groups.
 struct RandomSlicer {
   private var generator: SyntaxGenerator
-  /// The N in the 1-in-N chance of an interruption after each group of steps; nil means no
-  /// interruptions.
+  /// How often to interrupt: 3 means a one-in-three chance after each group of steps, and nil means
+  /// never.
   private let interruptionOdds: Int?
   private(set) var sliceCount = 0
   private(set) var interruptionCount = 0

@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct `The table of votes towards each quorum` {
   @Test(arguments: 0..<4)
-  func `every vote status and count in the quorum table matches the trace`(_ part: Int) throws {
+  func `every vote status and count in the quorum table matches the messages of a random run`(_ part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 24) {
       var randomRun = RandomQuorumRun(seed)
       for _ in 0..<30 {
@@ -20,7 +20,7 @@ import Testing
     }
   }
 
-  @Test func `running totals of votes and messages match a full recount on every history branch`()
+  @Test func `running totals of votes and messages match a full recount, even after rewinding`()
     throws
   {
     for seed in Seeds.part(0, of: 1, outOf: 6) {
@@ -195,7 +195,7 @@ struct RandomQuorumRun {
     if let traceEvents = try? history.perform(command) { referenceTable.record(traceEvents) }
   }
 
-  /// Injects a random fault and advances time.
+  /// Randomly submits a request and injects or repairs faults, and then runs up to 25 steps.
   mutating func injectFaults() {
     let world = history.world
     let client = randomSource.element(of: world.clients).id
@@ -278,8 +278,9 @@ struct RandomQuorumRun {
     {
       return "reaches 2f, and is not prepared"
     }
-    // Skip faulty replicas. A faulty replica's log holds the votes that it would have sent if it
-    // were correct, not the votes that it really sent.
+    // Skip restarted replicas, which the reference table does not model, and faulty replicas. A
+    // faulty replica's log holds the votes that it would have sent if it were correct, not the
+    // votes that it really sent.
     guard referenceTable.isModelled(replica.id), !history.world.isFaulty(replica.id) else {
       return nil
     }

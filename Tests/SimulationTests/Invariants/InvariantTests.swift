@@ -3,7 +3,7 @@ import Testing
 
 @testable import Simulation
 
-/// Checks that each service invariant detects a deliberate violation and accepts correct behaviour.
+/// Checks that the service invariants detect deliberate violations and accept correct behaviour.
 @Suite struct `Invariants of the service` {
   private static let configuration = Configuration(scheme: .ideal)
 
@@ -141,7 +141,7 @@ import Testing
       })
   }
 
-  @Test func `the watermark invariant trusts only valid checkpoint certificates`() throws {
+  @Test func `the invariant checker advances the watermarks only on a valid checkpoint certificate`() throws {
     var checker = InvariantChecker(settings: Settings(), clients: 1, discardsOldRecords: false)
     _ = checker.checkStableCheckpoint(proof(5, of: [r0, r1, r2]), at: r1)
     // These certificates are invalid, so they do not move the watermarks even if R1 accepts them.
@@ -183,7 +183,7 @@ import Testing
     #expect(invariantNames(of: violations) == ["stable-held"])
   }
 
-  @Test func `two checkpoints that become stable in one step each report their own watermarks`()
+  @Test func `when two checkpoints become stable at once, the trace shows the watermarks after each`()
     throws
   {
     let settings = Settings(
@@ -216,7 +216,7 @@ import Testing
     #expect(checkpointsByStep.values.contains { $0.count == 2 }, "nowhere two at once")
   }
 
-  @Test func `a checker that discards old records still checks recent requests`() {
+  @Test func `the invariant checker still checks recent requests after it has forgotten old ones`() {
     var checker = InvariantChecker(settings: Settings(), clients: 1, discardsOldRecords: true)
     let signer = Self.configuration.signer(of: .client(alice))
     var requests: [Request] = []

@@ -162,10 +162,10 @@ struct ReferenceAnswers {
     sequences.isEmpty ? "nothing" : sequences.map { "seq \($0.number)" }.joined(separator: ", ")
   }
 
-  /// A description of the set O of a NEW-VIEW.
+  /// The set O of a NEW-VIEW as text, such as `1:A 2:null`.
   ///
-  /// Each sequence number between the latest stable checkpoint and the highest certificate gets the
-  /// request prepared in the highest view, or null.
+  /// O covers the sequence numbers above min-s, up to max-s. Each one gets the request that was
+  /// prepared for it in the highest view, or null if there is none.
   private var newViewProposalsText: String {
     let viewChangeSenders = questionParameters.otherReplicas.map { world.replicas[$0.index] }
     let minS = viewChangeSenders.map(\.stableProof.sequence.number).max() ?? 0

@@ -1,7 +1,6 @@
-/// The state of a replica's view-change timer, with the event that it waits for or the reason why
-/// it is stopped.
+/// Whether a replica's view-change timer is running or stopped, and why.
 ///
-/// Only the simulation knows the expiry time.
+/// The expiry time is not included, because the simulation tracks it and the replica does not.
 public enum TimerState: Hashable, Sendable {
   /// The timer is running.
   case runs(Replica.RunningTimer.Purpose)
@@ -17,18 +16,18 @@ public enum TimerState: Hashable, Sendable {
     /// The rule `timer-on-request` is disabled, and the primary has proposed none of the waiting
     /// requests.
     case nothingProposed
-    /// A state transfer is in progress.
+    /// The replica is fetching state from other replicas (state transfer).
     case transfers
-    /// The replica has too few VIEW-CHANGEs for the view that it is changing to, or for higher
-    /// views.
-    case fewViewChanges(have: Int, need: VoteRequirement)
-    /// The timer could run but has not been started.
+    /// The replica is changing views and does not have a quorum of VIEW-CHANGEs yet.
     ///
-    /// This happens after the user enables or disables a rule, or after an expiry with the rule
-    /// `timeout` disabled.
+    /// VIEW-CHANGEs for higher views count towards this quorum.
+    case fewViewChanges(have: Int, need: VoteRequirement)
+    /// Nothing prevents the timer from running, but it has not been started.
+    ///
+    /// This can happen after the user enables or disables a protocol rule, or if the timer expires
+    /// while the rule `timeout` is disabled.
     case unset
-    /// Every waiting request is blocked by an earlier request from the same client that has not
-    /// arrived.
+    /// No waiting request can execute, because its client's previous requests have not all arrived.
     case earlierRequestMissing
   }
 }
@@ -50,15 +49,16 @@ extension Replica {
   @inline(__always)
   var reasonNotToStartTimer: TimerState.InactiveReason? {
     guard isActive else {
-      // The wait for the NEW-VIEW starts with 2f + 1 VIEW-CHANGEs for this view or higher ones (§4.5.2).
+      // During a view change, the timer starts once the replica has 2f + 1 VIEW-CHANGEs (§4.5.2).
+      // VIEW-CHANGEs for higher views count too.
       let viewChangeCount = viewChanges.count { [view] in $0.view >= view }
       let requirement = settings.voteRequirement(for: .quorum)
       return viewChangeCount >= requirement.effectiveCount || isOff(.newViewTimer)
         ? nil : .fewViewChanges(have: viewChangeCount, need: requirement)
     }
-    // In the paper only backups run the timer (§4.4). Here the primary runs it too once f other
-    // replicas have requested a higher view, because the remaining backups may have executed the
-    // request and so never time out.
+    // In the paper only backups run the timer (§4.4). Here the primary runs it too, once f other
+    // replicas have requested a higher view. Otherwise the view change could stall: the remaining
+    // backups may have executed the request, and then they never time out.
     if isPrimary, !othersRequestHigherView { return .leads }
     // A delay caused by this replica's own state transfer is not the primary's fault (not in the
     // paper).

@@ -1,19 +1,20 @@
 internal import Evidence
 internal import PBFT
 
-/// The columns of a view-change table that fit in a given width, and their positions.
+/// The layout of the table of VIEW-CHANGE messages: which columns fit in a given width, and where
+/// they go.
 ///
-/// As space shrinks, the sequence-number columns get narrower, then delivery statuses are shown as
-/// symbols instead of words. Finally, only the columns near the selection are shown. The new
-/// primary's column is always shown.
+/// To save space, the layout narrows the sequence-number columns, shows delivery statuses as
+/// symbols instead of words, and hides the columns far from the selection. The new primary's column
+/// is always shown.
 struct ViewChangeColumns {
   /// The horizontal ranges of the sender column and the checkpoint column.
   ///
   /// In VR, the checkpoint column shows the last view in which the sender operated normally.
   let senderRange, checkpointRange: Range<Int>
   let sequenceColumns: [(n: SequenceNumber, span: Range<Int>)]
-  /// The horizontal range of a message's contents, from the checkpoint column to the vertical
-  /// divider.
+  /// The horizontal range that shows what each VIEW-CHANGE contains: the checkpoint column and the
+  /// sequence-number columns.
   let contentsRange: Range<Int>
   let deliveryColumns: [(column: ViewChangeTable.Column, span: Range<Int>)]
   /// Whether the sequence-number columns have space for the long forms: `seq 5` instead of `5`, and
@@ -29,8 +30,9 @@ struct ViewChangeColumns {
   struct PreferredWidths {
     let sender, checkpoint: Int
     let wideEntry, narrowEntry: Int
-    /// The width of the area between the senders' names and the vertical divider, which holds
-    /// headings, timers and remarks.
+    /// The combined width of the checkpoint and sequence-number columns.
+    ///
+    /// Headings, timers and remarks are written across these columns.
     let contents: Int
     let deliverySymbol: Int
   }

@@ -7,8 +7,8 @@ import Testing
 @testable import Screens
 
 @Suite("Rendering of the Ladder tab") struct LadderPictureTests {
-  /// Returns a driver in which messages are lost, held, duplicated, delayed, rejected and
-  /// reordered.
+  /// Returns the interface under test after a run in which messages were lost, held, duplicated,
+  /// delayed, rejected and reordered.
   static func driverWithFaults() throws -> ScreenDriver {
     var driver = try ScreenDriver()
     driver.press(.step, times: 6)
@@ -35,7 +35,7 @@ import Testing
   }
 
   @Test(arguments: [12, 120])
-  func `the sequence diagram's selected row shows its full timestamp, even late in a run`(
+  func `the selected row of the sequence diagram shows a long timestamp without truncation`(
     _ seconds: Int
   ) throws {
     var driver = try ScreenDriver()
