@@ -7,13 +7,13 @@ package import Simulation
 ///
 /// Digests appear under the same labels (A, B, …) as on screen.
 package struct EventFormatter: Hashable, Sendable {
-  /// The digests that are named A, B, …, in the order of their first PRE-PREPARE.
+  /// The digests that are named A, B, …, in the order in which they were first proposed.
   package var labelledDigests: DigestList
   package var cluster: Cluster
   /// The settings that affect the wording, such as the use of MACs.
   ///
-  /// Read the cluster size from `cluster` instead, because that property is updated after a
-  /// reconfiguration.
+  /// The cluster size in these settings is out of date after a reconfiguration; use `cluster` for
+  /// the size.
   package var settings: Settings = Settings()
   /// The protocol whose events are formatted.
   package var `protocol` = ReplicationProtocol.pbft
@@ -23,8 +23,9 @@ package struct EventFormatter: Hashable, Sendable {
   /// Whether times are rounded to a hundredth of a second, as on screen, instead of exact to the
   /// microsecond.
   package var roundsTimes: Bool
-  /// Whether messages use the stable notation of the plain-text trace, which writes `n1` instead of
-  /// `seq 1`.
+  /// Whether messages are written as in the plain-text trace, with `n1` instead of `seq 1`.
+  ///
+  /// The trace's notation must stay stable.
   var usesTraceNotation: Bool = false
 
   package init(
@@ -52,7 +53,7 @@ package struct EventFormatter: Hashable, Sendable {
     cluster = members.cluster
   }
 
-  /// Returns a digest's display name: a letter (A, B, …), `null`, `made-up` if it is fabricated, or
+  /// Returns a digest's display name: a letter (A, B, …), `null`, `made-up` for `bogusDigest`, or
   /// else four hexadecimal digits.
   package func name(of digest: Digest) -> String {
     if digest == Batch.null.digest { return nullRequestName }
@@ -67,8 +68,8 @@ package struct EventFormatter: Hashable, Sendable {
 
   /// Returns whether `digest` should be displayed as "made-up".
   ///
-  /// This is true for the fixed fake digest that faulty nodes use, until a primary proposes that
-  /// digest and it gets a letter (A, B, …) like any request.
+  /// This applies to `bogusDigest`, the fake digest that faulty nodes send. Once a primary has
+  /// proposed it, it is displayed as a letter like any other digest.
   package func isMadeUp(_ digest: Digest) -> Bool {
     digest == Self.bogusDigest && labelledDigests.firstIndex(of: digest) == nil
   }

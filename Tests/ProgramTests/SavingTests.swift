@@ -75,8 +75,8 @@ extension RealProgram {
       }
       #expect(finalSteps.sorted() == [7, 11])
 
-      // A title added to the file by hand survives saving, even though the file has no scenario
-      // commands.
+      // Add a title to the saved file. Loading and saving must keep the title, even though it is
+      // the only line before the recorded session.
       let textWithTitle =
         "title \"By hand\"\n" + (try String(contentsOfFile: path, encoding: .utf8))
       try textWithTitle.write(toFile: path, atomically: false, encoding: .utf8)
@@ -115,7 +115,7 @@ extension RealProgram {
     }
 
     @Test
-    func `a small screen shows the whole suggestion to load the valid part of a damaged file`()
+    func `the hint on how to load part of a damaged file is not cut off on a small screen`()
       async throws
     {
       var mirror = try await MirroredTerminal.started()
@@ -142,7 +142,7 @@ extension RealProgram {
       try await mirror.terminal.waitForText("step 1/1")
     }
 
-    @Test func `saved lesson progress is ignored if it records the second pause but not the first`()
+    @Test func `saved lesson progress is ignored if it skips an earlier part of the lesson`()
       async throws
     {
       let mirror = try await MirroredTerminal.started()
@@ -242,10 +242,10 @@ extension MirroredTerminal {
 }
 
 extension Model {
-  /// Checks that the program in the terminal has just opened this model's session.
+  /// Checks that the running program has just opened this model's session.
   ///
-  /// Returns the terminal together with a new model of that session, for comparing their screens.
-  /// If `arguments` is not nil, the program is first restarted with those arguments.
+  /// If `arguments` is not nil, the program is first restarted with those arguments. Use the
+  /// returned terminal for further key presses and screen checks.
   fileprivate func expectOpened(
     in mirror: MirroredTerminal, _ arguments: String? = nil, message: String = "loaded: "
   ) async throws -> MirroredTerminal {
@@ -258,7 +258,7 @@ extension Model {
     var reopenedMirror = MirroredTerminal(
       terminal: mirror.terminal, model: model, size: mirror.size)
     try reopenedMirror.resize(columns: mirror.size.columns, rows: mirror.size.rows)
-    // The next key press clears the status message.
+    // Press a key to clear the "loaded" message before comparing the screens.
     if arguments == nil { try reopenedMirror.press(.escape, "Escape") }
     try await reopenedMirror.waitUntilScreenMatches()
     return reopenedMirror

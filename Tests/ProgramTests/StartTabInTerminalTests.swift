@@ -11,7 +11,7 @@ extension RealProgram {
   @Suite struct `The Start tab in a terminal` {
     @Test
     func
-      `each demo or new cluster started from the Start tab gets its own autosave journal`()
+      `each demo or cluster opened from the Start tab is autosaved to a separate file`()
       async throws
     {
       let mirror = try await MirroredTerminal.started(
@@ -20,7 +20,7 @@ extension RealProgram {
       try terminal.type("2c")
       try await terminal.waitForText("R2 ✗ CRASHED")
 
-      // The open demo, Lesson 2, is selected, and Lesson 1 is above it.
+      // The Start tab selects the demo that is open, Lesson 2. Move up to open Lesson 1.
       try terminal.type("S")
       try await terminal.waitForText("►Lesson 2 ")
       try await terminal.waitForText("open now")
@@ -38,7 +38,7 @@ extension RealProgram {
       try terminal.type("n")
       try await terminal.waitForText("step 1/1")
 
-      // Move past the exercises and the common questions to the cluster settings.
+      // Open the Start tab, and move to its section of cluster settings.
       try terminal.type("SE")
       try terminal.press("Tab", "Tab")
       try await terminal.waitForText("►n ")

@@ -17,7 +17,7 @@ import Testing
     return decoder.takeInputs()
   }
 
-  @Test func `many queued inputs can be read in order, a limited number at a time`() {
+  @Test func `queued key presses can be read in order, in batches of a given size`() {
     var decoder = InputDecoder()
     decoder.feed(Array("abcde".utf8))
     var batches: [[Input]] = []
@@ -26,13 +26,14 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `the right arrow key is decoded after any two preceding bytes`(isLatin1: Bool) {
+  func `two arbitrary bytes of input never corrupt a following right arrow key`(isLatin1: Bool) {
     for first in UInt8.min...UInt8.max {
       for second in UInt8.min...UInt8.max {
         let inputsFromOneChunk = inputs([first, second] + Self.rightArrow, isLatin1: isLatin1)
         let inputsFromSeparateChunks = inputs(
           [first], [second], Self.rightArrow, isLatin1: isLatin1)
-        // Some terminals send Alt-Right as Esc followed by Right, which decodes as those two keys.
+        // This holds even if the preceding byte is Esc. Some terminals send Alt-Right as Esc
+        // followed by Right, which decodes as two keys.
         #expect(inputsFromOneChunk.last == .key(.right), "\(first) \(second)")
         #expect(inputsFromSeparateChunks.last == .key(.right), "\(first), \(second)")
         #expect(inputsFromOneChunk.count <= 3 && inputsFromSeparateChunks.count <= 3)
@@ -51,7 +52,7 @@ import Testing
     }
   }
 
-  @Test func `a byte above 127 decodes as a character in Latin-1, and invalid UTF-8 is ignored`() {
+  @Test func `a non-ASCII byte is a character in Latin-1 mode, but invalid UTF-8 is otherwise ignored`() {
     #expect(inputs([0xE9], isLatin1: true) == [.key(.character("é"))])
     #expect(inputs([0xE9]).isEmpty)
     // These invalid UTF-8 sequences are an overlong encoding of a space, a lone surrogate, and a
@@ -123,7 +124,7 @@ import Testing
     }
   }
 
-  @Test func `the terminal's background-colour report can be read ahead of queued key presses`() {
+  @Test func `reading the terminal's background-colour report leaves key presses in the queue`() {
     var decoder = InputDecoder()
     decoder.feed("ab\u{1B}]11;rgb:f/f/f\u{7}c".utf8)
     #expect(decoder.takeBackgroundReply() == .background(isLight: true))
@@ -163,7 +164,8 @@ import Testing
       decoder.feed(bytes[splitIndex...])
       #expect(decoder.takeInputs() == [.paste("quit\n节 1"), .key(.character("q"))])
     }
-    // The same timeout applies wherever a paste stalls, even inside its end marker.
+    // The decoder waits 10 seconds for the rest of an incomplete paste, even if the input breaks
+    // off inside the closing escape sequence.
     for splitIndex in 6..<(bytes.count - 1) {
       var decoder = InputDecoder()
       decoder.feed(bytes[..<splitIndex])

@@ -37,7 +37,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   /// The highest sequence number that the primary has announced as committed.
   var lastAnnouncedCommit = SequenceNumber.zero
   /// The number of times that the primary has resent COMMIT to lagging backups since it last
-  /// executed a log entry.
+  /// executed a log entry or reconnected.
   var commitResendCount = 0
 
   // View-change state
@@ -130,6 +130,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   /// The last sequence number in the log, *n* in the VR paper.
   public var logEnd: SequenceNumber { SequenceNumber(entries.count) }
   public var state: Snapshot { executor.state }
+  /// The queued requests that have not been executed yet, at most one per client.
   public var waiting: [Request] { executor.waitingRequests }
   public var primary: ReplicaID { settings.primary(of: view) }
   public var isPrimary: Bool { primary == id }
@@ -139,11 +140,12 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   var currentView: View { view }
   static var heartbeatKinds: [Message.Kind] { [.prepare, .commit, .startView] }
 
-  /// Replaces the replica's signing key with another key of its own.
+  /// Replaces the signer with another one that signs for the same replica.
   public mutating func use(_ signer: Signer) { executor.signer = signer }
 
-  /// Applies new settings, commits any log entries that can commit under those settings, and
-  /// updates the timers.
+  /// Applies new settings and updates the timers.
+  ///
+  /// An active primary also commits any log entries that can commit under the new settings.
   public mutating func use(_ settings: Settings, into effects: inout [Effect]) {
     executor.settings = settings
     if isLeader { commit(&effects) }

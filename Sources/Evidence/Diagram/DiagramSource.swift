@@ -32,7 +32,7 @@ package struct DiagramSource: Sendable {
 
   /// Starts recording at the current step of `history`.
   ///
-  /// The diagrams show that step with the number `step`.
+  /// `step` is the step number that the diagrams show for this starting point.
   package init(_ history: History, at step: Int) {
     let world: World = history.world
     sequenceDiagramRows = SequenceDiagramChunk(from: step + 1)
@@ -43,9 +43,10 @@ package struct DiagramSource: Sendable {
     lastRecordedStep = history.step
   }
 
-  /// Records the events since the last call, and gives them all the step number `step`.
+  /// Records the events that have occurred in `history` since the last call.
   ///
-  /// This lets a second simulation, run for comparison, use the main simulation's step numbers.
+  /// The events are all renumbered to `step`. This lets two simulations that are being compared
+  /// share the same step numbers.
   package mutating func recordNewEvents(_ history: History, at step: Int) {
     guard lastRecordedStep < history.step else { return }
     let world: World = history.world
@@ -70,7 +71,7 @@ package struct DiagramSource: Sendable {
     principals.firstIndex(of: node).map { healthChanges[$0] } ?? []
   }
 
-  /// Returns a node's fault status at `step`, or nil if the node is not in the cluster.
+  /// Returns a node's fault status at `step`, or nil if the node is unknown.
   package func health(of node: Principal, at step: Int) -> Health? {
     let entries: [Health] = health(of: node)
     return entries.last { $0.step <= step } ?? entries.first

@@ -4,8 +4,10 @@ internal import Simulation
 /// Explains why no view has a quorum of active replicas, or why one replica is in a different view
 /// from the rest (§4.4).
 extension WaitAnalyser {
-  /// Explains why no view has an active quorum, by examining the view that most correct replicas
-  /// are in or changing to.
+  /// Explains why no view has an active quorum.
+  ///
+  /// It examines the most common view among the correct replicas. If view changes are under way
+  /// only to other views, it examines the highest of those instead.
   mutating func whyNoActiveView() -> Reason {
     let firstView: View = View(0, in: world.members.epoch)
     let runningInEpoch: [Replica] = runningMembers.filter { $0.view >= firstView }
@@ -71,6 +73,8 @@ extension WaitAnalyser {
   }
 
   /// Explains why a replica has too few VIEW-CHANGEs to start its timer for the NEW-VIEW.
+  ///
+  /// The result is empty if this has already been explained.
   mutating func whyFewViewChanges(_ replica: Replica) -> [Reason] {
     guard answeredQuestions.insert(.viewChanges(replica.id)).inserted else { return [] }
     return [

@@ -12,29 +12,29 @@ package struct Remedies: Hashable, Sendable {
 /// Finds the commands that unblock a stalled request or sequence number, by trying them on a copy
 /// of the simulation.
 extension World {
-  /// The simulated time that a suggested command is given to end the stall when it is tried out.
+  /// How long to simulate when testing whether a suggested command ends the stall.
   private static let trialDuration = Duration.seconds(10)
 
   /// Returns the commands that may bring sequence number `n` to the given phase at a replica.
   ///
-  /// If one command is enough on its own, it comes first.
+  /// If a test run shows that one command is enough on its own, that command comes first.
   package func remedies(
     for reason: Reason, _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID
   ) -> Remedies {
-    // Executing `n` also counts as success. The replica may have reached the phase in an earlier
-    // view, or may skip it by state transfer.
+    // Executing `n` also counts as success, because the replica may never enter the requested
+    // phase: it may have passed it in an earlier view, or may catch up by state transfer.
     let goals = [milestone.condition(n, replica), .executed(n, nil, .replica(replica))]
     return remedies(for: reason, until: goals.filter { !holds($0) })
   }
 
   /// Returns the commands that may make one of `goals` true.
   ///
-  /// If waiting is enough, the only command is to keep running. Otherwise the list starts with a
-  /// command that succeeded on a copy of the simulation, followed by the other commands that
-  /// `reason` suggests.
+  /// If waiting is enough, the result is a single `run until` command. Otherwise it lists the
+  /// commands that `reason` suggests. If some command reaches a goal on a copy of the simulation,
+  /// that command comes first.
   package func remedies(for reason: Reason, until goals: [Condition]) -> Remedies {
     var scratchWorld = self
-    // Real signatures dominate the running time and do not affect the outcome.
+    // Use simulated signatures, which are much faster than real ones and give the same outcome.
     scratchWorld.use(.ideal)
     for goal in goals where scratchWorld.reaches(goal) {
       return Remedies(commands: [.runUntil(goal, within: nil)], isFirstSufficient: true)

@@ -16,7 +16,7 @@ package struct AttackExplanation: Sendable {
   /// One command of the attack, with the events that replaying it produced.
   struct ReplayedStep {
     let command: Command
-    /// The simulation's step before the command.
+    /// The simulation's step number just before the command ran.
     let startStep: Int
     let events: [TraceEvent]
     /// Whether an in-flight message was about to arrive when the command ran.
@@ -80,9 +80,10 @@ package struct AttackExplanation: Sendable {
       + world.formatter.sentence(violation)
   }
 
-  /// Returns the opening words of the explanation's last sentence.
+  /// Returns the text that precedes "… is true" in the sentence that says that the attack's goal is
+  /// reached.
   ///
-  /// If a simulation event achieved the attack's goal, these words describe that event.
+  /// It is normally just "now". After a `run until` command, it first describes the last event.
   private static func finalSentenceOpening(of step: ReplayedStep, in world: World) -> String {
     guard case .runUntil = step.command else { return "now " }
     return Narrator(world).clauses(step.events.filter { $0.step == world.step })[0] + ". Now "
@@ -99,10 +100,10 @@ package struct AttackExplanation: Sendable {
 
   package var lines: [String] { sentences.map(\.text) + [caveat].compactMap { $0 } }
 
-  /// Splits the steps into index ranges: one for each action of the attacker, and one for each
-  /// period in which the simulation just runs.
+  /// Groups the steps into index ranges: one for each action of the attacker, and one for each wait
+  /// between actions.
   ///
-  /// Consecutive identical requests share a range.
+  /// If an action is repeated after a wait, both occurrences and the wait form one range.
   private static func ranges(of steps: [Attack.Step]) -> [Range<Int>] {
     var ranges: [Range<Int>] = []
     for (index, step) in steps.enumerated() {
@@ -122,7 +123,8 @@ package struct AttackExplanation: Sendable {
 }
 
 extension Condition {
-  /// The sequence number that the condition refers to, if any.
+  /// The sequence number, if this condition tests the progress of a single sequence number;
+  /// otherwise nil.
   fileprivate var sequence: SequenceNumber? {
     switch self {
     case .phase(_, let n, _, _), .tentative(let n, _, _), .rolledBack(let n, _, _): n
@@ -131,7 +133,7 @@ extension Condition {
     }
   }
 
-  /// Whether this condition, or a part of it, tests for `violation`.
+  /// Whether this condition tests for `violation`, directly or inside `and`, `or` or `among`.
   fileprivate func matches(_ violation: Violation) -> Bool {
     switch self {
     case .violated(let invariant): invariant == nil || invariant == violation.invariant

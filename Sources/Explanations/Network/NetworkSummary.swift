@@ -13,7 +13,7 @@ package struct NetworkSummary: Equatable, Sendable {
   package private(set) var otherFaults: [ActiveLinkFault] = []
   /// All link endpoints: the replicas, then the clients.
   ///
-  /// A replica that runs twice is followed directly by its second copy (its twin).
+  /// If the `twin` command has cloned a replica, the clone comes directly after the original.
   package let endpoints: [LinkEndpoint]
   package let timeoutOverrides: [TimeoutOverride]
   /// The link faults grouped by the command that caused them, the most severe first.
@@ -45,8 +45,8 @@ package struct NetworkSummary: Equatable, Sendable {
     func areConnected(_ first: LinkEndpoint, _ second: LinkEndpoint) -> Bool {
       !isCut(first, second) && !isCut(second, first)
     }
-    // The two copies of a replica that runs twice have no link between them, so they may be on the
-    // same or different sides of a partition.
+    // A replica and its clone (see the `twin` command) have no link to cut, so they always count as
+    // disconnected here.
     func areApart(_ first: LinkEndpoint, _ second: LinkEndpoint) -> Bool {
       first.principal == second.principal || (isCut(first, second) && isCut(second, first))
     }

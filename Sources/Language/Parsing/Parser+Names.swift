@@ -133,7 +133,9 @@ extension Parser {
         "a view such as v1"))
   }
 
-  /// Parses a view that is written with its epoch, such as `1.2` or `v1.2`; nil for any other text.
+  /// Parses text such as `1.2` or `v1.2`, which means view 2 of membership epoch 1.
+  ///
+  /// Returns nil if the text has another form, or if the epoch is not between 1 and 1,000,000.
   static func epochQualifiedView(_ text: String) -> View? {
     let parts = (["v", "b"].contains(text.first?.lowercased()) ? text.dropFirst() : text[...])
       .split(separator: ".", omittingEmptySubsequences: false)
@@ -174,8 +176,8 @@ extension Parser {
   /// The result is in Unicode's composed form unless `skipsNormalisation` is set.
   mutating func text(_ expected: String, maxBytes: Int) throws(LanguageError) -> String {
     guard let token = next, token.kind != .punctuation else { throw unexpected(expected) }
-    // NFC normalisation shrinks a string to no less than a third of its bytes. A string over three
-    // times the limit can therefore be rejected without normalising it.
+    // Reject a string over three times the limit without normalising it. NFC normalisation almost
+    // never shrinks a string to less than a third of its bytes.
     let keepsOriginal = skipsNormalisation || token.text.utf8.count > 3 * maxBytes
     let text = keepsOriginal ? token.text : normalisedToNFC(token.text)
     try checkLength(text, maxBytes: maxBytes, at: token)
@@ -192,7 +194,7 @@ extension Parser {
 }
 
 extension Rule {
-  /// Parses a rule's name; the error for an unknown name suggests the closest match.
+  /// Parses a rule's name; the error for an unknown name may suggest a similar name.
   package init(parsing text: String) throws(LanguageError) {
     self = try Parser(text, in: Vocabulary()).parseLine { parser throws(LanguageError) in
       try parser.rule()

@@ -35,8 +35,8 @@ extension FaultTarget {
       text += " n " + Self.rangeText(sequences.lowerBound.number, sequences.upperBound.number)
     }
     if let views {
-      // A range of views can be written only for epoch 0, the period before any reconfiguration.
-      // For a later epoch, print a single view, such as `1.2`.
+      // Views after a reconfiguration have names such as `1.2`. The syntax has no ranges of such
+      // views, so print only the first.
       let (first, last): (View, View) = (views.lowerBound, views.upperBound)
       text += " v " + (first.epoch > 0 ? first.name : Self.rangeText(first.number, last.number))
     }

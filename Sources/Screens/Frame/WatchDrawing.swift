@@ -26,7 +26,7 @@ struct WatchDrawing: Drawing {
     }
   }
 
-  /// Formats a value's changes, newest first, as in `1 since 13.67, 0 since 0.00`.
+  /// Formats up to 12 changes of a value, newest first, as in `1 since 13.67, 0 since 0.00`.
   func changeSpans(_ changes: [WatchHistory.Change]) -> [Span] {
     changes.prefix(12).enumerated().flatMap { index, change in
       let isNew = index == 0 && change.step == world.step && world.step > 0

@@ -46,15 +46,16 @@ struct LessonDrawing: Drawing {
     }
   }
 
-  /// Returns the lesson's text at one of its pauses, or the current question if that pause has no
-  /// text.
+  /// Returns the text to show where the lesson pauses for the user.
+  ///
+  /// If the lesson has no narration there, the text is that of the current question.
   private func narrationText(at stop: Int, of lesson: Lesson) -> String {
     let narration = lesson.reachedStops[stop].narration
     let stopText = narration.isEmpty ? scene.activeQuestion?.question.text ?? "" : narration
     return stopText.onOneLine + (glyphs.isASCII ? highlightDescription : "")
   }
 
-  /// Returns the lines for the question or assignment at the lesson's current pause.
+  /// Returns the lines that show the current question or assignment, if there is one.
   func stopDetailLines(width: Int) -> [[Span]] {
     if let activeQuestion = scene.activeQuestion {
       return questionLines(activeQuestion, width: width)

@@ -86,8 +86,8 @@ extension FaultMenu {
       commands: { [.equivocate($0, equivocationAgainstLastBackup(by: $0, in: $1))] },
       isOn: { $1.equivocation(of: $0)?.shares.isEmpty == false },
       delayReason: { replica, world in
-        // The primary cannot invent requests, so it must wait until clients have sent the two
-        // conflicting requests.
+        // This fault needs two real client requests, so it cannot start until the clients have sent
+        // both.
         let outstandingRequests = world.clients.compactMap {
           $0.outstandingRequest.map { RequestName($0) }
         }
@@ -100,11 +100,11 @@ extension FaultMenu {
         return "\(replica) needs \(names) first (press n to send the next request)"
       })
 
-  /// Returns an equivocation whose second request goes only to the last backup: `alice/1>R1,R2
-  /// bob/1>R3`.
+  /// Returns a plan in which the primary proposes one request to the last backup, and another to
+  /// the other backups.
   ///
-  /// It uses the outstanding or next request of each of the first two clients, or two consecutive
-  /// requests if there is only one client.
+  /// An example is `alice/1>R1,R2 bob/1>R3`. The first two clients each supply their outstanding or
+  /// next request. If there is only one client, it supplies both.
   private static func equivocationAgainstLastBackup(by primary: ReplicaID, in world: World)
     -> Equivocation
   {
@@ -124,8 +124,7 @@ extension FaultMenu {
   }
 }
 
-/// The menu items for reconfiguration, offered only if there are spare replicas that can join the
-/// cluster.
+/// The menu items for reconfiguration, offered only if the cluster's membership can change.
 extension FaultMenu {
   static func reconfigurationTemplates(in world: World) -> [FaultMenuTemplate] {
     guard let administrator = world.administrator else { return [] }
@@ -176,8 +175,8 @@ extension FaultMenu {
   ) -> FaultMenuTemplate {
     @Sendable func groups(_ replica: ReplicaID, _ world: World) -> [[Principal]] {
       let ids = world.machines
-      // List the other replicas starting after the selected one, so that the split depends on the
-      // selection.
+      // Start the list after the selected replica, so that selecting another replica changes the
+      // partition.
       let otherReplicas = ids.dropFirst(replica.index + 1) + ids.prefix(replica.index)
       let selectedSide = ([replica] + sameSide(Array(otherReplicas))).sorted()
       let clients = world.clients.map { Principal.client($0.id) }

@@ -87,8 +87,8 @@ struct WhyCell: Hashable, Sendable {
     self.milestone = milestone
   }
 
-  /// Selects the next sequence number that the replica must execute, and the first phase that this
-  /// sequence number has not reached.
+  /// Selects the replica's first unexecuted sequence number, and the phase that it is waiting to
+  /// reach.
   init(for replica: ReplicaID, in world: World) {
     let nextSequence = world.lastExecuted(of: replica).number + 1
     self.init(
@@ -97,7 +97,8 @@ struct WhyCell: Hashable, Sendable {
       in: world)
   }
 
-  /// Selects the first phase that the sequence number has not reached at the replica.
+  /// Selects the first phase that the sequence number has not reached at the replica, or execution
+  /// if it has reached them all.
   init(_ sequence: SequenceNumber, at replica: ReplicaID, in world: World) {
     let milestones = Milestone.all(in: world.settings.protocol)
     let firstUnreachedMilestone = milestones.first { !world.hasReached($0, sequence, at: replica) }

@@ -21,7 +21,7 @@ public struct RequestName: Hashable, Sendable, CustomStringConvertible {
 public enum DigestName: Hashable, Sendable {
   /// `A`, `B`, …: a letter that labels a digest, stored as an index (0 is `A`).
   ///
-  /// Digests get their letters in the order of their first PRE-PREPARE in this run.
+  /// Digests get their letters in the order in which they are first proposed in this run.
   case letter(Int)
   /// A digest named by the requests in its batch, such as `alice/1` or `alice/1+bob/1`.
   case requests([RequestName])

@@ -3,7 +3,8 @@ internal import PBFT
 /// Rejects scenario conditions that can never hold under the cluster's settings, because checking
 /// such a condition proves nothing.
 extension World {
-  /// Throws if the condition needs a protocol or feature that this cluster lacks.
+  /// Throws if the condition needs another protocol, or an optional PBFT feature that is off in
+  /// this PBFT cluster.
   ///
   /// Nested conditions are not checked.
   func checkSettings(allow condition: Condition) throws(CommandError) {

@@ -21,9 +21,9 @@ public struct Branch: Sendable {
   /// This cache lets a long timeline be drawn without reading every step.
   private(set) var eventFlagsByChunk: [StepMarks] = []
   static let chunkSize = 64
-  /// The number of extra steps that each branch counts as in the history's size limit.
+  /// The fixed memory cost of a branch, expressed in steps.
   ///
-  /// This accounts for a branch's fixed memory cost: even the shortest takes 600 bytes.
+  /// It counts towards the history's size limit, because even the shortest branch takes 600 bytes.
   public static let overheadInSteps = 4
   /// The steps at which each view was first entered by any replica, in step order.
   private(set) var enteredViews: [(step: Int, view: View)] = []
@@ -115,7 +115,8 @@ extension History {
     return branch
   }
 
-  /// The current step, with the branch that stores it.
+  /// The current position in the history: a step, and the index of the branch that stores that
+  /// step.
   public var moment: Moment { Moment(branch: owner(of: step), step: step) }
 
   /// Returns the existing branch that continues from the current step with this action, if there is
@@ -144,12 +145,12 @@ extension History {
     branchIndex.add(branches[branch], begunBy: action, at: branch)
   }
 
-  /// Returns the step at which a new branch stores its first snapshot, given that it forks after
-  /// `step`.
+  /// Returns the step of the first snapshot for a branch that forks after `step`.
   ///
-  /// A first snapshot is costly, because it shares little memory with other snapshots. To spare
-  /// short branches that cost, it is taken at least half a snapshot interval after the fork. There
-  /// is no such delay if the previous snapshot is many steps back, as in a long chain of forks.
+  /// A branch's first snapshot is costly, because it shares little memory with other snapshots. It
+  /// is therefore delayed by at least half a snapshot interval, so that short branches need none.
+  /// There is no delay if the previous snapshot is already two intervals back, as in a long chain
+  /// of forks.
   private func firstSnapshotStep(after step: Int) -> Int {
     let hasRecentSnapshot = step - snapshot(atOrBefore: step).step < 2 * Self.snapshotInterval
     let earliestStep = hasRecentSnapshot ? step + Self.snapshotInterval / 2 : step + 1
@@ -187,7 +188,8 @@ extension History {
     return world(at: moment).stateHash
   }
 
-  /// Caches the summary and hash of the current branch if the history is at its last step.
+  /// Caches the summary and state hash of the current branch, if the current step is the branch's
+  /// last.
   mutating func cacheTip() {
     if step == end, branches[branch].cachedTip == nil {
       branches[branch].cachedTip = Branch.Tip(world)
@@ -197,8 +199,7 @@ extension History {
   /// Returns the kinds of event that occurred at a step of the current branch.
   public func marks(of step: Int) -> StepMarks {
     guard step >= 1, step <= end else { return [] }
-    // Index into `branches` directly, because copying the branch into a variable would retain its
-    // snapshots.
+    // Do not copy the branch into a variable: that would add reference counting for its snapshots.
     let owningBranch = owner(of: step)
     return branches[owningBranch].marks[step - branches[owningBranch].forkStep - 1]
   }

@@ -4,11 +4,13 @@ package import PBFT
 extension History {
   /// Performs a command that navigates or annotates the history.
   ///
-  /// - Throws: `CommandError` in the following cases. The current step is then unchanged, unless a
-  ///   command such as `step 12` ran out of events.
+  /// A failed command normally leaves the current step unchanged. However, if `step 12` fails
+  /// partway, the steps already taken remain.
+  ///
+  /// - Throws: `CommandError`, for example in these cases:
   ///   - The target step is before the start, after the end of the branch, or never reached.
-  ///   - The branch, breakpoint or watched value does not exist, or a new name is invalid or in
-  ///     use.
+  ///   - The branch, breakpoint or watched value does not exist.
+  ///   - A new name is invalid or in use.
   ///   - The command would delete the root branch or the current branch.
   ///   - The command needs earlier steps, and this history does not record them.
   public mutating func perform(_ command: TimeCommand) throws(CommandError) {
@@ -18,7 +20,7 @@ extension History {
 
   /// Performs a command that needs no lengthy search or simulation.
   ///
-  /// Slower commands must run incrementally through `ResumableOperation`, and trap here.
+  /// Passing a long-running command is a programming error; use `ResumableOperation` for those.
   mutating func performAtOnce(_ command: TimeCommand) throws(CommandError) {
     switch command {
     case .back(let count): try back(count)
@@ -72,7 +74,8 @@ extension History {
       (1..<step / Self.snapshotInterval + 1).partitionPoint {
         snapshot(atOrBefore: $0 * Self.snapshotInterval).now > instant
       } - 1
-    // A short branch has no snapshot of its own, so the nearest one may be further back.
+    // Short branches store no snapshots, so the snapshot found may be earlier than the requested
+    // step.
     var latestMatchingStep = snapshot(atOrBefore: snapshotIndex * Self.snapshotInterval).step
     _ = walk(from: latestMatchingStep, to: min((snapshotIndex + 1) * Self.snapshotInterval, step)) {
       world, _ in

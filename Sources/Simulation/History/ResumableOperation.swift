@@ -42,7 +42,7 @@ public struct ResumableOperation: Sendable {
   private var stage: Stage
   private var backwardSearch = BackwardSearch([], before: 0)
   private var forwardSearch: ForwardSearch?
-  /// The values of the watch expression collected in the `findingPreviousChange` stage.
+  /// The past values of a watched expression, collected while searching for its previous change.
   private var watchHistory = WatchHistory()
 
   /// The breakpoints that do not stop this operation.
@@ -51,8 +51,8 @@ public struct ResumableOperation: Sendable {
 
   /// Creates an operation that performs a command.
   ///
-  /// If `onOwnWay` is true, a run does not replay the commands that are recorded after the current
-  /// step.
+  /// After the user has gone back in the history, `run` normally replays the commands recorded at
+  /// later steps. Set `onOwnWay` to true to ignore those commands.
   public init(
     _ command: Command, ignoring breakpoints: [Condition] = [], onOwnWay: Bool = false
   ) {
@@ -68,9 +68,8 @@ public struct ResumableOperation: Sendable {
 
   /// Creates an operation that replays a command from a saved session.
   ///
-  /// If no event is due during a replayed `run`, the wait is still recorded as a step, so that the
-  /// saved session's branches are recreated. An ordinary `run` would stay on the existing branch
-  /// instead.
+  /// Unlike an ordinary `run`, a replayed `run` records a step even if no event occurs during it.
+  /// That step may start a branch, so it is needed to recreate the saved session's branches.
   public init(again command: Command) { stage = .savedCommand(command) }
 
   /// Creates a forward search for a step at which one of the conditions becomes true.
@@ -110,8 +109,9 @@ public struct ResumableOperation: Sendable {
 
   /// Continues the operation for about `steps` steps, and returns whether it has finished.
   ///
-  /// The number of steps taken is subtracted from `steps`. Except during a search, their trace
-  /// events are passed to `onEvents`. No other code may change the history between calls.
+  /// A run or search subtracts the steps that it takes from `steps`. Except during a search or
+  /// jump, trace events are passed to `onEvents`. No other code may change the history between
+  /// calls.
   /// - Throws: `CommandError`, as `History.perform` does.
   public mutating func proceed(
     in history: inout History, for steps: inout Int, _ onEvents: ([TraceEvent]) -> Void = { _ in }
@@ -224,7 +224,7 @@ public struct ResumableOperation: Sendable {
       try history.checkCanGoBack()
       try history.world.validate(condition)
       stage = .searchingBackward(fallback: nil)
-      // As in a forward run, stop at a breakpoint even if the condition is never found.
+      // Stop at the condition or at a breakpoint, whichever is found first, as a forward run does.
       backwardSearch = BackwardSearch(breakpoints(of: history) + [condition], before: step)
     case .previous(.change(let watchExpression)):
       try history.checkCanGoBack()
@@ -249,8 +249,9 @@ public struct ResumableOperation: Sendable {
 
 /// Helpers that `ResumableOperation` uses to perform long-running commands in increments.
 extension History {
-  /// Returns the time at which a `run` command would end, provided that no event is due by then;
-  /// otherwise nil.
+  /// Returns the end time of a `run` command during which no event would occur.
+  ///
+  /// Returns nil for any other command, and for a run of zero duration.
   package mutating func endOfIdleRun(_ command: Command) -> Instant? {
     guard case .run(let duration) = command, duration.microseconds > 0 else { return nil }
     let end = world.now + duration

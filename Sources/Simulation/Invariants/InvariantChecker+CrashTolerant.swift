@@ -3,8 +3,8 @@ internal import PBFT
 
 /// The invariants specific to Viewstamped Replication and Multi-Paxos.
 ///
-/// They are checked against the replicas' logs, never against vote counts, because a leader in
-/// these protocols cannot detect false votes.
+/// The checks use what the replicas have really logged. A leader's vote count is not reliable,
+/// because these protocols cannot detect a replica that lies.
 extension InvariantChecker {
   /// A view, and the log with which its primary started it.
   struct ViewStart: Equatable, Sendable {
@@ -68,15 +68,16 @@ extension InvariantChecker {
           .decidedMeansHeld, n, view,
           [.init(replica, digest)] + replicas(holderMask).map { .init($0, digest) }), &violations)
     }
-    // Views may start out of order, so check the decision only against the logs of higher views.
+    // A higher view may have started before this decision was made. Its initial log must contain
+    // the decided value too.
     for laterView in viewStarts where laterView.view > view {
       check(digest, at: n, replica, in: laterView, &violations)
     }
     return violations
   }
 
-  /// Records the log with which a primary starts a view, and checks that it keeps all earlier
-  /// decisions.
+  /// Records the log with which a correct primary starts a view, and checks that the log keeps the
+  /// decisions of earlier views.
   mutating func recordViewStart(_ view: View, with log: [Digest], _ primary: ReplicaID)
     -> [Violation]
   {

@@ -1,14 +1,16 @@
 internal import PBFT
 
-/// Sends messages: each one is subject to the sender's faults and the link's faults, and then
-/// enters the event queue.
+/// Sends messages: each one is subject to the sender's faults and the link's faults, and enters the
+/// event queue unless it is dropped.
 extension World {
-  /// Sends a message from a replica or client to all replicas except the sender.
+  /// Sends a message from a replica or client to the cluster's replicas, except the sender.
+  ///
+  /// `broadcastRecipients` decides which replicas those are if the membership can change.
   mutating func broadcast(
     _ message: Message, from: Principal, _ traceEvents: inout [TraceEvent]
   ) {
-    // Only the administrator client can change the membership, so without that client every replica
-    // is a recipient.
+    // `hasAdministrator` means that a client can reconfigure the cluster, so some replicas may not
+    // be members.
     guard case .replica(let sender) = from, byzantineMask == 0, !hasTwins, !links.hasAdministrator
     else {
       for recipient in broadcastRecipients(to: message, of: from) where .replica(recipient) != from
@@ -26,16 +28,16 @@ extension World {
     }
   }
 
-  /// Returns the recipients of a broadcast: the replicas that the sender believes to be cluster
-  /// members.
+  /// Returns the recipients of a broadcast: normally the replicas that the sender believes to be
+  /// cluster members.
   ///
   /// An EPOCH message, which concerns a membership change, also goes to non-members.
   private func broadcastRecipients(to message: Message, of from: Principal) -> [ReplicaID] {
     if !canChangeMembers || message.kind == .epoch { return machines }
     return switch from {
     case .replica(let replica): activeCopy(of: replica).settings.members.replicas
-    // After more than two retries, a client tries every machine, not only the members that it
-    // knows.
+    // After more than two retries, a client also sends to the replicas that it believes are not
+    // members.
     case .client(let client):
       clients[client.index].retryCount > 2
         ? machines : clients[client.index].settings.members.replicas
@@ -128,7 +130,8 @@ extension World {
       toTwin: original.toTwin, fromTwin: original.fromTwin)
     eventQueue.add(envelope)
     emit(.send(id: id, message, from: from, to: to, arrives: due), &traceEvents)
-    // A held message is not duplicated; it is delivered once, when the link is healed.
+    // If the link is holding messages back, do not duplicate this one. It is delivered once, when
+    // the link is healed.
     if linkState.isHeld { return emit(.hold(id: id, message, from: from, to: to), &traceEvents) }
     guard linkState.duplicatePercent > 0,
       randomStreams.duplication.below(100) < linkState.duplicatePercent
@@ -170,6 +173,9 @@ extension World {
 
   /// Assigns the next display label (A, B and so on) to a digest that is proposed for the first
   /// time.
+  ///
+  /// The null request gets no label, and no labels are assigned unless past messages are being
+  /// recorded.
   @inline(__always)
   mutating func assignRequestLabel(_ message: Message) {
     guard records.contains(.memory) else { return }

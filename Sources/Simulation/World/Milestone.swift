@@ -13,7 +13,7 @@ public enum Milestone: UInt8, Hashable, Comparable, Sendable, CaseIterable {
     `protocol`.phases.compactMap(Milestone.init(reaching:)) + [.executed]
   }
 
-  /// Creates the case that corresponds to a protocol phase; nil for `.empty`.
+  /// Converts a protocol phase to a milestone; nil if no phase has been reached (`.empty`).
   private init?(reaching phase: Phase) {
     switch phase {
     case .empty: return nil

@@ -7,7 +7,7 @@ import Testing
 
 /// Checks that the legend explains every symbol that any tab draws.
 @Suite struct LegendTests {
-  /// Command sequences that together produce every status of a vote, message or replica.
+  /// Command sequences that put votes, messages and replicas into many different states.
   static let scenarios: [[String]] = [
     [], ["step 9"], ["crash R0", "run until alice/1 accepted", "run 40ms"],
     ["misbehave R1 wrong-digest", "step 12"],
@@ -73,8 +73,8 @@ import Testing
       })
   }
 
-  /// Returns whether a character needs a legend entry; ASCII, letters, arrows and line-drawing
-  /// characters do not.
+  /// Returns whether a character needs a legend entry; ASCII, letters, arrows, Braille and
+  /// line-drawing characters do not.
   static func needsLegendEntry(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.value {
     case ..<0x80, 0x2190...0x2193, 0x2500...0x257F, Braille.block: false

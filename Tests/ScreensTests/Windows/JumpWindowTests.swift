@@ -64,7 +64,7 @@ import Testing
   }
 
   @Test
-  func `each event count in the jump window equals the number of steps that can be jumped to`()
+  func `the count shown for each kind of event matches the number of jumps to such events`()
     throws
   {
     let driver = try GoldenState.changed.driver()

@@ -23,7 +23,7 @@ import Testing
   }
 
   @Test(arguments: ReplicationProtocol.allCases)
-  func `grouping fault kinds by role lists each kind exactly once`(
+  func `each fault kind is in exactly one group: primary, new primary or any replica`(
     replicationProtocol: ReplicationProtocol
   ) {
     let kindsInRoleOrder = FaultKind.Role.allCases.flatMap {
@@ -168,7 +168,7 @@ import Testing
     }
   }
 
-  @Test func `a primary-only fault given to a backup names the view in which the fault will start`()
+  @Test func `the user is told in which view a backup's primary-only fault will take effect`()
   {
     let world = TestCluster().world
     #expect(
@@ -181,7 +181,7 @@ import Testing
         == "the fault starts when R0 becomes the primary of a new view (view 4 at the earliest)")
   }
 
-  @Test func `a scripted equivocation is rejected for a backup or for an already executed request`()
+  @Test func `a command to propose conflicting requests is rejected for a backup or executed request`()
     throws
   {
     var testCluster = TestCluster()
@@ -204,7 +204,7 @@ import Testing
     try testCluster.perform(.equivocate(r2, Equivocation()))
   }
 
-  @Test func `forging a message requires a real sender and recipient, and marks the sender faulty`()
+  @Test func `forging a message needs an existing sender and recipient, and marks the sender faulty`()
     throws
   {
     var testCluster = TestCluster()
@@ -213,8 +213,8 @@ import Testing
     let r9 = ReplicaID(9)
     #expect(throws: noR9Error) { try testCluster.forge(r9, r1, vote) }
     #expect(throws: noR9Error) { try testCluster.forge(r1, r9, vote) }
-    // A forged message may name a sender outside this cluster, but only up to R15, the last ID of
-    // the largest cluster.
+    // A forged message may claim to come from a non-member such as R9. R16 is rejected, because no
+    // cluster has IDs above R15.
     let noR16Error = CommandError("there is no replica R16", help: "the replicas are R0 to R3")
     #expect(throws: noR16Error) {
       try testCluster.perform(
@@ -229,7 +229,7 @@ import Testing
   }
 
   @Test
-  func `a primary-only fault names the right starting view when the primary order is shuffled`()
+  func `a fault's reported start view is correct when replicas become primary in random order`()
     throws
   {
     for seed in UInt64(1)...8 {

@@ -27,7 +27,8 @@ extension Replica {
 
   /// Adds a digest that this replica proposes or votes for to its pre-prepared set *Q*.
   ///
-  /// Only a stable checkpoint removes entries, so *Q* is unbounded as in TOCS 2002, §4.5.
+  /// *Q* keeps every digest for a sequence number until a stable checkpoint covers it, with no size
+  /// limit (TOCS 2002, §4.5). If the rule `prePreparedSet` is off, only the latest digest is kept.
   mutating func recordPrePrepared(_ entry: Claims.Entry) {
     let n: SequenceNumber = entry.sequence
     let keepsOtherDigests: Bool = isOn(.prePreparedSet)
@@ -43,8 +44,8 @@ extension Replica {
 
   /// Multicasts the VIEW-CHANGE used with MACs, which describes the replica's log without proofs.
   mutating func sendViewChangeWithClaims(after previousView: View, _ effects: inout [Effect]) {
-    // This call only reports the prepared certificates to observers. With MACs, the VIEW-CHANGE
-    // does not include them.
+    // With MACs, the VIEW-CHANGE carries no certificates. This call is made only for its side
+    // effect, which reports the number of prepared certificates.
     _ = preparedCertificates(&effects)
     let claims: Claims = claims
     let values: Values = Values(.have, claims.prePrepared.count, .view, view.number)

@@ -8,7 +8,8 @@ extension Replica {
     publishCheckpoint(checkpoint, state, &effects)
   }
 
-  /// Multicasts this replica's CHECKPOINT and stores the corresponding snapshot.
+  /// Stores this replica's CHECKPOINT with its snapshot, and multicasts it unless it predates the
+  /// last reconfiguration.
   mutating func publishCheckpoint(
     _ checkpoint: Checkpoint, _ snapshot: Snapshot, _ effects: inout [Effect]
   ) {
@@ -50,8 +51,9 @@ extension Replica {
     return .checkpointCounted(n, have: matchingCount, need: thresholds(at: n).stableCheckpoint)
   }
 
-  /// Returns whether sequence number n gets a checkpoint, which it does if it is a multiple of the
-  /// checkpoint interval K (§4.3).
+  /// Returns whether sequence number n gets a checkpoint.
+  ///
+  /// With all protocol rules on, n must be a positive multiple of the checkpoint interval K (§4.3).
   @inline(__always)
   func isCheckpoint(_ n: SequenceNumber) -> Bool {
     n > .zero
@@ -81,8 +83,8 @@ extension Replica {
     checkpoints.count { $0.sequence == n && $0.digest == digest }
   }
 
-  /// Makes the checkpoint at n stable if the replica has 2f + 1 CHECKPOINTs for n with the same
-  /// digest (§4.3).
+  /// Makes the checkpoint at n stable if the replica has 2f + 1 matching CHECKPOINTs for n,
+  /// including its own (§4.3).
   mutating func stabilise(_ n: SequenceNumber, _ effects: inout [Effect]) {
     guard n > lowWatermark, n > deferredStableProof?.sequence ?? .zero else { return }
     // The replica's own CHECKPOINT must be in the quorum (TOCS 2002, §4.4; the 1999 paper does not
@@ -127,7 +129,8 @@ extension Replica {
     .digest
   }
 
-  /// Discards the log up to a stable checkpoint and moves h and H (§4.3).
+  /// Discards the log up to a stable checkpoint and moves the watermarks h and H, unless garbage
+  /// collection is off (§4.3).
   mutating func moveWatermarks(_ proof: StableProof, _ effects: inout [Effect]) {
     guard proof.sequence > lowWatermark, proof.digest != nil else { return }
     guard isOn(.garbageCollection) else { return keepLog(despite: proof, &effects) }

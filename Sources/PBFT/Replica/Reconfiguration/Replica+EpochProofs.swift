@@ -1,8 +1,8 @@
 /// Lets a replica learn of reconfigurations that it missed, and send proofs of reconfigurations to
 /// others (not in the paper).
 extension Replica {
-  /// The EPOCH message that announces this replica's membership epoch, with the proof of each
-  /// reconfiguration so far.
+  /// The EPOCH message that announces this replica's membership epoch, with the reconfiguration
+  /// proofs that the replica holds.
   var epochMessage: Message {
     .epoch(Epoch(view.epoch, proofs: epochProofs, sender: .replica(id), by: signer))
   }
@@ -28,7 +28,8 @@ extension Replica {
   /// Asks a message's sender for reconfiguration proofs if the message belongs to a later
   /// membership epoch.
   ///
-  /// A lagging replica normally asks the members that it knows, but they may all have left the
+  /// This applies only if the sender or this replica is outside the membership that this replica
+  /// knows. Asking only the known members is not enough, because they may all have left the
   /// cluster.
   mutating func requestProofsIfLaterEpoch(_ message: Message, _ effects: inout [Effect]) {
     guard settings.isReconfigurable, !settings.usesLegacy(.noRecoveryAcrossEpochs),
@@ -36,15 +37,17 @@ extension Replica {
       case .replica(let sender) = message.author, sender != id,
       !isMember || !settings.members.contains(sender)
     else { return }
-    // Ask each sender once per resend period. Otherwise a Byzantine sender could answer with more
-    // later-epoch messages and multiply the traffic without limit.
+    // Ask each sender only once until the resend timer fires. Otherwise a Byzantine sender could
+    // trigger an unlimited number of requests for proofs.
     guard !epochState.replicasAskedForProofs.contains(sender) else { return }
     epochState.replicasAskedForProofs.insert(sender)
     _ = reconcileEpoch(messageEpoch, of: message.author, &effects)
   }
 
-  /// Records that the replica has asked for missed messages, so that it asks again after each
-  /// reconfiguration.
+  /// Records that the replica has requested messages that it missed.
+  ///
+  /// The replica then repeats the request after each reconfiguration. Nothing is recorded if the
+  /// membership is fixed.
   mutating func recordCatchUpRequest() {
     if settings.isReconfigurable, !settings.usesLegacy(.noRecoveryAcrossEpochs) {
       hasRequestedCatchUp = true
@@ -54,8 +57,8 @@ extension Replica {
   /// Sends an EPOCH message to a peer in another membership epoch, and returns the number of
   /// messages sent.
   ///
-  /// A peer in an earlier epoch gets the reconfiguration proofs from the message. A peer in a later
-  /// epoch responds with its own proofs.
+  /// A peer in a later epoch responds with its reconfiguration proofs. A peer in an earlier epoch
+  /// needs this replica's proofs, so nothing is sent to it if any are missing.
   mutating func reconcileEpoch(_ peerEpoch: Int, of peer: Principal, _ effects: inout [Effect])
     -> Int
   {
@@ -78,8 +81,10 @@ extension Replica {
       ? .accepted(.epochProof, values) : .nothingNew(.epochProof, values)
   }
 
-  /// Enters each later membership epoch that `proofs` establish, and returns the reason if a proof
-  /// is rejected or deferred.
+  /// Applies, in order, the proofs of reconfigurations that the replica has missed.
+  ///
+  /// Stops at the first proof that is rejected or deferred, and returns the reason. Otherwise
+  /// returns nil.
   mutating func applyEpochProofs(_ proofs: [EpochProof], _ effects: inout [Effect]) -> RuleResult? {
     for proof in proofs where proof.members.epoch == view.epoch + 1 {
       guard let result = applyEpochProof(proof, &effects) else { continue }
@@ -91,8 +96,9 @@ extension Replica {
     return nil
   }
 
-  /// Enters the next epoch using only its proof, or returns the reason why the proof is rejected or
-  /// deferred.
+  /// Verifies the proof of a reconfiguration, and moves the replica to the new membership.
+  ///
+  /// Returns nil on success, or the reason why the proof is rejected or deferred.
   private mutating func applyEpochProof(_ proof: EpochProof, _ effects: inout [Effect])
     -> RuleResult?
   {
@@ -105,8 +111,8 @@ extension Replica {
     guard signerCount >= voteThresholds.stableCheckpoint else {
       return .refused(.epochProof, values)
     }
-    // A member may still finish the epoch by executing requests normally. It therefore waits for
-    // its resend timer to fire before it uses the proof to skip ahead.
+    // A lagging member may still reach the reconfiguration by executing requests. It skips ahead
+    // only after its resend timer has fired without progress.
     guard lastExecuted >= proof.members.since || !isMember || periodsWithoutProgress > 0 else {
       isBehind = true
       return .kept(.epochProof, values)

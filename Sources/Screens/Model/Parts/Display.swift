@@ -40,6 +40,8 @@ package struct Display: Sendable {
 
   /// Whether the terminal is large enough to draw a tab at all.
   var meetsMinimumSize: Bool { fits(minimumBigModeSize) }
+  /// Whether the terminal is too small for the normal layout, but large enough for big mode, which
+  /// needs fewer cells.
   var fitsOnlyLargeDisplay: Bool { meetsMinimumSize && !fits(minimumScreenSize) }
 
   /// Whether the Cluster tab has space to draw the network or the sequence diagram below the

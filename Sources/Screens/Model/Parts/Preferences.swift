@@ -9,7 +9,7 @@ package struct Preferences: Sendable {
   package var themeFollowsTerminal: Bool = false
   package internal(set) var keys: KeyMap = .standard
   package internal(set) var speed: Speed = .normal
-  /// Whether messages and timer bars move between events.
+  /// Whether in-flight messages and timer bars are animated.
   package var showsAnimations: Bool = true
   /// Whether the program captures the mouse, which disables text selection in the terminal.
   package var capturesMouse: Bool = true

@@ -7,7 +7,7 @@ package struct WorkQueue: Sendable {
   package var runsWorkInSlices: Bool = false
   /// Returns whether the user has asked to interrupt the work.
   ///
-  /// It is polled when `runsWorkInSlices` is false.
+  /// Long operations that run all at once call it periodically.
   package var isInterruptRequested: @Sendable () -> Bool = { false }
   /// The pasted lines being executed; nil once all are done.
   var pastedLines: PastedLines?

@@ -32,11 +32,10 @@ struct NetworkPicture {
     labelPlacer = LabelPlacer(region, obstacles: layout.nodes.map(\.region), gap: 2)
   }
 
-  /// Places a label at one of the candidate `cells`, using the first of the alternative `texts`
-  /// that fits.
+  /// Adds a label, and returns whether there was room for it.
   ///
-  /// Returns false if no text fits. `lead` is the fraction of the text that should be left of the
-  /// cell.
+  /// Each of `texts` is tried at each of `cells` until one fits. `leftFraction` aligns the text on
+  /// the cell: 0 starts it there, and 0.5 centres it.
   mutating func add(
     _ texts: [[Span]], over cells: [Position], lead: Double, _ pair: NodePair,
     _ messages: [Envelope]
@@ -119,8 +118,9 @@ extension NetworkDrawing {
     return messages.filter { $0.id == selectedID } + messages.filter { $0.id != selectedID }
   }
 
-  /// Returns the fraction of its link that a message has travelled; a held message stays near its
-  /// sender.
+  /// Returns how far a message has travelled along its link, from 0 to 1.
+  ///
+  /// A message that the network is holding back stays near its sender.
   func travelledFraction(_ envelope: Envelope) -> Double {
     envelope.due.map { scene.now.fraction(from: envelope.sent, to: $0) } ?? 0.2
   }
@@ -137,7 +137,7 @@ extension NetworkDrawing {
       let path: Segment =
         envelope.from < envelope.to ? segment : Segment(from: segment.end, to: segment.start)
       let cell: Position = path.cell(at: travelledFraction(envelope))
-      // Messages that are too close together for separate labels share one label.
+      // Messages that are close together on the same link share one label.
       let nearbyGroupIndex: Int? = groups.firstIndex {
         $0.cell.y == cell.y && abs($0.cell.x - cell.x) < 20 && $0.messages[0].link == envelope.link
       }
@@ -205,10 +205,10 @@ extension NetworkDrawing {
 }
 
 extension NetworkPicture {
-  /// Returns whether to draw the fault of the link between two nodes.
+  /// Returns whether to draw a fault on the link between two nodes.
   ///
-  /// When the replicas are arranged in a ring, a fault that affects both replica links and client
-  /// links is drawn only on the replica links.
+  /// In the ring layout, a client's link does not show a fault that also affects links between
+  /// replicas.
   func showsFault(of pair: NodePair) -> Bool {
     guard let condition = faults[pair]?.condition else { return false }
     guard hasClient(pair), layout.hub == nil else { return true }

@@ -1,6 +1,7 @@
 internal import PBFT
 
-/// A primary that skips one sequence number, and shifts all its later proposals up by one.
+/// A primary that skips one sequence number per view, and shifts its later proposals in that view
+/// up by one.
 ///
 /// Retransmissions of earlier proposals keep their sequence numbers.
 struct SkippedSequenceNumber: Adversary {
@@ -8,8 +9,9 @@ struct SkippedSequenceNumber: Adversary {
   let sequences: ClosedRange<SequenceNumber>?
   /// The skipped sequence number and its view.
   private var skippedPosition: Position?
-  /// The last sequence number that the primary's protocol code had assigned at the previous
-  /// simulation step.
+  /// The primary's view and last assigned sequence number, as of its previous step.
+  ///
+  /// A proposal with a higher sequence number is new, not a retransmission.
   private var lastAssigned: Position?
 
   private struct Position: Equatable {
