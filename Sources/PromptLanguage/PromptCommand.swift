@@ -6,7 +6,7 @@ package enum PromptCommand: Hashable, Sendable {
   case statement(Scenario.Statement)
   case query(Query)
   case file(FileCommand)
-  /// A classroom command and the line that it was parsed from.
+  /// A command that is typed during a lesson, such as `answer` or `hint`, and its original text.
   case classroom(ClassroomCommand, String)
   case screen(ScreenCommand)
   case search(SearchCommand)
@@ -31,8 +31,8 @@ package enum PromptCommand: Hashable, Sendable {
   /// The canonical text, which parses back to the same command.
   package var text: String {
     switch self {
-    // `statement.text` would print `show beside`, because saved sessions use that older name for
-    // the Compare tab.
+    // Use the Compare tab's current name. `statement.text` gives `show beside`, the spelling in
+    // saved sessions.
     case .statement(.lesson(.show(.compare))): "show compare"
     case .statement(let statement): statement.text
     case .query(let query): query.text
@@ -44,8 +44,9 @@ package enum PromptCommand: Hashable, Sendable {
     }
   }
 
-  /// Returns the `world` command that creates this configuration, omitting settings that have their
-  /// default values.
+  /// Returns the text of the `world` command, which starts a cluster with this configuration.
+  ///
+  /// Settings with default values are omitted, unless the shorter text would parse differently.
   private static func minimalWorldLine(for configuration: Configuration) -> String {
     let worldCommand: FileCommand = .world(configuration)
     let minimalLine: String = (["world"] + configuration.nonDefaultSettings).joined(separator: " ")

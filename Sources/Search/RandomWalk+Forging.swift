@@ -50,10 +50,10 @@ extension RandomWalk {
           content: .reply(world.summary(of: replica).view, name, result: "LIE"))))
   }
 
-  /// Returns a random view from the same epoch (period of fixed membership) as `current`, or from
-  /// an earlier epoch.
+  /// Returns a random view, up to three views after `current`.
   ///
-  /// Within its epoch, the view's number is at most `current.numberInEpoch + 3`.
+  /// Views are numbered from 0 again after each membership change. The result may belong to an
+  /// earlier membership, with the same limit on its number.
   private mutating func randomView(near current: View) -> View {
     let viewsPerEpoch: Int = current.numberInEpoch + 4
     let index: Int = randomSource.number(0...(current.epoch + 1) * viewsPerEpoch - 1)

@@ -5,9 +5,9 @@ internal import Simulation
 extension Trial {
   /// A legitimate reason why two correct replicas can end in different states.
   enum DivergenceCause: Hashable, Sendable {
-    /// A message from or to the replica was dropped.
+    /// A replica lags because a message from or to it was dropped.
     ///
-    /// The replica has no pending request, so it cannot detect the loss.
+    /// It is not waiting for any request, so it does not notice the loss.
     case messageLoss
     /// A replica started a view change that no other replica joins.
     ///
@@ -15,12 +15,11 @@ extension Trial {
     case loneViewChange
   }
 
-  /// Returns whether a Byzantine sender gave `replica` a proposal or vote that conflicts with what
-  /// other replicas executed.
+  /// Returns whether `replica` has logged a Byzantine proposal or vote for its next sequence
+  /// number, where a correct replica executed a different batch.
   ///
-  /// The replica accepts only the first such message from each sender (§4.2), so it is stuck until
-  /// the next checkpoint or view change. It is therefore not expected to catch up until clients
-  /// send more requests.
+  /// A replica keeps only the first proposal or vote from each sender (§4.2). It may therefore be
+  /// stuck until new requests cause a checkpoint or a view change.
   private func hasConflictingByzantineMessage(_ replica: Replica) -> Bool {
     let n: SequenceNumber = replica.lastExecuted.next
     guard let slot = replica.log[n] else { return false }
@@ -39,9 +38,10 @@ extension Trial {
 
   /// Whether `replica` has no way to authenticate the next batch that it must execute.
   ///
-  /// With MACs, the batch must come from the primary, or be forwarded by f + 1 replicas in DECIDED
-  /// messages. The next client request causes a view change that replaces the faulty primary and
-  /// re-proposes the batch.
+  /// With MACs, a replica trusts a batch from the primary, or from f + 1 replicas that forward it
+  /// in DECIDED messages. It is stuck if the primary is faulty and too few correct replicas have
+  /// executed the batch. The next client request then causes a view change, which re-proposes the
+  /// batch.
   private func cannotVerifyNextBatch(_ replica: Replica) -> Bool {
     let replicasAheadCount: Int = correctReplicas.count { $0.lastExecuted > replica.lastExecuted }
     return world.settings.usesMACs && world.isFaulty(replica.primary)
@@ -49,17 +49,19 @@ extension Trial {
       && (1..<world.cluster.weakQuorum).contains(replicasAheadCount)
   }
 
-  /// Whether a replica that missed the NEW-VIEW for `view` has no way to obtain it.
+  /// Whether a replica that missed the NEW-VIEW for `view` might never receive it.
   ///
-  /// With MACs, only the view's primary can resend a NEW-VIEW, and a faulty primary might never do
-  /// so. Until the next view change, the replica relies on other replicas to forward committed
-  /// batches.
+  /// With MACs, only the view's primary can resend a NEW-VIEW, and a faulty primary might refuse.
+  /// The replica then gets committed batches from the other replicas until the next view change.
   private func cannotObtainNewView(_ view: View) -> Bool {
     world.settings.usesMACs && view.numberInEpoch > 0
       && world.isFaulty(world.settings.primary(of: view))
   }
 
-  /// Cuts one correct replica off while a few requests are submitted, then heals its links.
+  /// Cuts one correct replica off while a few requests are submitted, then heals all links.
+  ///
+  /// Does nothing if the run has failed or stopped early, or has no correct replica or no correct
+  /// client.
   mutating func isolateOneReplica() {
     var randomSource = RandomSource(world.configuration.seed)
     let correctIDs = world.correctReplicas
@@ -80,12 +82,12 @@ extension Trial {
     attempt(.heal(nil))
   }
 
-  /// Checks that the correct replicas converge within a simulated minute after all links are
-  /// healed.
+  /// Checks that the correct replicas reach the same view and sequence number within about a
+  /// simulated minute after all links are healed.
   ///
-  /// No new request is needed, because the replicas at both ends of a healed link are notified.
-  /// Requests that are still in progress after the minute are covered by the separate liveness
-  /// check.
+  /// No new request is sent, because healing a link prompts the replicas at both ends to catch up.
+  /// Differences that the protocol allows are not failures. The check is skipped if a correct
+  /// client is still waiting, because the liveness check covers that case.
   mutating func checkConvergence(until isOver: () -> Bool = { false }) {
     // Replicas request missing messages when the resend timer fires, so they need not converge if
     // resending is disabled.
@@ -102,8 +104,8 @@ extension Trial {
     guard let highestSequence = correctReplicas.map(\.lastExecuted).max(),
       let view = correctReplicas.filter(\.isActive).map(\.view).max()
     else { return }
-    // A cluster that proposes null requests never becomes idle, so give slightly lagging replicas
-    // time to catch up.
+    // If the primary keeps proposing null requests, the cluster never becomes idle and some replica
+    // may be just behind. Give it time to reach `highestSequence`.
     if !world.holds(.idle) { attempt(.run(.seconds(10))) }
     for replica in correctReplicas
     where replica.lastExecuted < highestSequence || replica.view < view || !replica.isActive {

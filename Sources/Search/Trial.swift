@@ -16,20 +16,25 @@ package struct Trial: Sendable {
   /// The trace events so far; empty unless `keepsTraceEvents` is true.
   package private(set) var traceEvents: [TraceEvent] = []
   private let keepsTraceEvents: Bool
-  /// The liveness failure found after the faults stopped; nil if none was found.
+  /// A failure to make progress after fault injection ended; nil if none was found.
   var livenessFailure: LivenessFailure?
-  /// The acceptable reasons why correct replicas ended the run in different states, even with all
-  /// links healed and all requests answered.
+  /// The reasons why correct replicas ended the run in different states, where the protocol allows
+  /// that.
   var divergences: Set<DivergenceCause> = []
-  /// Bit i is set if a lossy link or a command dropped a message from or to replica i.
+  /// Bit i is set if a lossy link or a command has dropped a message from or to replica i since the
+  /// mask was last cleared.
   var messageLossMask: UInt16 = 0
-  /// The views in which a correct primary's proposal arrived so late that a correct backup rejected
-  /// its timestamp as too old.
+  /// The views in which a correct backup rejected a correct primary's proposal because its
+  /// timestamp was too old.
+  ///
+  /// They are recorded only if `combinesOptionalFeatures` is true.
   private(set) var viewsWithLateProposals: Set<View> = []
   /// Whether the run was stopped before the liveness check reached a verdict.
   var isAbandoned = false
-  /// Whether the run combines several optional protocol features (`soak --mixed`), and so gets
-  /// additional checks.
+  /// Whether the run enables several optional protocol features at once, as `pbftscope soak
+  /// --mixed` does.
+  ///
+  /// Such a run gets additional checks.
   let combinesOptionalFeatures: Bool
 
   package init(
@@ -82,14 +87,16 @@ package struct Trial: Sendable {
     for case .replica(let replica) in endpoints { messageLossMask |= 1 << UInt16(replica.index) }
   }
 
-  /// Whether a message from or to `replica` was dropped while its link stayed up.
+  /// Whether a lossy link or a `drop` command discarded a message from or to `replica`.
   ///
-  /// Healing a cut link triggers a resend, but this kind of loss does not.
+  /// Messages lost on a cut link do not count, because healing the link triggers a resend.
   func hasLostMessage(_ replica: ReplicaID) -> Bool {
     messageLossMask & (1 << UInt16(replica.index)) != 0
   }
 
-  /// Appends a command to `commands`, merging consecutive `run` commands into one.
+  /// Appends a command to `commands`.
+  ///
+  /// Consecutive `run` commands are merged into one, unless fault injection ended between them.
   private mutating func record(_ command: Command) {
     if case .run(let duration) = command, commands.count > commandCountWhenFaultsStopped ?? 0,
       case .run(let previousDuration)? = commands.last

@@ -2,7 +2,7 @@ import Cells
 import Testing
 
 @Suite struct `Drawing in a cell buffer` {
-  @Test func `drawing a box draws a titled frame and returns the region inside it`() {
+  @Test func `drawBox draws a titled frame and returns the region inside it`() {
     var buffer = CellBuffer(size: Size(columns: 20, rows: 8))
 
     let innerRegion = buffer.drawBox(

@@ -26,7 +26,7 @@ import Testing
     #expect(first["x"] == "ab" && second["x"] == "ba" && first != second)
   }
 
-  @Test func `an overflowing addition gives 0, and an overlong stored value is cut from the front`()
+  @Test func `a sum that overflows becomes 0, and a string that grows too long keeps only its end`()
   {
     var store = KeyValueStore()
     _ = store.execute(.put(key: "n", value: String(Int.max)))

@@ -3,6 +3,8 @@ import Testing
 @testable import Replication
 
 /// Checks the signature and digest implementations against published test vectors.
+///
+/// The Ed25519 vectors are from RFC 8032, section 7.1.
 @Suite struct `Cryptographic test vectors` {
   @Test(arguments: [
     (
@@ -21,7 +23,7 @@ import Testing
       "6291d657deec24024827e69c3abe01a30ce548a284743a445e3680d7db5ac3ac18ff9b538d16f290ae67f760984dc6594a7c15e9716ed28dc027beceea1ec40a"
     ),
   ])
-  func `signatures match the Ed25519 test vectors in RFC 8032 section 7_1`(
+  func `signatures match the Ed25519 test vectors in RFC 8032`(
     _ seed: String, _ publicKey: String, _ message: String, _ signature: String
   ) {
     let keys = KeyPair(seed: bytes(fromHex: seed))

@@ -3,9 +3,9 @@ public import PBFT
 /// A Multi-Paxos replica with a stable leader, as a state machine from events to effects (Lamport,
 /// Paxos Made Simple).
 ///
-/// Every replica is a proposer, an acceptor and a learner. Each replica treats the owner of the
-/// highest ballot that it has promised as the leader. Ballots are stored in the type `View`: `1.2`
-/// is round 1 of replica R2, with rounds counted from zero.
+/// Every replica is a proposer, an acceptor and a learner. A ballot consists of a round, counted
+/// from 0, and the replica that owns it: `1.2` is round 1 of R2. Ballots are stored as `View`
+/// values. A replica that promises a ballot treats the ballot's owner as the leader.
 public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   public enum Role: Int, Hashable, Sendable {
     case follower, candidate, leader
@@ -37,15 +37,15 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   var highestRound = 0
   /// The PROMISEs for this replica's ballot, one per sender, including its own.
   public internal(set) var promises: [Promise] = []
-  /// For each sequence number proposed in this replica's ballot, the replicas that have accepted
-  /// the proposal.
+  /// The replicas that have accepted each of this replica's recent proposals.
   var votes: [Votes] = []
   /// The sequence number that the leader assigns to the next request.
   public internal(set) var nextSequence = SequenceNumber(1)
   /// The highest sequence number that the leader has announced as chosen.
   var lastAnnouncedCommit = SequenceNumber.zero
-  /// The number of times that the leader has resent its COMMIT to lagging replicas since it last
-  /// executed an entry.
+  /// The number of times that the leader has resent its COMMIT to lagging replicas.
+  ///
+  /// Executing an entry or reconnecting resets the count.
   var commitResendCount = 0
   /// The number of elections that this replica has started since it last executed an entry.
   var electionCountSinceProgress = 0
@@ -85,8 +85,8 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     while let entry = self[executed.next], executed < disk.lastExecuted {
       executor.execute(entry.batch, in: promisedBallot, isLeader: false, &discardedEffects)
     }
-    // R0 leads ballot 0 without an election, since nothing can have been accepted earlier. A
-    // restarted replica needs a new ballot, because others may have promised a higher ballot
+    // On the first start, R0 leads without an election, because no value can have been accepted
+    // yet. After a restart it needs a new ballot, because the others may have promised a higher one
     // meanwhile (Paxos Made Simple §2.5).
     if disk == CrashTolerantDisk(), settings.primary(of: promisedBallot) == id { role = .leader }
   }
@@ -96,6 +96,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   /// *k*, the last executed sequence number.
   public var executed: SequenceNumber { executor.lastExecuted }
   public var state: Snapshot { executor.state }
+  /// The client requests that are waiting to be executed.
   public var waiting: [Request] { executor.waitingRequests }
   /// The presumed leader: the owner of the highest promised ballot.
   public var leader: ReplicaID { settings.primary(of: promisedBallot) }
@@ -123,10 +124,10 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     entries[firstEntryIndex(from: executed.next)...]
   }
 
-  /// Returns whether n is at most 4,000 above the last executed sequence number.
+  /// Returns whether n is positive and at most 4,000 above the last executed sequence number.
   ///
-  /// The limit bounds the gap that a leader must fill with no-ops, and only a Byzantine sender
-  /// exceeds it.
+  /// The limit bounds the gap that a leader must fill with no-ops if a Byzantine sender uses a huge
+  /// sequence number.
   func isWithinGapLimit(_ n: SequenceNumber) -> Bool { n > .zero && n <= executed + 4_000 }
 
   /// Replaces the signer with another one that signs for the same replica.
@@ -141,8 +142,10 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
 
   // MARK: Events
 
-  /// Handles a message, appends the resulting effects, and returns whether the message was accepted
-  /// and by which rule.
+  /// Handles a message and appends the resulting effects.
+  ///
+  /// The result says whether the message was accepted, and names the protocol rule that decided
+  /// this.
   public mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
   ) -> RuleResult {
@@ -188,6 +191,8 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
 
   /// Writes a promise or an accepted value to disk before the answer is sent (Paxos Made Simple
   /// §2.5).
+  ///
+  /// Does nothing if the rule `promiseDurable` is disabled.
   func write(_ record: CrashTolerantRecord, _ effects: inout [Effect]) {
     guard !isOff(.promiseDurable) else { return }
     if case .entry(let entry) = record {

@@ -4,19 +4,19 @@ internal import Simulation
 /// The delivery state of a message to one recipient, built by applying its delivery events in
 /// order.
 package struct DeliveryState: Hashable, Sendable {
-  /// The message as of its latest delivery event, including any alteration; nil until the first
-  /// event is applied.
+  /// The message, including any tampering on the way; nil until the first event is applied.
   package private(set) var message: Message?
   package private(set) var isAltered: Bool = false
-  /// The delivery status up to the message's arrival.
+  /// What happened to the message up to and including its arrival.
   ///
-  /// It does not change when the recipient later processes a buffered message; see `laterVerdict`.
+  /// If the recipient buffers the message and processes it later, that outcome is in
+  /// `resultAfterBuffering`.
   package var status: DeliveryStatus = .unknown
   /// The result of processing a message that the recipient had first buffered; nil until then.
   private(set) var laterVerdict: RuleResult?
   /// The actual or scheduled arrival time; nil if the message is held or was lost in transit.
   private(set) var arrivalTime: Instant?
-  /// The step at which the status or verdict last changed.
+  /// The simulation step at which `status` or `resultAfterBuffering` was last set.
   private(set) var step: Int = 0
   private(set) var time: Instant = .start
   /// Whether the recipient is the second copy (the twin) of a replica that runs twice.
@@ -38,8 +38,7 @@ package struct DeliveryState: Hashable, Sendable {
     (step, time) = (event.step, event.time)
   }
 
-  /// The delivery status, updated with the recipient's verdict if it has since processed the
-  /// buffered message.
+  /// The current delivery status, which includes the outcome of processing a buffered message.
   package var latestStatus: DeliveryStatus { laterVerdict.map(DeliveryStatus.judged) ?? status }
 
   /// The reason why the recipient buffered the message; nil unless the message is still buffered.
@@ -47,11 +46,11 @@ package struct DeliveryState: Hashable, Sendable {
     if case .judged(let result) = latestStatus, result.isDeferred { result } else { nil }
   }
 
-  /// Whether the status and verdict can no longer change.
+  /// Whether the outcome of the delivery can no longer change.
   package var isFinal: Bool { status.isFinal && bufferingReason == nil }
 
-  /// Returns whether `verdict` reports that this recipient has processed this message after
-  /// buffering it.
+  /// Returns whether the message is still buffered and `event` reports that its recipient has now
+  /// processed it.
   func isDecided(by verdict: DeliveryEvent) -> Bool {
     recipient == verdict.to && bufferingReason != nil && verdict.step >= step
       && isAtTwin == verdict.isAtTwin && message == verdict.message

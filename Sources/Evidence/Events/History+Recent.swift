@@ -3,8 +3,10 @@ package import Simulation
 
 /// Queries over the recent events that a history keeps in memory.
 extension History {
-  /// Returns the index in ``recentEvents`` of the latest step before `end` that was either a
-  /// command or an event at `node`.
+  /// Returns the index in ``recentEvents`` of the last step that ran a command or took place at
+  /// `node`.
+  ///
+  /// Only indices below `end` are searched.
   package func lastRecentEventIndex(at node: Principal, before end: Int) -> Int? {
     recentEvents[..<end].lastIndex { event in
       guard let cause = event.first?.kind else { return false }
@@ -13,7 +15,7 @@ extension History {
   }
 
   /// The IDs of the recent messages that were sent in answer to a STATUS (a retransmission
-  /// request).
+  /// request), excluding other STATUS messages.
   package var statusAnswerIDs: Set<Int> {
     var answerIDs: Set<Int> = []
     for event in recentEvents where event.count > 1 {

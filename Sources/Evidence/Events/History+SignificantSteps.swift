@@ -1,8 +1,8 @@
 internal import PBFT
 package import Simulation
 
-/// Identifies housekeeping steps, which change no protocol state: STATUS messages, resends, and
-/// deliveries to a crashed replica.
+/// Identifies housekeeping steps, which change no protocol state: for example, a needless resend or
+/// a delivery to a crashed replica.
 extension History {
   /// The number of earlier steps that are searched for a previous transmission of a message.
   private static let maxLookbackSteps: Int = 255
@@ -66,8 +66,8 @@ extension History {
       guard let copy = AddressedContent(traceEvent.kind), resentMessages.remove(copy) != nil else {
         continue
       }
-      // If the message was lost because its recipient had crashed, count the resend only if the
-      // recipient requested it. Otherwise the resend would be lost too.
+      // A resend to a replica that is still down would be lost again. So if a crash caused the
+      // loss, count the resend only if that replica asked for it.
       if case .drop(_, _, _, _, let loss) = traceEvent.kind,
         loss != .crashed || stepEvents[0].kind.messageWithID?.message.author == copy.recipient
       {
@@ -83,8 +83,8 @@ extension History {
     for event in events.reversed() {
       switch event.first?.kind {
       case .receive(_, message, _, node, let result): return result.verdict != .refused
-      // A restarted replica has forgotten its pending requests, so ignore what it received before
-      // the restart.
+      // Stop at a command that affected the node, such as a restart, which makes a replica forget
+      // its pending requests.
       case .command where event.contains { $0.kind.participant == node }: return false
       default: continue
       }
@@ -96,7 +96,8 @@ extension History {
 extension TraceEvent.Kind {
   fileprivate var changesState: Bool {
     switch unwrappingTwin {
-    // Stepping down changes a Paxos leader's state, although it produces no write or ballot event.
+    // A Paxos leader that steps down changes state, but only this event shows it: there is no disk
+    // write or new ballot.
     case .observed(_, .held(let result)): result.rule == .stepDown && result.verdict == .accepted
     case .observed(_, .judged): false
     case .observed, .write, .violation, .timerSet(_, .viewChange, _): true
@@ -106,7 +107,9 @@ extension TraceEvent.Kind {
   }
 }
 
-/// Identifies a message and its recipient, ignoring who forwards it and which key authenticates it.
+/// A key that matches a resent message with its earlier transmissions to the same recipient.
+///
+/// It ignores who forwarded the message and how it was authenticated.
 private struct AddressedContent: Hashable {
   let kind: Message.Kind
   let author: Principal

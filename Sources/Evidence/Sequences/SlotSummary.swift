@@ -52,8 +52,8 @@ package struct SlotSummary: Hashable, Sendable {
 extension World {
   /// Summarises the log slot for sequence number `n` at a replica.
   package func slotSummary(of n: SequenceNumber, at replica: Replica) -> SlotSummary {
-    // If the replica has a log slot for `n`, use the quorum sizes of its current membership, even
-    // if a different membership will order `n`.
+    // A reconfiguration may change the quorum sizes for `n`. If the replica already has a log slot
+    // for `n`, use the replica's current sizes anyway.
     SlotSummary(n, replica.log[n], replica.log[n] == nil ? settings(at: n) : replica.settings)
   }
 
@@ -71,6 +71,7 @@ extension World {
     )
   }
 
-  /// Whether any replica has entered a view by a NEW-VIEW.
+  /// Whether any PBFT replica has entered a view after the initial one, by a view change or a
+  /// reconfiguration.
   package var hasChangedView: Bool { pbftReplicas.contains { $0.enteredView > View(0) } }
 }

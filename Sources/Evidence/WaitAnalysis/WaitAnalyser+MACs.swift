@@ -3,7 +3,9 @@ internal import Simulation
 
 /// Explains why a receiver rejects the MACs of a message or request (section 5.2).
 extension WaitAnalyser {
-  /// Explains why `receiver` would reject the message's MAC; nil if it would not.
+  /// Explains why one replica would reject the MAC on another replica's message.
+  ///
+  /// Returns nil if it would accept the MAC, or if the author or the receiver is a client.
   func whyMACRejected(_ message: Message, from sender: Principal, to receiver: Principal) -> Reason?
   {
     guard world.settings.usesMACs, !world.rulesOff.contains(.authentic),

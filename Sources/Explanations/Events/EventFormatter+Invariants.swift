@@ -88,8 +88,8 @@ extension EventFormatter {
     }
   }
 
-  /// Describes how correct replicas executed a request for which the client accepted a wrong
-  /// result.
+  /// Describes the evidence that a client accepted a wrong result, as in `R1 executed it at seq 2
+  /// with result ab`.
   private func executionsClause(against violation: Violation) -> String {
     guard let first = violation.witnesses.first else { return "no correct replica has executed it" }
     guard first.isTentative, first.result == violation.acceptedResult else {
@@ -101,10 +101,10 @@ extension EventFormatter {
       + (sequenceLabels.count == 1 ? "another batch has committed" : "other batches have committed")
   }
 
-  /// Describes what the linearizability checker has left unchecked, as in `key x is no longer
-  /// checked`.
+  /// Describes the keys and results that have not been checked for linearizability; nil if there
+  /// are none.
   ///
-  /// Returns nil if everything has been checked.
+  /// An example is `2 results are not checked yet`.
   package func clause(_ backlog: LinearizabilityBacklog) -> String? {
     var parts: [String] = []
     if let key = backlog.abandonedKeys.first {
@@ -127,8 +127,9 @@ extension EventFormatter {
       "\(witness.replica) executed it\(witness.isTentative ? " tentatively" : "")\(sequenceSuffix)\(result)"
   }
 
-  /// Describes the faults and the remaining guarantee, as in `2 faulty, 1 tolerated: no guarantee
-  /// (R0 equivocates, R3 is silent)`.
+  /// Describes the current faults and whether the protocol still guarantees safety and progress.
+  ///
+  /// An example is `2 faulty, 1 tolerated: no guarantee (R0 equivocates, R3 is silent)`.
   package func sentence(_ guarantee: Guarantee) -> String {
     let faultList = guarantee.faults.map(clause).joined(separator: ", ")
     guard let toleratedCount = guarantee.faultsTolerated else {
@@ -172,10 +173,9 @@ extension EventFormatter {
     }
   }
 
-  /// The number of correct replicas that must prepare a request before it commits, as text.
+  /// How many correct replicas must prepare a request before it commits.
   ///
-  /// The text has the form `f + 1 = 2` if the number equals f + 1, and is just the number
-  /// otherwise.
+  /// The text is a formula such as `f + 1 = 2` where that applies, and otherwise a plain number.
   private var requiredPreparersText: String {
     cluster.blockingSetSize == cluster.weakQuorum
       ? "f + 1 = \(cluster.weakQuorum)" : "\(cluster.blockingSetSize)"

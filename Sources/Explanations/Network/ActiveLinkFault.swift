@@ -29,8 +29,8 @@ extension Link {
 package struct ActiveLinkFault: Hashable, Sendable {
   package let from: LinkEndpoint
   package let to: LinkEndpoint
-  /// The fault's effect on the link's messages, such as `cut`, `+500ms` or `loses 33% COMMIT
-  /// n1..3`.
+  /// The fault's effect on the link's messages, such as a cut, a delay of 500 ms or the loss of 33%
+  /// of the COMMITs.
   package let effect: LinkEffect
 
   /// Whether the fault blocks every message on the link.
@@ -45,7 +45,7 @@ package struct TimeoutOverride: Hashable, Sendable {
 }
 
 extension World {
-  /// Every active fault on a link; all descriptions of link faults are derived from this list.
+  /// The active network faults, with one entry for each fault and each link that it affects.
   package var activeLinkFaults: [ActiveLinkFault] {
     networkFaults.flatMap { fault in
       let effect: LinkEffect = fault.command.effectOnLinks
@@ -69,8 +69,8 @@ extension Command {
       -> LinkEffect
     {
       let words = LinkPattern(from: nil, to: nil, only: links.filter).text.split(separator: " ")
-      // A zero delay or percentage cancels a more general fault for these messages, so label the
-      // effect "normal".
+      // A delay of 0 s or a rate of 0% exempts these messages from a broader fault on the link, so
+      // the label is "normal".
       return .other(
         ([hasNoEffect ? "normal" : effect] + words.filter { $0 != "*>*" }.map(String.init))
           .joined(separator: " "))

@@ -7,6 +7,8 @@ package import Simulation
 extension EventFormatter {
   /// Explains why a condition is false, in the format of the `why` command: one reason per line,
   /// with causes indented.
+  ///
+  /// The result is empty if the condition holds or no reason is known.
   package func whyNot(_ condition: Condition, in world: World) -> [String] {
     if world.protocol == nil || world.holds(condition) { return [] }
     switch condition {
@@ -87,8 +89,8 @@ extension EventFormatter {
     return answer(.milestone(replica, milestone, n), in: world)
   }
 
-  /// Returns the replica that `scope` refers to, or else the first correct replica at which the
-  /// condition is false.
+  /// Returns the replica that `scope` names, or else the first correct replica at which the
+  /// condition is false; nil if there is no such replica.
   private func failingReplica(_ condition: Condition, _ scope: Scope, in world: World) -> ReplicaID?
   {
     if case .replica(let replica) = scope {
@@ -97,7 +99,7 @@ extension EventFormatter {
     return world.correctReplicas.first { !world.holds(condition.applied(to: $0)) }
   }
 
-  /// Explains why a condition that was expected to be false is true.
+  /// Explains why a condition is true; empty if no reason is known.
   private func whyTrue(_ condition: Condition, in world: World) -> [String] {
     switch condition {
     case .violated(let invariant):
@@ -148,10 +150,10 @@ extension EventFormatter {
     }
   }
 
-  /// Returns why the replicas in `scope` can never satisfy a condition; nil if they still can.
+  /// Returns why a condition can never hold for the replicas in `scope`; nil if no reason is found.
   ///
-  /// The closure `reason` answers this for a single replica. For `.allCorrect` one blocked replica
-  /// is enough, while for `.anyCorrect` every correct replica must be blocked.
+  /// `reason` returns why one replica can never satisfy the condition. For `.allCorrect`, one such
+  /// replica is enough. For `.anyCorrect`, there must be a reason for every correct replica.
   private func blockingReason(
     _ scope: Scope, in world: World, _ reason: (ReplicaSummary) -> String?
   ) -> String? {

@@ -199,9 +199,11 @@ extension ViewChangeFormatter {
       + [alreadyExecutedNote(row)].compactMap(\.self)
   }
 
-  /// Explains why each losing candidate request was not chosen in a view change with MACs.
+  /// Explains why the new primary has not chosen each of the other requests reported for this
+  /// sequence number.
   ///
-  /// Each explanation is a list of alternative texts, from longest to shortest.
+  /// This applies only to a view change with MACs. Each inner array words one explanation at
+  /// several lengths, longest first.
   func objections(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [[String]] {
     guard let claims = row.claims else { return [] }
     return claims.candidates.filter { claims.outcome != .chosen($0.entry) }.map { candidate in

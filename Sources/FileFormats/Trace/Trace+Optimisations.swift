@@ -6,8 +6,8 @@ internal import PBFT
 extension Message {
   /// Returns the trace fields for the message's MACs, or none if the message is signed.
   ///
-  /// The fields give the key number used for each receiver, and list the receivers whose MAC is
-  /// invalid.
+  /// One field says which session key was used for each receiver. A second field lists the
+  /// receivers with an invalid MAC, if there are any.
   func macFields(
     named names: (all: String, invalid: String) = ("macs", "badMacs")
   ) -> [(String, JSON)] {

@@ -19,12 +19,14 @@ public struct Reply: Signed {
   public let isDigest: Bool
   public let signature: Signature
   public let result: String
-  /// For a read-only request, the sequence number of the last write to the key, or of the last
-  /// checkpoint if that is later.
+  /// The version of the value that a read-only request returned.
   ///
-  /// Replies match only if their versions are equal, because a value can change from A to B and
-  /// back to A. Without versions, old and new replies with A could form one quorum, and a later
-  /// read could still return B.
+  /// This is the sequence number of the last write to the key, or of the last checkpoint if that is
+  /// later.
+  ///
+  /// Replies match only if their versions are equal. Suppose that a value changes from A to B and
+  /// back to A. Without versions, replies with the old A and the new A could form one quorum, and a
+  /// later read could still return B.
   public let version: SequenceNumber
 
   public init(

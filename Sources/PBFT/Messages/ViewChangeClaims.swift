@@ -7,11 +7,14 @@ public struct Claims: Hashable, Sendable {
   public let checkpoints: [Entry]
   /// *P*, the batch that the sender last prepared at each sequence number.
   public let prepared: [Entry]
-  /// *Q*, the last view in which the sender pre-prepared each pair of sequence number and digest.
+  /// *Q*, the batches that the sender has pre-prepared at each sequence number, each with the
+  /// latest view in which it did so.
   public let prePrepared: [Entry]
 
-  /// A sequence number, a digest and the view in which they were prepared or pre-prepared;
-  /// checkpoints use view 0.
+  /// A claim about one batch or checkpoint.
+  ///
+  /// For a batch, `view` is the view in which it was prepared or pre-prepared. For a checkpoint,
+  /// `view` is 0.
   public struct Entry: Hashable, Sendable {
     public let sequence: SequenceNumber
     public let digest: Digest

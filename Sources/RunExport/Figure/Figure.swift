@@ -92,8 +92,8 @@ struct Figure {
 
   /// Sorts each view's diagrams by sequence number.
   ///
-  /// A new primary may propose a new request before it re-proposes those with lower sequence
-  /// numbers.
+  /// They may be recorded out of order, because a new primary may propose a new request before it
+  /// re-proposes older ones.
   private static func inSequenceOrder(_ diagrams: [RecordedDiagram]) -> [RecordedDiagram] {
     var sorted: [RecordedDiagram] = diagrams
     for view in diagrams.map(\.view).uniqued() {
@@ -107,8 +107,8 @@ struct Figure {
     return sorted
   }
 
-  /// The paragraphs below the figure: a key to the letters (A, B, …) that label requests, any
-  /// violated invariants, and the user's notes.
+  /// The paragraphs below the figure: a key to the letters (A, B, …) that label requests, each
+  /// cluster's most serious invariant violation, and the user's notes.
   private var footnotes: [String] {
     let requestLegend: [String] = clusters.flatMap(\.requestLegend).uniqued()
     let violations: [String] = clusters.compactMap { cluster in

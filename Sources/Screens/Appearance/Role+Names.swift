@@ -18,7 +18,7 @@ extension Role {
   package static let fault = Role(10)
   /// Client requests and replies.
   package static let client = Role(11)
-  /// Checkpoints, and the messages that help lagging replicas catch up.
+  /// The colour of messages for checkpoints, catching up, recovery and key changes.
   package static let maintenance = Role(12)
   /// Success, such as an executed request, an accepted result or a met condition.
   package static let success = Role(13)
@@ -38,8 +38,10 @@ extension Role {
   package static let digestC = Role(21)
   package static let digestD = Role(22)
 
-  /// Creates the colour role for a request from the index of its letter (0 for A, 1 for B); nil
-  /// gives `plain`.
+  /// Creates the colour role for a request.
+  ///
+  /// Requests are labelled A, B, C, … on screen, and `index` is 0 for A, 1 for B and so on. A nil
+  /// index gives `plain`.
   package init(request index: Int?) {
     self = index.map { [.digestA, .digestB, .digestC, .digestD][$0 % 4] } ?? .plain
   }

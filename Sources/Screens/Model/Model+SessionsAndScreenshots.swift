@@ -12,7 +12,9 @@ extension Model {
 
   mutating func showError(_ reason: String) { notice = Notice(error: reason) }
 
-  /// Shows the report on a replayed session: one line as a notice, more in a window.
+  /// Shows the report from loading a saved session.
+  ///
+  /// A one-line report appears as a status message, and a longer one opens a window.
   package mutating func show(report lines: [String]) {
     if lines.count > 1 {
       window = TextWindow(title: "About this session", lines: lines, isReport: true)
@@ -27,8 +29,8 @@ extension Model {
   ///
   /// - Parameters:
   ///   - text: The reason, in one line.
-  ///   - isQuoting: Whether `text` quotes the user's input. If so, names of keyboard keys in it
-  ///     are not rewritten to match custom key bindings.
+  ///   - isQuoting: Whether `text` quotes the user's input and must be shown unchanged. Otherwise
+  ///     key names in it are adapted to the user's key bindings.
   package mutating func showFileError(_ text: String, isQuoting: Bool = false) {
     if isPromptOpen {
       prompt.rejection = text
@@ -98,7 +100,7 @@ extension Model {
 
   /// Plays the lesson up to a given pause, and returns the error message if playing fails.
   ///
-  /// `stop` is the number of the pause, counted from 1; nil plays the lesson to its end.
+  /// `pauseNumber` counts from 1; nil plays the lesson to its end.
   package mutating func playLesson(to stop: Int? = nil) -> String? {
     while let lesson, !lesson.isOver, lesson.reachedStops.count < stop ?? .max {
       _ = update(.key(.character(" ")))

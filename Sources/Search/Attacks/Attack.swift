@@ -13,8 +13,10 @@ package struct Attack: Hashable, Sendable {
   /// One command of an attack.
   package struct Step: Hashable, Sendable {
     package let command: Command
-    /// The ID shared by all commands of one fault, view change or request; nil if the command only
-    /// advances time.
+    /// Identifies the attacker's move (a fault, view change or request) that this command is part
+    /// of.
+    ///
+    /// It is nil if the command only advances time.
     package let moveID: Int?
 
     init(_ command: Command, moveID: Int? = nil) { (self.command, self.moveID) = (command, moveID) }

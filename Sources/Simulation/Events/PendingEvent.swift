@@ -12,8 +12,8 @@ public struct Envelope: Hashable, Sendable {
   /// The real sender, which may differ from the sender named in the message.
   public let from: Principal
   public let to: Principal
-  /// Whether the message is held back by a hold on its link, rather than by a `hold` command for
-  /// this one message.
+  /// Whether the message is held back because its link is paused, rather than by a command for this
+  /// one message.
   package let heldByLink: Bool
   /// Whether the message is addressed to the recipient's twin (a second copy of that replica).
   public internal(set) var toTwin = false
@@ -37,6 +37,8 @@ public struct PendingTimer: Hashable, Sendable {
   public let owner: Principal
   public let name: TimerName
   public let due: Instant
+  /// A number that lets the owner ignore this expiry if it has since restarted or stopped the
+  /// timer.
   let token: Int
   /// Whether the timer belongs to the owner's twin (a second copy of that replica).
   public internal(set) var isTwin = false

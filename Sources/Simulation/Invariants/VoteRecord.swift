@@ -1,8 +1,9 @@
 internal import PBFT
 
-/// The phases ever reached at one sequence number, and by which replicas.
+/// Records which replicas have pre-prepared, prepared or committed each proposal for one sequence
+/// number.
 struct VoteRecord: SequenceRecord {
-  /// The progress of all replicas on one digest in one view.
+  /// The progress of all replicas on one proposal, which is identified by its view and digest.
   struct Agreement: Equatable, Sendable {
     let view: View
     let digest: Digest
@@ -28,10 +29,11 @@ struct VoteRecord: SequenceRecord {
 
   mutating func clear() { agreements.removeAll(keepingCapacity: true) }
 
-  /// Records that replicas reached a phase.
+  /// Records that the replicas in `replicaMask` reached a phase for the proposal with this view and
+  /// digest.
   ///
-  /// Returns the updated entry for this view and digest, and the entries for other views or
-  /// digests, of which there are normally none.
+  /// Returns the progress of that proposal, and of any other proposals for the same sequence
+  /// number. Normally there are no others.
   @inline(__always)
   mutating func recordPhase(
     _ phase: Phase, _ view: View, _ digest: Digest, _ replicaMask: UInt16
@@ -52,7 +54,7 @@ struct VoteRecord: SequenceRecord {
     return (agreements[index], otherAgreements)
   }
 
-  /// Returns the index of the entry in `agreements` for this view and digest, adding an entry if
+  /// Returns the index of the entry in `proposals` for this view and digest, adding an entry if
   /// needed.
   @inline(__always)
   private mutating func indexOfAgreement(_ view: View, _ digest: Digest) -> Int {

@@ -50,6 +50,8 @@ extension ViewstampedReplica: Node, BuiltInNode {
     entries.indices.dropFirst(max(n.number, 0)).map { (SequenceNumber($0 + 1), entries[$0]) }
   }
 
+  /// Returns an empty array: no forgotten promises are reported for a restart in Viewstamped
+  /// Replication.
   func commitments(missingFrom disk: StableStorage) -> [RuleResult] { [] }
 }
 
@@ -98,14 +100,17 @@ extension PaxosReplica: Node, BuiltInNode {
     entries[firstEntryIndex(from: n.next)...].map { ($0.sequence, $0.batch) }
   }
 
+  /// Returns the promises and accepted entries that the replica would forget by restarting from
+  /// `disk`.
   func commitments(missingFrom disk: StableStorage) -> [RuleResult] {
     disk.forgottenPromises(of: self)
   }
 }
 
 extension ReplicationProtocol {
-  /// The type that implements this protocol's replicas; nil for PBFT, whose replicas ``World``
-  /// stores directly.
+  /// The ``Node`` type that implements this protocol's replicas.
+  ///
+  /// It is nil for PBFT, because the simulator uses the concrete type `Replica` for that protocol.
   var nodeType: (any (Node & MessageBuilder).Type)? {
     switch self {
     case .pbft: nil

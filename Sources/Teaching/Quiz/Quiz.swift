@@ -9,7 +9,7 @@ package struct Quiz: Sendable {
   private var randomSource: RandomSource
   /// The kinds of questions to generate.
   private let kinds: [QuizKind]
-  /// The kinds of the most recent questions, kept so that no kind repeats too soon.
+  /// The kinds of the most recent questions, which are repeated only if no other kind applies.
   private var recentKinds: [QuizKind] = []
 
   package init(seed: UInt64, kinds: [QuizKind] = QuizKind.allCases) {
@@ -30,8 +30,9 @@ package struct Quiz: Sendable {
     return nil
   }
 
-  /// Returns the next question about the cluster's state, or nil if none of the requested kinds
-  /// applies.
+  /// Returns the next question about the cluster's state.
+  ///
+  /// Returns nil if the cluster does not support quizzes or none of the requested kinds applies.
   package mutating func next(about world: World) -> QuizItem? {
     guard Self.unavailableReason(in: world) == nil else { return nil }
     var candidates = kinds.filter { !recentKinds.contains($0) }
@@ -47,14 +48,13 @@ package struct Quiz: Sendable {
     return nil
   }
 
-  /// The minimum number of consecutive failed attempts to find a new question before the quiz gives
-  /// up.
+  /// The default limit on consecutive failed attempts to find a new question.
   package static let maxConsecutiveMisses: Int = 200
 
   /// Returns up to `count` distinct questions, each about a randomly chosen step of the history.
   ///
-  /// An attempt fails if it produces no new question. Generation gives up once `count` + 20
-  /// attempts have failed in total and `patience` attempts have failed in a row.
+  /// An attempt fails if it produces no new question. The search gives up when two limits are both
+  /// reached: `patience` failures in a row, and `count + 20` failures in total.
   package mutating func items(
     _ count: Int, about history: History, patience: Int = Quiz.maxConsecutiveMisses
   ) -> [QuizItem] {

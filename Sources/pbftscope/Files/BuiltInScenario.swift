@@ -4,7 +4,7 @@ internal import Screens
 
 /// A scenario that is embedded in the executable, so that it can be opened from any folder.
 ///
-/// The build copies every file of the `demos` folder into `Embedded.files`.
+/// The build copies the `.pbft` files under `demos` into `Embedded.files`.
 struct BuiltInScenario {
   /// The file's path relative to `demos`, such as `2-primary-crash.pbft` or `rules/committed.pbft`.
   let relativePath: String

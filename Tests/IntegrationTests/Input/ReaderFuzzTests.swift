@@ -11,9 +11,11 @@ import Testing
 
 /// A damaged file must be either read or rejected, without a trap or a hang.
 ///
-/// `PBFT_FUZZ_SECONDS=600` keeps trying further seeds for that many seconds, and prints each seed
-/// before trying it. `PBFT_SEED` alone prints and reads the file for that one seed. If both are
-/// set, `PBFT_SEED` is the first seed.
+/// Each random seed produces one damaged file. Two environment variables choose the seeds:
+///
+/// - `PBFT_FUZZ_SECONDS=600` tries new seeds for 600 seconds, and prints each seed first.
+/// - `PBFT_SEED=7` tries only seed 7, and prints its file. With both variables, 7 is the first
+///   seed.
 @Suite struct `Fuzzing the file parsers` {
   private static let fuzzingSeconds = ProcessInfo.processInfo.environment["PBFT_FUZZ_SECONDS"]
     .flatMap { Int($0) }
@@ -65,7 +67,7 @@ import Testing
 
   /// Reproduces a case that the fuzzer found: a replica accepts the proof of a membership change
   /// without having the proof of the previous change.
-  @Test func `a reconfiguration does not crash a replica that lacks proof of the previous one`()
+  @Test func `the program does not trap when a replica misses the first of two reconfigurations`()
     throws
   {
     let demo = try RepositoryFiles.text(of: "demos/rules/change-at-checkpoint.pbft")
@@ -107,7 +109,7 @@ import Testing
     let scenarios = try RepositoryFiles.exercises().map {
       try Scenario(parsing: RepositoryFiles.text(of: $0))
     }
-    // Remove the exercises' restrictions, so that every command is executed.
+    // Remove the exercises' restrictions, so that they do not reject commands before those can run.
     let exercises = try scenarios.map { scenario in
       let lines = scenario.text.split(separator: "\n").filter {
         !$0.hasPrefix("allow ") && !$0.hasPrefix("limit ")

@@ -38,13 +38,13 @@ import Testing
     #expect(result.status == 0, "\(result.output.suffix(600))")
   }
 
-  @Test func `every example in the language reference runs`() throws {
+  @Test func `the scenario examples in the language reference run without errors`() throws {
     let rows = try ManualPage("Scenario-language").exampleRows
     #expect(rows.count > 100)
     for row in rows where row.section != Self.interactiveSectionTitle {
       let firstLine = try #require(row.exampleLines.first, "\(row.syntax) has no example")
-      // Skip an example that is an excerpt of the lesson or exercise printed before it in the
-      // manual. Another test runs that whole scenario.
+      // Skip an example that is quoted from the manual's sample lesson or exercise, because another
+      // test runs those in full.
       if ["Lessons", "Exercises"].contains(row.section),
         row.precedingScenario.contains("\(firstLine)\n")
       {
@@ -64,7 +64,7 @@ import Testing
   }
 
   @Test
-  func `each interactive command in the manual works in the manual's sample lesson or exercise`()
+  func `the manual's examples of interactive commands are accepted at the prompt`()
     throws
   {
     let page = try ManualPage("Scenario-language")
@@ -82,13 +82,15 @@ import Testing
         modelsAtStops.append(model)
       }
     }
+    /// Whether the prompt accepts the lines at one or more pauses of the manual's sample lesson or
+    /// exercise.
     func succeedsAtSomeStop(_ lines: [String]) -> Bool {
       modelsAtStops.contains { modelAtStop in
         var model = modelAtStop
         return lines.allSatisfy { line in
           for character in ":" + line { _ = model.update(.key(.character(character))) }
-          // A file command returns an effect for the executable to perform, which counts as success
-          // here.
+          // A command such as `save` only returns an effect, which this test does not perform.
+          // Count that as success.
           guard model.update(.key(.enter)) == .none else { return true }
           return model.isPromptOpen == false && model.notice?.isError != true
         }
@@ -110,7 +112,7 @@ import Testing
     #expect(words.filter { !documentedWords.contains($0) } == [])
   }
 
-  @Test func `each tutorial screenshot uses the key presses that the tutorial has listed so far`()
+  @Test func `the tutorial's screenshots are made with the keys that it tells the reader to press`()
     throws
   {
     let screenshotList = try RepositoryFiles.text(of: "demos/pictures/list")
@@ -129,14 +131,14 @@ import Testing
     #expect(screenshotCount == 8)
   }
 
-  @Test func `the tutorial's session starts in the program's initial state`() throws {
+  @Test func `the tutorial's session file gives the same output as a fresh start`() throws {
     let newSessionOutput = try Program.run("--plain --no-journal").output
     let tutorialOutput = try Program.run("demos/pictures/tutorial.session --plain --no-journal")
       .output
     #expect(newSessionOutput.contains("alice") && newSessionOutput == tutorialOutput)
   }
 
-  @Test func `the manual's Swift example matches this test's code and works`() throws {
+  @Test func `the manual's Swift example gives the documented results`() throws {
     var history = History(Configuration(seed: 7))
     try history.perform(.crash(ReplicaID(0)))
     try history.perform(.request(ClientID(0), .put(key: "x", value: "1")))
@@ -149,6 +151,7 @@ import Testing
     let isCrashed = history.world.isCrashed(ReplicaID(0))  // false
     #expect(view == View(1) && isSafe && !isCrashed)
 
+    // Check that the code above is the manual's example.
     let source = try String(contentsOfFile: #filePath, encoding: .utf8)
     let example = try #require(ManualPage("Using-the-library").codeBlocks("swift").first)
     #expect(source.replacing("\n    ", with: "\n").contains(example))

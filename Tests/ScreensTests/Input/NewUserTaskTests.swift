@@ -5,8 +5,7 @@ import PBFT
 import Simulation
 import Testing
 
-/// Each task is done with only the keys that the screen mentions, and the final screen must match
-/// the replicas' state.
+/// Carries out common tasks with key presses, and checks what the screen shows.
 @Suite struct `Tasks of a new user who knows the PBFT paper` {
   private func replica(_ driver: ScreenDriver, _ index: Int) -> Replica {
     driver.model.world.replicas[index]
@@ -24,7 +23,7 @@ import Testing
     }
   }
 
-  @Test func `repeatedly jumping to the next phase gets a request executed on every replica`()
+  @Test func `the next-phase key advances a request until every replica has executed it`()
     throws
   {
     var driver = try ScreenDriver()
@@ -95,7 +94,7 @@ import Testing
   }
 
   @Test
-  func `after a primary crash, the status line shows the earliest timeout without truncation`()
+  func `after a primary crash, the status line shows when the first backup will time out`()
     throws
   {
     var driver = try ScreenDriver()
@@ -172,7 +171,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7, 13])
-  func `the fault menu can make the primary deceive only the last of its backups`(_ replicas: Int)
+  func `the fault menu targets one backup for equivocation in clusters of different sizes`(_ replicas: Int)
     throws
   {
     var driver = try ScreenDriver(replicas: replicas)
@@ -189,7 +188,7 @@ import Testing
     #expect(plan.shares.map(\.replicas) == [backups.dropLast(), [backups[replicas - 2]]])
   }
 
-  @Test func `dropping a message after a rewind starts a new branch and keeps the original one`()
+  @Test func `dropping a message after a rewind forks the history and keeps the original run`()
     throws
   {
     var driver = try ScreenDriver()
@@ -209,7 +208,7 @@ import Testing
     #expect(driver.shows("branched from main") || driver.shows("main") && driver.shows("drop"))
   }
 
-  @Test func `the header says "next primary" until a replica has entered the new view`() throws {
+  @Test func `the header says "next primary" until the first replica enters the new view`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 5)
     driver.press(.character("c"), .character("n"))
@@ -233,7 +232,7 @@ import Testing
       headersSeen == ["view 0  primary R0 crashed", "1  next primary R1", "view 1  primary R1"])
   }
 
-  @Test func `a presentation remote moves forward and back through a lesson`() throws {
+  @Test func `the Page Down and Page Up keys move forward and back through a lesson`() throws {
     let scenario = try Scenario(
       parsing: """
         title "A page"
@@ -247,6 +246,7 @@ import Testing
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     driver.press(.right)
     #expect(driver.shows("press space for the lesson's next stop"), "\(driver.text)")
+    // A presentation remote sends these keys.
     driver.press(.pageDown)
     #expect(driver.shows("1/2 first") && driver.model.history.step == 4, "\(driver.text)")
     driver.press(.pageDown)
@@ -260,7 +260,7 @@ import Testing
     #expect(driver.model.history.end == end && driver.model.history.branches.count == 1)
   }
 
-  @Test func `autocompletion adds no space between a link's arrow and the recipient`() throws {
+  @Test func `autocompletion adds no space after ">", so that the recipient can follow directly`() throws {
     var driver = try ScreenDriver()
     driver.type(":equivocate R0 al")
     driver.press(.tab)

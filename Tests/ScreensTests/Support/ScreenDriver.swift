@@ -49,7 +49,10 @@ struct ScreenDriver {
 
   var text: String { render(80, 24).text }
 
-  /// The screen's text without the timeline row, which shows the length of the history.
+  /// The screen's text without the timeline row.
+  ///
+  /// That row changes as the history grows, so tests omit it when they compare two visits to a
+  /// step.
   var textWithoutTimeline: String {
     let rows = text.split(separator: "\n", omittingEmptySubsequences: false)
     return (rows.prefix(22) + rows.suffix(1)).joined(separator: "\n")
@@ -123,7 +126,8 @@ extension ScreenDriver {
     lines(of: name).joined(separator: " ").split(separator: " ").joined(separator: " ")
   }
 
-  /// Whether the model's current status message is visible on the screen.
+  /// Whether the screen shows the model's current status message, judged by its first 40
+  /// characters.
   var showsNotice: Bool { model.notice.map { shows(String($0.text.prefix(40))) } ?? false }
 
   var scene: Scene { Scene(model) }

@@ -4,8 +4,8 @@ import Testing
 
 /// Tests the rules that require a disk write before a message is sent.
 ///
-/// Each sequence of faults runs twice: with a rule disabled, and with it enabled. The second run
-/// must violate no invariant.
+/// Most tests inject the same faults twice: first with the disk write disabled, then with it
+/// enabled. The second run must violate no invariant.
 @Suite struct `State that must survive a restart` {
   /// Returns a cluster whose Byzantine primary R0 sends only the messages that the test forges.
   ///
@@ -55,7 +55,7 @@ import Testing
   }
 
   @Test(arguments: [Rule.durableNewView, .durableCheckpoint, .durableExecuted])
-  func `losing a NEW-VIEW, checkpoint or executed request in a restart does not break safety`(
+  func `a replica catches up safely after forgetting a NEW-VIEW, checkpoint or execution`(
     rule: Rule
   )
     throws
@@ -192,7 +192,8 @@ import Testing
     try testCluster.run(130)
     try testCluster.forge(r0, r3, .commit(v0, n1, digestName(alice)))
     try testCluster.run(70)
-    // View 1 starts from the earlier VIEW-CHANGEs of R1 and R2, and an empty one from R0.
+    // The NEW-VIEW is built from the VIEW-CHANGEs of R0, R1 and R2. None of them reports a prepared
+    // request.
     try testCluster.isolate(r3)
     try enterViewOne(&testCluster)
     return testCluster
@@ -269,8 +270,8 @@ import Testing
 }
 
 extension TestCluster {
-  /// Returns the stable-storage rules that `replica` reported as broken when it restarted, without
-  /// duplicates.
+  /// Returns the rules that require a disk write whose data was missing when `replica` restarted,
+  /// without duplicates.
   func storageRulesBroken(by replica: ReplicaID) -> [Rule] {
     traceEvents.reduce(into: []) { rules, traceEvent in
       if case .observed(.replica(replica), .held(let result)) = traceEvent.kind,

@@ -2,15 +2,16 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Loads a saved session by trying these ways of replaying it, until one succeeds.
+/// Loads a saved session by replaying its commands and checking the state hashes saved with them.
 ///
-/// 1. Replay the session exactly as written.
-/// 2. Emulate each earlier release that may have written the file; only the saved hashes reveal
-///    which release did.
-/// 3. Tolerate differences from the saved run, if changes to the simulation engine since it was
-///    saved can explain them.
+/// The loader tries these approaches in order, until one succeeds:
+///
+/// 1. Replay the session with the current simulator.
+/// 2. Emulate each earlier release that may have written the file, since the file does not always
+///    say which one did.
+/// 3. Accept differences from the saved run, if later changes to the simulator can explain them.
 struct SessionLoader: Sendable {
-  /// A replay pass that failed, with its verification results up to the failure.
+  /// A replay that failed, with its verification results up to the failure.
   private struct FailedPass {
     let plan: SessionReplay.Plan
     let verifier: ReplayVerifier
@@ -22,11 +23,12 @@ struct SessionLoader: Sendable {
     var failedOnHashOnly: Bool { if case .hashMismatch = failure { true } else { false } }
   }
 
-  /// The version number of the simulation engine in release 0.3.
+  /// The value that `engineRevision`, the simulator's version number, had in release 0.3.
   private static let thirdReleaseEngineRevision: Int = 2
 
   let scenario: Scenario
   private let session: Session
+  /// Whether only part of the file was read, so that its final checksum may be missing.
   private let isPartial: Bool
   private let nodeType: (any Node.Type)?
   private(set) var replay: SessionReplay
@@ -107,46 +109,46 @@ struct SessionLoader: Sendable {
     )
   }
 
-  /// Returns whether `legacyPass`, which emulated an earlier release, reproduces the saved run
-  /// better than `bestPass`.
+  /// Returns whether `legacyReplay`, which emulated an earlier release, reproduces the saved run
+  /// better than `bestReplay`.
   private func fitsBetter(earlier legacyPass: FailedPass, than bestPass: FailedPass) -> Bool {
     if legacyPass.problem.line != bestPass.problem.line {
       return legacyPass.problem.line > bestPass.problem.line
     }
-    // Release 0.3 recorded its engine revision in the file, so the heading shows whether that
-    // release wrote it.
+    // A file from release 0.3 can be recognised by the simulator version in its header.
     if legacyPass.plan.release == .third {
       return session.heading.recordedEngineRevision == Self.thirdReleaseEngineRevision
     }
     if legacyPass.plan.release == .second {
-      // Of the releases that wrote version 1 of the session format, only 0.2 supported standby
-      // replicas (`spare`).
+      // Releases 0.1 and 0.2 share a file format, but a session with standby replicas (`spare`)
+      // cannot come from 0.1.
       return scenario.configuration.settings.spare > 0
         || (legacyPass.failedOnHashOnly && !bestPass.failedOnHashOnly)
     }
     if legacyPass.verifier.sawFirstReleaseHash { return true }
+    // A hash mismatch alone is expected from release 0.1, whose hashes covered invariants that were
+    // corrected later.
     if legacyPass.failedOnHashOnly != bestPass.failedOnHashOnly {
       return legacyPass.failedOnHashOnly
     }
-    // The file does not show which release wrote it. Assume release 0.1 if the session restores a
-    // network link, because 0.1 handled that differently. Release 0.1 is also the likelier cause of
-    // a hash mismatch, because its hashes covered invariants that were corrected later.
+    // Both replays fit equally well. Choose release 0.1 if the session restores a network link,
+    // because that release restored links differently.
     return restoresLinks
   }
 
-  /// Returns whether the session has a saved hash (a `check` or `state` line) at or after this
+  /// Returns whether the session file has a state hash (a `check` or `state` line) at or after this
   /// line.
   ///
-  /// A line with no hash after it was added by hand, so an error in that line cannot be blamed on a
-  /// change to the simulation engine.
+  /// A command after the last hash is assumed to have been added by hand. An error in it is
+  /// therefore not attributed to a change in the simulator.
   private func isCoveredBySavedHash(_ line: Int) -> Bool {
     session.lines.contains { $0.number >= line && $0.entry.checkedStep != nil }
   }
 
   /// Returns whether the line sets a breakpoint.
   ///
-  /// Breakpoints are saved after the last hash, so an invalid one is not necessarily a manual edit.
-  /// It may come from an earlier release, which accepted conditions that can never be true.
+  /// Earlier releases accepted breakpoint conditions that can never be true. An invalid breakpoint
+  /// may therefore come from such a release, even though no state hash follows it in the file.
   private func setsBreakpoint(_ line: Int) -> Bool {
     session.lines.contains {
       if case .time(.breakAt) = $0.entry { $0.number == line } else { false }
@@ -164,7 +166,8 @@ struct SessionLoader: Sendable {
           && !settings.rulesOff.contains(.reconnect)
       case .second: session.heading.formatVersion == 1
       case .third:
-        // Release 0.3 may also have appended to an autosave file that an older release started.
+        // Release 0.3 either created the file, or continued an autosave file that begins in an
+        // older format.
         settings.compatibility == nil
           && (session.heading.recordedEngineRevision == Self.thirdReleaseEngineRevision
             || session.heading.formatVersion < session.lastHeading.formatVersion)

@@ -12,7 +12,7 @@ import Testing
   static let sizes = [(44, 16), (55, 17), (83, 22), (100, 28), (160, 45), (300, 100)]
 
   @Test(arguments: GoldenState.allCases)
-  func `big mode matches its golden files at projector sizes`(_ state: GoldenState) throws {
+  func `big mode (for projectors) matches its golden files at several screen sizes`(_ state: GoldenState) throws {
     var driver = try state.driver()
     driver.press(.character("+"), .f12)
     for (columns, rows) in Self.sizes.dropLast(2) {
@@ -48,7 +48,7 @@ import Testing
   }
 
   @Test
-  func `big mode shows each replica's phase both graphically and in words`() throws {
+  func `big mode (for projectors) shows each replica's phase graphically and in words`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("+"))
     var phasesSeen: Set<String> = []
@@ -82,7 +82,7 @@ import Testing
     #expect(phasesSeen.isSuperset(of: ["no proposal", "pre-prepared", "prepared", "executed"]))
   }
 
-  @Test func `big mode shows a crash and a view change`() throws {
+  @Test func `big mode (for projectors) shows a crash and a view change`() throws {
     var driver = try GoldenState.changing.driver()
     driver.press(.character("+"))
     let crashedPaneLines = driver.render(83, 22).lines(
@@ -97,7 +97,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7, 13])
-  func `big mode shows the focused replica at every screen and cluster size`(_ replicaCount: Int)
+  func `big mode (for projectors) keeps the selected replica visible at each screen size`(_ replicaCount: Int)
     throws
   {
     var driver = try ScreenDriver(replicas: replicaCount)
@@ -115,7 +115,7 @@ import Testing
   }
 
   @Test
-  func `the plus and minus keys switch big mode on and off`()
+  func `the plus and minus keys switch big mode (for projectors) on and off`()
     throws
   {
     var driver = try ScreenDriver()
@@ -130,7 +130,7 @@ import Testing
     #expect(!driver.model.display.usesLargeDisplay && driver.model.notice?.isError == false)
   }
 
-  @Test func `big mode shows the last event and what the cluster is waiting for`() throws {
+  @Test func `big mode (for projectors) shows the last event and what the cluster is waiting for`() throws {
     var driver = try GoldenState.changing.driver()
     driver.press(.character("+"), .left, .right)
     for (columns, rows) in Self.sizes {
@@ -140,7 +140,7 @@ import Testing
     }
   }
 
-  @Test func `a click selects a replica's pane in big mode`() throws {
+  @Test func `a click selects a replica's pane in big mode (for projectors)`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("+"))
     _ = driver.model.update(.resize(Size(columns: 83, rows: 22)))
